@@ -1,7 +1,8 @@
 // The project's own programs, built natively: what the page does is held against them.
 
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 
@@ -11,10 +12,19 @@ export const example = (name, args = [], input = "") => run(["--example", name],
 /** The same with the command `raftglass`. */
 export const raftglass = (args, input = "") => run(["--bin", "raftglass"], args, input);
 
-function run([kind, name], args, input) {
-  // The profile of the native tests, which have built it already.
-  const cargo = ["run", "--quiet", "--locked", "--profile", "test", kind, name, "--", ...args];
-  const child = spawn("cargo", cargo, { cwd: ROOT, stdio: ["pipe", "pipe", "pipe"] });
+/**
+ * Builds a program as the native tests did, and returns its path. With an example in the build, cargo turns on the features of
+ * the dev-dependencies: without one it would compile the library again, for minutes.
+ */
+async function built(kind, name) {
+  const cargo = ["build", "--quiet", "--locked", "--profile", "test", "--message-format=json-render-diagnostics", "--example", "digest", kind, name];
+  const { stdout } = await promisify(execFile)("cargo", cargo, { cwd: ROOT, maxBuffer: 1 << 26 });
+  const messages = stdout.trim().split("\n").map((line) => JSON.parse(line));
+  return messages.find(({ target, executable }) => executable && target.name === name).executable;
+}
+
+async function run([kind, name], args, input) {
+  const child = spawn(await built(kind, name), args, { cwd: ROOT, stdio: ["pipe", "pipe", "pipe"] });
   const printed = { stdout: [], stderr: [] };
   for (const stream of ["stdout", "stderr"]) child[stream].on("data", (chunk) => printed[stream].push(chunk));
   child.stdin.on("error", () => {});
