@@ -1,4 +1,4 @@
-//! Buttons, lists and listeners, what a part of the page says to the page, and what it works on.
+//! Shared components and DOM helpers, the messages to the app, and the context of the open run.
 
 pub mod address;
 pub mod buttons;

@@ -1,4 +1,4 @@
-//! How a panel is written: a state that looks at the run and has a view. What is done to it is in
+//! The trait of a panel's state. The panels' messages are in
 //! [`message::panels`](crate::ui::kit::elements::message::panels).
 
 use crate::ui::kit::elements::Msg;
@@ -7,27 +7,22 @@ use crate::ui::kit::elements::safety_stop::SafetyStop;
 use crate::ui::timeline::timeline_view::Timeline;
 use yew::{Callback, Html};
 
-/// What a panel works on.
 pub struct Context<'a, 'r> {
-    /// The run, and how it is looked at.
     pub reach: &'a mut Reach<'r>,
-    /// Time travel: which moment is looked at, and what has happened in all of the run.
     pub timeline: &'a mut Timeline,
     pub safety: &'a mut SafetyStop,
 }
 
-/// What the page does with each panel.
 pub trait PanelState {
-    /// Looks at the run after it may have changed. What is out of sight costs nothing.
+    /// Refreshes after the run may have changed. A hidden panel should do nothing.
     fn look(&mut self, _: &mut Context, _in_sight: bool) {}
-    /// The panel as it looks now.
     fn view(&self, on: &Callback<Msg>) -> Html;
-    /// The style class of what stands around it.
+    /// The CSS class of its container.
     fn class(&self) -> &'static str {
         "tool"
     }
-    /// Moves what moves, in each frame.
+    /// Animates it in a frame without a render.
     fn paint(&mut self, _: &mut Context) {}
-    /// Makes what it keeps in words anew, in the language that is in force now.
+    /// Drops cached sentences after the language has changed.
     fn retell(&mut self, _: &mut Context) {}
 }

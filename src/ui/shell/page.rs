@@ -13,6 +13,7 @@ mod debugging;
 mod dialogs;
 mod dock;
 mod dock_sizes;
+mod empty_state;
 mod header;
 mod keyboard;
 mod languages;
@@ -28,7 +29,6 @@ mod snapshot;
 mod style_sheet;
 mod theme;
 mod tools;
-mod waiting;
 mod write_raft;
 
 use crate::text::Language;

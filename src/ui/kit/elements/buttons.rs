@@ -8,16 +8,14 @@ use crate::ui::kit::actions::ActionButton;
 use crate::ui::kit::keys::Command;
 use yew::{AttrValue, Callback, Html, html};
 
-/// A button with a word on it; `name` says the rest to those who do not see what it belongs to.
+/// A text button. `name` is its accessible name, for screen readers.
 pub struct Button {
-    /// The word on it.
     pub word: AttrValue,
     pub name: AttrValue,
     pub tooltip: &'static str,
     pub class: &'static str,
-    /// Whether it can be pressed now.
     pub enabled: bool,
-    /// The key that does the same to what was chosen; empty if there is none.
+    /// Its keyboard shortcut, or empty.
     pub key: &'static str,
     pub msg: Msg,
 }
@@ -40,7 +38,7 @@ impl Button {
         }
     }
 
-    /// The same, as the one that most people press next.
+    /// Styles it as the primary button.
     pub fn main(self) -> Button {
         Button { class: "main", ..self }
     }
@@ -55,12 +53,11 @@ impl Button {
     }
 }
 
-/// A row of buttons.
 pub fn button_row(class: &'static str, buttons: Vec<Button>, on: &Callback<Msg>) -> Html {
     html! { <div {class}>{ for buttons.into_iter().map(|button| button.view(on)) }</div> }
 }
 
-/// A button with a picture, and perhaps a word beside it.
+/// An icon button, with an optional word beside the icon.
 pub fn picture_button(
     class: &'static str,
     name: Label,
@@ -79,7 +76,6 @@ pub fn picture_button(
     }
 }
 
-/// The button that closes something.
 pub fn close_button(on: &Callback<Msg>, msg: Msg) -> Html {
     picture_button("quiet bare", text::CLOSE, icons::CLOSE, None, on, msg)
 }

@@ -8,13 +8,12 @@ use yew::NodeRef;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CopyResult {
-    /// It is in the clipboard.
     Yes,
     /// The browser does not allow it; the text is selected, ready to be copied by hand.
     ByHand,
 }
 
-/// Copies a text, and tells how that went; `field` has it, too.
+/// Copies `text`. `field` holds the same text, for the fallback.
 pub fn copy(text: &str, field: &NodeRef, done: impl Fn(CopyResult) + 'static) {
     let (text, field) = (text.to_owned(), field.clone());
     spawn_local(async move {
@@ -33,7 +32,7 @@ async fn to_clipboard(text: &str) -> Option<()> {
     JsFuture::from(navigator.clipboard().write_text(text)).await.ok().map(drop)
 }
 
-/// The older way, which also leaves the text selected.
+/// The fallback with `execCommand`, which leaves the text selected.
 fn copy_selected(field: &NodeRef) -> Option<()> {
     field.cast::<HtmlElement>()?.focus().ok()?;
     match field.cast::<HtmlInputElement>() {

@@ -1,4 +1,4 @@
-//! A text to be copied: the field that has it, the button, and what came of it.
+//! A read-only text field with a copy button and its status.
 
 use super::clipboard::{self, CopyResult};
 use crate::text::embedding as words;
@@ -9,16 +9,15 @@ use yew::{AttrValue, Component, Context, Html, MouseEvent, NodeRef, Properties, 
 pub struct Props {
     pub label: AttrValue,
     pub text: AttrValue,
-    /// How many lines of the text are seen.
     pub rows: u8,
-    /// The word on the button.
+    /// The button's label.
     pub copy: Label,
-    /// What is said once the text is in the clipboard.
+    /// The status after copying.
     pub copied: Label,
-    /// That of the button.
+    /// The button's CSS class.
     #[prop_or_default]
     pub class: &'static str,
-    /// What is said of the text beside the button.
+    /// A hint beside the button.
     #[prop_or_default]
     pub children: Html,
     #[prop_or_else(text::language)]

@@ -1,4 +1,4 @@
-//! Opening and closing the dialog that is drawn.
+//! Opening and closing the modal `<dialog>`.
 
 use super::Msg;
 use super::part::tell_if;
@@ -29,7 +29,7 @@ pub fn open(root: &Element) {
     }
 }
 
-/// Tells that a dialog was closed. Browsers say so with the next frame: by then the same dialog may be open again, and stays.
+/// The `close` handler. Browsers fire it a frame late: if the dialog is open again by then, it stays.
 pub fn on_close(on: &Callback<Msg>, closed: impl Fn() -> Msg + 'static) -> Callback<Event> {
     tell_if(on, move |event: Event| {
         let open = event.target_dyn_into::<HtmlDialogElement>().is_some_and(|dialog| dialog.open());

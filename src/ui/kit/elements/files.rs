@@ -22,11 +22,9 @@ const KEPT: u32 = 60_000;
 #[derive(PartialEq, Debug)]
 pub struct File {
     pub name: String,
-    /// What is in it.
     pub content: Content,
 }
 
-/// What is in a file.
 #[derive(PartialEq, Debug)]
 pub enum Content {
     /// A text of this media type.
@@ -35,7 +33,7 @@ pub enum Content {
     Picture(Blob, AttrValue),
 }
 
-/// Saves a file, or leads to what is in it; `None` where the browser cannot make one.
+/// Starts a download, and opens the fallback dialog where it may be blocked. `None` if the browser cannot make the file.
 pub fn save(file: File, on: &Callback<Msg>) -> Option<()> {
     let window = window()?;
     let blob = match &file.content {
@@ -77,19 +75,17 @@ fn may_save(mut window: Window) -> bool {
     }
 }
 
-/// The file that may not have been saved.
+/// The fallback dialog, with the content of a download that may be blocked.
 #[derive(Default)]
 pub struct Files {
     file: Option<Rc<File>>,
 }
 
 impl Files {
-    /// Takes in a file that may not have been saved.
     pub fn doubt(&mut self, FileMsg(file): &FileMsg) {
         self.file = Some(file.clone());
     }
 
-    /// The inside of the dialog.
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         let Some(file) = &self.file else { return Html::default() };
         html! {

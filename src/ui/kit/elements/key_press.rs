@@ -1,4 +1,4 @@
-//! Key presses, as everything on the page that reacts to keys reads them.
+//! Keyboard events, normalized for layouts, input methods (IME) and macOS.
 
 use crate::ui::kit::keys::meant;
 use js_sys::{JsString, Reflect};
@@ -14,7 +14,6 @@ const ENTER: u32 = 13;
 /// Elements that take what is typed.
 const FIELDS: &str = "input:not([type=range]), select, textarea, [contenteditable]";
 
-/// A key that is pressed.
 pub struct KeyPress {
     /// What is meant: a small letter, a digit, a sign, or a name like `Enter`.
     pub key: String,
@@ -22,9 +21,7 @@ pub struct KeyPress {
     pub typed: String,
     /// Whether Control is held, or Command on a Mac.
     pub control: bool,
-    /// Whether Shift is held.
     pub shift: bool,
-    /// Whether it was pressed before, and is held down since.
     pub repeat: bool,
 }
 
@@ -72,7 +69,7 @@ pub fn target(event: &Event) -> Option<Element> {
     event.composed_path().get(0).dyn_into().ok()
 }
 
-/// Whether an element is one of these, or in one.
+/// Whether the element or an ancestor matches.
 pub fn is_in(element: &Element, selector: &str) -> bool {
     element.closest(selector).ok().flatten().is_some()
 }

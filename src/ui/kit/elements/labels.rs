@@ -1,4 +1,4 @@
-//! Labels as what yew takes: they are said when the page is drawn.
+//! Lets `html!` take a [`Label`], translated when it is rendered.
 
 use crate::text::Label;
 use yew::html::IntoPropValue;

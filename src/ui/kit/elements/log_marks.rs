@@ -1,4 +1,4 @@
-//! What the marks at the entries of a row are: how far its log is committed, applied, and known to the leader.
+//! The markers in a log's row (commitIndex, lastApplied, matchIndex, nextIndex), their tooltips and their legend.
 
 use crate::raft::Index;
 use crate::text::{self, Label};
@@ -13,7 +13,6 @@ pub struct Mark {
     d: &'static str,
     /// As Figure 2 calls it.
     pub name: Label,
-    /// What it says of the log.
     pub about: Label,
 }
 
@@ -39,7 +38,7 @@ pub const NEXT: Mark = Mark {
 };
 
 impl Mark {
-    /// The mark beside its name.
+    /// Its icon in the legend.
     pub fn sign(&self) -> Html {
         html! {
             <svg class="sign" width="28" height="24" viewBox="0 0 28 24" aria-hidden="true">
@@ -48,13 +47,13 @@ impl Mark {
         }
     }
 
-    /// What it says where it stands.
+    /// Its tooltip.
     pub fn title(&self, index: Index) -> Html {
         html! { <title>{ text::mark_at(self.name, index, self.about) }</title> }
     }
 }
 
-/// All marks with their names; while an entry is looked at, with the numbers of its row.
+/// The legend. While an entry is hovered, it has the numbers of that row.
 pub fn key(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html {
     let row = quorum.and_then(|quorum| logs.iter().find(|view| view.id == quorum.server));
     let follower = row.and_then(|view| view.marks);

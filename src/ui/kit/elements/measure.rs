@@ -1,11 +1,11 @@
-//! Observes an element's size whenever it changes (`ResizeObserver`), and the room that takes the place of elements.
+//! Observes an element's size (`ResizeObserver`), and the spacer of a virtual list.
 
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::{Callback, Html, html};
 
-/// Tells the size of an element as long as it lives.
+/// Observes until it is dropped.
 pub struct Measured {
     observer: ResizeObserver,
     _closure: Closure<dyn FnMut()>,
@@ -33,7 +33,7 @@ impl Drop for Measured {
     }
 }
 
-/// Room for rows that are not made.
+/// A spacer for the rows of a virtual list that are not rendered.
 pub fn room(height: f64) -> Html {
     html! { <svg class="room" width="1" height={height.to_string()} aria-hidden="true" /> }
 }

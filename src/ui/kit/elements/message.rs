@@ -1,4 +1,4 @@
-//! What the page's parts tell the app: [`Msg`] for the run and the page, [`ToolMsg`] for a panel or a tool.
+//! The messages that components send to the app: [`Msg`] for the run and the page, [`ToolMsg`] for a panel or a tool.
 
 pub mod arrivals;
 pub mod learning;
@@ -22,92 +22,74 @@ use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptM
 use timeline::{Gesture, TimelineMsg};
 use tools::{EmbedMsg, FileMsg, FirstMsg, HostMsg, MenuMsg, PaletteMsg, PictureMsg, PresenterMsg, ShareMsg};
 
-/// Something that the app has to react to.
 #[derive(Clone, Debug)]
 pub enum Msg {
-    /// A frame is due; so many milliseconds have passed since the last one.
+    /// An animation frame, with the milliseconds since the last one.
     Frame(f64),
-    /// Something is done to the world.
     Act(Action),
-    /// Several things are done to the world, one after the other.
     ActAll(Rc<[Action]>),
     /// A client's command goes to the chosen target.
     Propose(String),
     /// The target of commands: a server, or the leader.
     Target(Option<ServerId>),
-    /// A server becomes the target, and the command for it is typed next.
+    /// Targets this server, and focuses the command line.
     TypeFor(ServerId),
-    /// Playing begins, or ends.
     PlayPause,
-    /// On to the next event.
+    /// Steps to the next event.
     Step,
-    /// On to the next event that is worth telling.
+    /// Steps to the next narrated event.
     StepOn,
-    /// Why what is told came so is shown, or not any more.
+    /// Toggles the rule behind the narrated decision.
     Why,
-    /// The speed is this now.
     Speed(Speed),
-    /// A server, a message or nothing is shown in the inspector.
     Select(Selection),
-    /// The pointer is over this entry of a server's log, or over none.
+    /// The hovered log entry.
     Point(Option<(ServerId, Index)>),
-    /// A panel comes in sight.
     Show(Panel),
-    /// The panels stand like this.
     Arrange(Layout),
-    /// Something is done to a panel or tool.
     Tool(Rc<ToolMsg>),
-    /// A link, a file or a trace comes to the page.
     Arrival(Rc<ArrivalMsg>),
-    /// Something is done to the trace that is open.
     Trace(TraceMsg),
-    /// What is fetched later is fetched now.
+    /// Loads the lazy views now.
     Fetch,
-    /// A dialog opens, or closes.
     Dialog(Option<Dialog>),
-    /// A run is to be opened.
     Open(Box<Order>),
-    /// So much of so much is done of the order with this ticket, and what that is called.
+    /// The progress of an order: label, done and total.
     Progress(Ticket, Label, (u64, u64)),
-    /// Everything is to be said in this language.
     Speak(Language),
-    /// The page has these colours from now on; `None` for dark where it is light, and light where it is dark.
+    /// `None` toggles between light and dark.
     Theme(Option<Theme>),
-    /// The introduction goes on.
+    /// *Next* in the introduction.
     GoOn,
-    /// It goes back to the moment before.
+    /// *Back* in the introduction.
     GoBack,
-    /// Its question is answered: whether the command is lost.
+    /// The answer to the introduction's question: whether the command is lost.
     Guess(bool),
     EndIntroduction,
-    /// Runs that this browser keeps are deleted.
     DeleteRuns(Vec<RunId>),
-    /// All of them were, or not.
+    /// Whether all runs were deleted.
     Deleted(bool),
-    /// The page is about to go.
+    /// The page is being unloaded.
     Leave,
-    /// The host has another version of the page by now.
+    /// The web server has a newer version of the page.
     Outdated,
-    /// The page is loaded anew, and its run goes on.
+    /// Reloads the page, and keeps its run.
     Reload,
-    /// There is something to say.
     Notice(String),
-    /// A notice is taken away.
     Dismiss(AttrValue),
-    /// A key was pressed that does something.
+    /// A keyboard shortcut.
     Key(Command),
-    /// The same, from elsewhere than the keyboard.
+    /// A shortcut's command from a button, menu or palette.
     Command(Command),
-    /// Keys react, or not.
+    /// Turns the keyboard shortcuts on or off.
     KeysOn(bool),
-    /// The stage has this size in CSS pixels.
+    /// The stage's size in CSS pixels.
     StageSize(f64, f64),
 }
 
-/// Makes a message to each panel and tool one of [`ToolMsg`], and so of [`Msg`].
+/// Defines [`ToolMsg`], and converts each tool's message into a [`Msg`].
 macro_rules! tool_messages {
     ($($tool:ident($message:ty),)+) => {
-        /// What is done to a panel or a tool.
         #[derive(Debug)]
         pub enum ToolMsg {
             $($tool($message),)+
@@ -169,7 +151,6 @@ pub enum Selection {
 }
 
 impl Selection {
-    /// The server that is shown.
     pub fn server(self) -> Option<ServerId> {
         match self {
             Selection::Server(server) => Some(server),
@@ -180,21 +161,18 @@ impl Selection {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dialog {
-    /// The list of keys.
+    /// The keyboard shortcuts.
     Help,
-    /// The choice of a new run.
     NewRun,
     /// Links and files that hold the run.
     Share,
     /// A part of the run as a moving picture.
     Picture,
-    /// A file that may not have been saved.
+    /// The fallback for a download that may be blocked.
     File,
-    /// What a course page copies.
+    /// The embed code for a course page.
     Embed,
-    /// The places of the panels.
     Panels,
-    /// Everything that can be done, by typing.
     Palette,
     Learn,
     /// How to debug a Raft of one's own.
@@ -203,11 +181,9 @@ pub enum Dialog {
     WriteRaft,
 }
 
-/// Something that is wrong with a script.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ScriptProblem {
     /// Its line and column, from 1 on.
     pub place: Option<(usize, usize)>,
-    /// What is wrong there.
     pub sentence: String,
 }

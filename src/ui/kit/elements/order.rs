@@ -1,5 +1,4 @@
-//! An order to open a run: which one, and what shall happen with it. That comes back with the run, or not at all if somebody has
-//! given another order since.
+//! An order to open a run: its source, and what starts in it. A later order cancels it.
 
 use super::Msg;
 use super::message::ScriptProblem;
@@ -14,14 +13,12 @@ use std::pin::Pin;
 use std::rc::Rc;
 use yew::Callback;
 
-/// An order to open a run.
 #[derive(Clone, Debug)]
 pub struct Order {
     pub source: RunSource,
     pub options: OrderOptions,
 }
 
-/// The run that is ordered.
 #[derive(Clone, Debug)]
 pub enum RunSource {
     /// The one that a visit to this address begins with, but for a link.
@@ -41,9 +38,9 @@ pub enum RunSource {
     Elsewhere(RunInOtherTab, Access),
     /// A new one with the disks of one that cannot be read.
     Disks(UnreadableRun),
-    /// One of which it is known only once something was fetched or read. The run that is open stays until then.
+    /// Known only after a fetch. The open run stays until then.
     Fetched(Fetch),
-    /// None: what was ordered before is not wanted any more.
+    /// Only cancels the pending order.
     Nothing,
 }
 
@@ -52,41 +49,33 @@ pub enum RunSource {
 pub enum Access {
     /// The run itself, if the other tab has given it back.
     Itself,
-    /// A copy of it.
     Copy,
-    /// Only to be looked at.
+    /// Read-only.
     View,
 }
 
-/// What happens with a run that is opened.
 #[derive(Clone)]
 pub struct OrderOptions {
-    /// Whether time passes.
     pub plays: bool,
     /// Whether it is introduced, if it is new.
     pub introduces: bool,
     /// The script that is played in it, if it is new.
     pub script: Option<Rc<ScriptStart>>,
-    /// Who wants to know what has come of the order.
+    /// Called once with the outcome.
     pub reply: Option<Reply>,
 }
 
-/// Tells whoever has given an order what has come of it.
 pub type Reply = Rc<dyn Fn(Outcome)>;
 
-/// What has come of an order.
 #[derive(Clone, Copy)]
 pub enum Outcome<'a> {
-    /// The run is open.
     Open(&'a World),
-    /// Another order has taken its place.
     Replaced,
-    /// The run could not be opened.
     Failed(&'a ScriptProblem),
 }
 
 impl Order {
-    /// A run in which time passes.
+    /// An order with the default options: the run plays.
     pub fn of(source: RunSource) -> Order {
         Order { source, options: OrderOptions::default() }
     }
@@ -106,12 +95,12 @@ impl Order {
         }
     }
 
-    /// The same order once more, of which nobody hears.
+    /// A copy for a retry, without the reply.
     pub fn again(&self) -> Order {
         self.instead(self.source.clone())
     }
 
-    /// Another run in the place of the one that could not be opened, with what was to happen with that.
+    /// The same options for another source, without the reply.
     pub fn instead(&self, source: RunSource) -> Order {
         Order { source, options: OrderOptions { reply: None, ..self.options.clone() } }
     }
@@ -130,7 +119,6 @@ impl Default for OrderOptions {
 }
 
 impl OrderOptions {
-    /// Tells whoever has given the order, once.
     pub fn tell(&mut self, outcome: Outcome) {
         if let Some(reply) = self.reply.take() {
             reply(outcome);
@@ -140,11 +128,11 @@ impl OrderOptions {
 
 impl fmt::Debug for OrderOptions {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Then")
+        f.write_str("OrderOptions")
     }
 }
 
-/// Says whether what was asked for is still wanted when it comes: only what was asked for last is.
+/// A cancellation token: only the latest ticket is wanted.
 #[derive(Clone, Debug, Default)]
 pub struct Ticket {
     number: u32,
@@ -152,19 +140,18 @@ pub struct Ticket {
 }
 
 impl Ticket {
-    /// The next one. What has an earlier one is not wanted any more.
+    /// Issues a ticket, which cancels all earlier ones.
     pub fn next(&self) -> Ticket {
         let number = self.last.get().wrapping_add(1);
         self.last.set(number);
         Ticket { number, last: self.last.clone() }
     }
 
-    /// Whether nothing else was asked for since.
     pub fn is_wanted(&self) -> bool {
         self.number == self.last.get()
     }
 
-    /// Tells the page how much of what it takes is done, and whoever does it whether to go on.
+    /// A callback that updates the progress bar, and returns `false` once the ticket is cancelled.
     pub fn goes_on(&self, doing: Label, on: &Callback<Msg>) -> ProgressCallback {
         let (ticket, on) = (self.clone(), on.clone());
         Rc::new(move |done, all| {
@@ -177,27 +164,23 @@ impl Ticket {
     }
 }
 
-/// What has to be fetched or read before it is known what to open.
+/// The asynchronous first step of an order. It may check its ticket to stop early.
 #[derive(Clone)]
 pub struct Fetch(Rc<dyn Fn(Ticket) -> Fetching>);
 
-/// A [`Fetch`] under way.
 pub type Fetching = Pin<Box<dyn Future<Output = OrderResult>>>;
 
-/// What has come of it.
 pub enum OrderResult {
-    /// This is to be opened. Whoever has given the first order hears of it.
+    /// The order to continue with. It inherits the reply.
     Order(Order),
-    /// The run was opened, or not.
     Opened(Opened),
-    /// There is nothing to open, and perhaps something to say.
+    /// Nothing to open, and the errors to show.
     Nothing(Vec<ScriptProblem>),
-    /// The part of the page that opens it could not be fetched.
+    /// The code that opens it could not be fetched.
     NotFetched,
 }
 
 impl Fetch {
-    /// What begins to fetch it; it may look at the ticket whether to go on.
     pub fn new(begin: impl Fn(Ticket) -> Fetching + 'static) -> Fetch {
         Fetch(Rc::new(begin))
     }

@@ -1,4 +1,4 @@
-//! Parts of the page that are values: a part is drawn again only when it differs from what it was.
+//! Memoized components as plain values: a [`Part`] is rendered again only when it has changed. Also: event handlers.
 //!
 //! One component draws them all. yew compiles a component's whole life once for each component type, some five
 //! kilobytes each, and all that most parts need of it is the comparison.
@@ -10,19 +10,15 @@ use std::any::Any;
 use std::rc::Rc;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, Properties, html};
 
-/// A part of the page: what it shows, and how that looks.
 pub trait Part: PartialEq + 'static {
-    /// The part as it looks now.
     fn view(&self) -> Html;
 }
 
-/// Any part, so that one component can draw it.
-pub trait AnyPart {
-    /// The part as it looks now.
+/// [`Part`] as a trait object.
+pub trait AnyPart: Any {
     fn view(&self) -> Html;
-    /// Whether it is the same part and looks the same.
+    /// Whether `other` has the same type and is equal.
     fn same(&self, other: &dyn AnyPart) -> bool;
-    /// The part as what it is.
     fn as_any(&self) -> &dyn Any;
 }
 
@@ -32,7 +28,7 @@ impl<P: Part> AnyPart for P {
     }
 
     fn same(&self, other: &dyn AnyPart) -> bool {
-        other.as_any().downcast_ref::<P>().is_some_and(|other| self == other)
+        (other as &dyn Any).downcast_ref::<P>().is_some_and(|other| self == other)
     }
 
     fn as_any(&self) -> &dyn Any {
@@ -43,7 +39,7 @@ impl<P: Part> AnyPart for P {
 #[derive(Clone, Properties)]
 struct Props {
     part: Rc<dyn AnyPart>,
-    /// In which it was put into the page: in another one, it looks different.
+    /// Another language renders it again.
     language: Language,
 }
 
@@ -68,23 +64,17 @@ impl Component for PartComponent {
     }
 }
 
-/// Puts a part into the page.
 pub fn part(part: impl Part) -> Html {
     draw(Rc::new(part))
 }
 
-/// Puts a part into a list of parts, in which no other has this key.
 pub fn keyed_part(key: u64, part: impl Part) -> Html {
-    draw_keyed(key, Rc::new(part))
+    let part: Rc<dyn AnyPart> = Rc::new(part);
+    html! { <PartComponent {key} {part} language={text::language()} /> }
 }
 
-/// Puts any part into the page.
 pub fn draw(part: Rc<dyn AnyPart>) -> Html {
     html! { <PartComponent {part} language={text::language()} /> }
-}
-
-fn draw_keyed(key: u64, part: Rc<dyn AnyPart>) -> Html {
-    html! { <PartComponent {key} {part} language={text::language()} /> }
 }
 
 /// What Enter in a field does. It takes no form for that: a frame sandboxed without `allow-forms` submits none.
@@ -114,12 +104,11 @@ pub fn on_press(on: &Callback<Msg>, msg: Msg) -> Callback<KeyboardEvent> {
     })
 }
 
-/// What a click on a control tells the app.
 pub fn tell(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     on.reform(move |_| msg.clone())
 }
 
-/// What an event tells the app, if it tells anything.
+/// An event handler that sends a message, if `msg` returns one.
 pub fn tell_if<E, M: Into<Msg>>(on: &Callback<Msg>, msg: impl Fn(E) -> Option<M> + 'static) -> Callback<E> {
     let on = on.clone();
     Callback::from(move |event| {

@@ -1,9 +1,8 @@
-//! Shapes as elements of the page.
+//! Renders [`Shape`]s as SVG elements.
 
 use crate::ui::kit::shape::Shape;
 use yew::{Html, html};
 
-/// The elements, in their order.
 pub fn shapes(shapes: &[Shape]) -> Html {
     shapes.iter().map(element).collect()
 }

@@ -1,27 +1,21 @@
-//! Tables: rows with a name and what stands beside it.
+//! Tables whose rows have a header cell.
 
 use crate::text::Label;
 use yew::{AttrValue, Html, html};
 
-/// A row of a table.
 pub struct Row {
-    /// Its class, if any.
     pub class: &'static str,
-    /// What it is about.
     pub name: AttrValue,
-    /// What stands beside it.
     pub cells: Vec<AttrValue>,
 }
 
 impl Row {
-    /// A row with a single cell.
     pub fn new(name: impl Into<AttrValue>, cell: impl Into<AttrValue>) -> Row {
         Row { class: "", name: name.into(), cells: vec![cell.into()] }
     }
 }
 
-/// A table with a caption for those who do not see what it belongs to, and with a head unless `head` is empty: a column without one has
-/// `None`.
+/// The caption is for screen readers. An empty `head` leaves the header row out; `None` is a column without a heading.
 pub fn table(class: &'static str, caption: Label, head: &[Option<Label>], rows: Vec<Row>) -> Html {
     html! {
         <table {class}>

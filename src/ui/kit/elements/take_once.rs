@@ -1,10 +1,9 @@
-//! What a message can carry though it exists only once.
+//! Lets a message, which has to be `Clone`, carry a value that is not.
 
 use std::cell::RefCell;
 use std::fmt;
 use std::rc::Rc;
 
-/// Something that is handed over once.
 pub struct TakeOnce<T>(Rc<RefCell<Option<T>>>);
 
 impl<T> TakeOnce<T> {
@@ -12,7 +11,6 @@ impl<T> TakeOnce<T> {
         TakeOnce(Rc::new(RefCell::new(Some(what))))
     }
 
-    /// Takes it; nothing the second time.
     pub fn take(&self) -> Option<T> {
         self.0.borrow_mut().take()
     }
@@ -26,6 +24,6 @@ impl<T> Clone for TakeOnce<T> {
 
 impl<T> fmt::Debug for TakeOnce<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Handed")
+        f.write_str("TakeOnce")
     }
 }

@@ -1,5 +1,5 @@
-//! What is typed for a line that is not there yet, because the page is busy or the line's code is still being fetched:
-//! without this, its letters would act on the cluster.
+//! Type-ahead: buffers keys until the command palette has its input field.
+//! Without it they would act as keyboard shortcuts.
 
 use super::key_press::KeyPress;
 use std::cell::RefCell;
@@ -9,12 +9,12 @@ thread_local! {
     static TYPED: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// A line was asked for: what is typed from now on is for it.
+/// Starts buffering.
 pub fn begin() {
     TYPED.set(Some(String::new()));
 }
 
-/// Keeps a key press, if a line was asked for.
+/// Returns whether the key was buffered.
 pub fn keep(event: &Event, press: &KeyPress) -> bool {
     TYPED.with_borrow_mut(|typed| {
         let Some(line) = typed else { return false };
@@ -33,7 +33,7 @@ pub fn keep(event: &Event, press: &KeyPress) -> bool {
     })
 }
 
-/// The line is there, or does not come: gives what was typed.
+/// Ends buffering, and returns the text.
 pub fn take() -> String {
     TYPED.take().unwrap_or_default()
 }

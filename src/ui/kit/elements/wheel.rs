@@ -11,7 +11,6 @@ use web_sys::{Document, Element, WheelEvent};
 /// What a notch of the wheel is in pixels, about.
 const NOTCH: f64 = 100.0;
 
-/// How far the wheel was turned.
 pub struct WheelTurn {
     /// To the right, in notches.
     pub across: f64,
@@ -21,7 +20,6 @@ pub struct WheelTurn {
     pub x: f64,
     /// Whether Ctrl means something else than the wheel alone.
     pub ctrl: bool,
-    /// Whether Shift is held.
     pub shift: bool,
 }
 
@@ -32,7 +30,7 @@ impl WheelTurn {
     }
 }
 
-/// Listens to the wheel over something, and tells of each turn that is meant for it.
+/// Calls back for each wheel event that is not left to the page.
 pub fn listen(over: &Element, tell: impl Fn(&WheelTurn) + 'static) -> EventListener {
     let thing = over.clone();
     let options = EventListenerOptions::enable_prevent_default();

@@ -1,4 +1,4 @@
-//! Why a server decided as it did.
+//! The *Why?* card: the rule behind a decision, and the numbers that were compared.
 
 use super::cited::cited;
 use crate::sim::HappeningKind;

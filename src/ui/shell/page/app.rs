@@ -1,11 +1,12 @@
-//! The page as a whole: what stays when another run is opened.
+//! The root component: the state that outlives a run, such as dialogs, notices, theme and keyboard.
 
 mod loading;
-mod notes;
+mod notices_and_dialog;
 mod orders;
-mod reacting;
+mod update;
 
 use super::arrivals::{self, inbox::Inbox};
+use super::empty_state::EmptyState;
 use super::keyboard;
 use super::lazy::{self, Views};
 use super::loading::Loading;
@@ -14,7 +15,6 @@ use super::open_run::OpenRun;
 use super::opening;
 use super::runs::Stored;
 use super::theme::Theme;
-use super::waiting::Waiting;
 use super::{languages, remembered};
 use crate::browser::{AnimationLoop, Leaving, NextFrame};
 use crate::embed::{self, Layout, Options, Speed};
@@ -25,50 +25,46 @@ use crate::ui::kit::elements::order::{Order, OrderResult, Outcome, RunSource, Ti
 use crate::ui::kit::elements::part::part;
 use crate::ui::kit::elements::{Msg, dialog};
 use gloo_events::EventListener;
-use orders::UnderWay;
+use orders::PendingOrder;
 use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, classes, html};
 
-/// The page. It owns the run that is open; all its parts get values of it, and tell it what to do.
+/// Owns the open run. All other components get values of it, and send it a [`Msg`].
 pub struct App {
     options: Options,
-    /// What is shown while no run is open, or before.
-    waiting: Waiting,
+    empty_state: EmptyState,
     run: Option<OpenRun>,
-    /// What is to be opened next, or could not be.
-    under_way: Option<UnderWay>,
-    /// That of the last order.
+    /// The order that is being opened, or has failed.
+    pending: Option<PendingOrder>,
     ticket: Ticket,
-    /// What takes in links, files and traces.
     arrivals: Inbox,
-    /// Whether the loop wants another frame; shared with it.
-    moving: Rc<Cell<bool>>,
+    /// Whether the animation loop requests another frame; shared with the loop.
+    animating: Rc<Cell<bool>>,
     frames: Option<AnimationLoop>,
     notices: Rc<[AttrValue]>,
-    /// Those that say how the run was opened.
-    said_of_run: Vec<AttrValue>,
+    /// The notices about how the run was opened: they go with it.
+    run_notices: Vec<AttrValue>,
     theme: Option<Theme>,
     _keyboard: Option<[EventListener; 2]>,
     _leaving: Option<Leaving>,
-    /// Whether the host has another version of the page.
+    /// Whether the web server has a newer version of the page.
     outdated: bool,
     keys_on: Rc<Cell<bool>>,
-    /// How far the views are.
     loading: Loading,
-    /// Where they did not come: waits for the next call of the page around this one.
+    /// Set if the views failed to load: the host page's next call tries again.
     next_call: Option<EventListener>,
-    /// The digest that the page says.
+    /// The value of `data-digest`.
     digest: Option<String>,
     dialog: Option<Dialog>,
-    /// Whether its inside has come since it was drawn.
-    filled: bool,
-    /// The speed and the panels of the run that was open last.
+    /// Whether the dialog's content was loaded after it opened.
+    dialog_filled: bool,
+    /// Speed and layout carry over to the next run.
     speed: Speed,
     layout: Layout,
-    /// That of the language that was chosen last.
+    /// Only the language that was chosen last takes effect.
     language: Ticket,
     /// The seed that the dialog for a new run suggests, and its fields.
     seed: u64,
@@ -78,17 +74,14 @@ pub struct App {
     on: Callback<Msg>,
 }
 
-/// What the app has to react to.
 pub enum AppMsg {
-    /// What its parts tell it.
     Page(Msg),
-    /// The views are loaded; `None` if they could not be fetched.
+    /// `None` if they could not be fetched.
     Loaded(Option<Views>),
-    /// Something has come of the order with this ticket.
     OrderResult(Ticket, OrderResult),
-    /// Whether the other tab has given back the run of that order.
+    /// Whether the other tab has released the run of that order.
     Free(Ticket, bool),
-    /// What a language needs that was chosen with this ticket has come; `None` if it could not be fetched.
+    /// The catalogue of a language; the outer `None` if it could not be fetched.
     Language(Ticket, Language, Option<Option<Catalogue>>),
 }
 
@@ -107,19 +100,19 @@ impl Component for App {
         let arrived = arrivals::arrived();
         let (options, problems) = embed::parse(&address::query());
         let on = ctx.link().callback(AppMsg::Page);
-        let moving = Rc::new(Cell::new(false));
+        let animating = Rc::new(Cell::new(false));
         let leaving = on.clone();
         let keys_on = Rc::new(Cell::new(true));
         let mut app = App {
-            waiting: Waiting::default(),
+            empty_state: EmptyState::default(),
             run: None,
-            under_way: None,
+            pending: None,
             ticket: Ticket::default(),
             arrivals: Inbox::new(&on),
-            frames: frames(&on, &moving),
-            moving,
+            frames: frames(&on, &animating),
+            animating,
             notices: problems.iter().map(|problem| AttrValue::from(problem.to_string())).collect(),
-            said_of_run: Vec::new(),
+            run_notices: Vec::new(),
             theme: Theme::new(remembered::theme(&options)),
             _keyboard: window.map(|window| keyboard::listen(&window, on.clone(), keys_on.clone())),
             _leaving: Leaving::new(move || leaving.emit(Msg::Leave)),
@@ -129,7 +122,7 @@ impl Component for App {
             next_call: None,
             digest: None,
             dialog: options.learn.then_some(Dialog::Learn),
-            filled: false,
+            dialog_filled: false,
             speed: remembered::speed(&options),
             layout: remembered::layout(&options),
             language: Ticket::default(),
@@ -157,8 +150,8 @@ impl Component for App {
                 self.loaded(views);
                 true
             }
-            AppMsg::OrderResult(ticket, came) if ticket.is_wanted() => {
-                self.came(ctx, came);
+            AppMsg::OrderResult(ticket, result) if ticket.is_wanted() => {
+                self.continue_order(ctx, result);
                 true
             }
             AppMsg::Free(ticket, free) if ticket.is_wanted() => {
@@ -166,13 +159,13 @@ impl Component for App {
                 false
             }
             AppMsg::Language(ticket, language, catalogue) if ticket.is_wanted() => {
-                self.speak(language, catalogue);
+                self.set_language(language, catalogue);
                 true
             }
             AppMsg::OrderResult(..) | AppMsg::Free(..) | AppMsg::Language(..) => false,
         };
         if changed {
-            self.say_digest(None);
+            self.set_digest(None);
         }
         changed
     }
@@ -180,16 +173,16 @@ impl Component for App {
     fn rendered(&mut self, _: &Context<App>, _: bool) {
         let covered = self.arrivals.covers();
         // It opens anew, so that the focus is where it is in one that opens at once.
-        if std::mem::take(&mut self.filled) {
+        if std::mem::take(&mut self.dialog_filled) {
             dialog::close();
         }
         if let Some(root) = self.root.cast::<Element>().filter(|_| covered || self.dialog.is_some()) {
             dialog::open(&root);
         }
         let Some(run) = &mut self.run else {
-            let wrong = lazy::views().and_then(|views| (views.closed)(&self.waiting, &self.on));
-            if let (Some(wrong), Some(under_way)) = (wrong, &mut self.under_way) {
-                under_way.order.options.tell(Outcome::Failed(&wrong));
+            let problem = lazy::views().and_then(|views| (views.closed)(&self.empty_state, &self.on));
+            if let (Some(problem), Some(pending)) = (problem, &mut self.pending) {
+                pending.order.options.tell(Outcome::Failed(&problem));
             }
             return;
         };
@@ -198,8 +191,8 @@ impl Component for App {
         // A program that is tested needs the processor for itself.
         let rests = covered || self.dialog == Some(Dialog::WriteRaft);
         let playing = run.playback.playing && !rests;
-        self.say_digest(digest);
-        self.moving.set(playing);
+        self.set_digest(digest);
+        self.animating.set(playing);
         if let Some(frames) = self.frames.as_ref().filter(|_| playing) {
             frames.wake();
         }
@@ -212,7 +205,7 @@ impl Component for App {
         let speed = playback.map_or(self.speed, |playback| playback.speed);
         let Options { embed, panels, .. } = &self.options;
         let covered = self.arrivals.covers();
-        let notices = if covered { self.notices_but_of_run() } else { self.notices.clone() };
+        let notices = if covered { self.page_notices() } else { self.notices.clone() };
         let notices = part(Notices { notices, on: self.on.clone() });
         let (above, notices) = if covered { (notices, Html::default()) } else { (Html::default(), notices) };
         html! {
@@ -222,28 +215,27 @@ impl Component for App {
                 data-playing={if playing { "true" } else { "false" }}
                 data-speed={text::speed_number(speed.millionths())}
             >
-                { match (&self.run, &self.under_way) {
+                { match (&self.run, &self.pending) {
                     (Some(run), _) => {
                         let dark = self.theme.as_ref().is_some_and(Theme::dark);
                         run.view(notices, dark, &self.options, self.loading)
                     },
                     (None, Some(ordered)) => html! {
-                        <>{ self.waiting.view(&ordered.order, &self.on) }<div class="notices">{ notices }</div></>
+                        <>{ self.empty_state.view(&ordered.order, &self.on) }<div class="notices">{ notices }</div></>
                     },
                     (None, None) => Html::default(),
                 } }
                 { self.dialogs() }
                 { self.arrivals.view(above) }
-                { self.arriving() }
+                { self.progress_bar() }
             </div>
         }
     }
 }
 
 impl App {
-    /// Says the digest of what is drawn; `None` from the moment on in which something else is going to be. Who finds one
-    /// finds all of that state.
-    fn say_digest(&mut self, digest: Option<String>) {
+    /// Sets `data-digest`. It is absent while a render is pending, so a test that finds it sees all of that state.
+    fn set_digest(&mut self, digest: Option<String>) {
         let Some(root) = self.root.cast::<Element>().filter(|_| self.digest != digest) else { return };
         match &digest {
             Some(digest) => root.set_attribute("data-digest", digest).ok(),
@@ -253,15 +245,15 @@ impl App {
     }
 }
 
-/// One type of future for all that takes its time: yew compiles its part anew for each.
-fn later_on<M: Into<AppMsg> + 'static>(ctx: &Context<App>, what: Pin<Box<dyn Future<Output = M>>>) {
+/// Boxed, because yew compiles `send_future` once for each type of future.
+fn spawn<M: Into<AppMsg> + 'static>(ctx: &Context<App>, what: Pin<Box<dyn Future<Output = M>>>) {
     ctx.link().send_future(async move { what.await.into() });
 }
 
-fn frames(on: &Callback<Msg>, moving: &Rc<Cell<bool>>) -> Option<AnimationLoop> {
-    let (on, moving) = (on.clone(), moving.clone());
+fn frames(on: &Callback<Msg>, animating: &Rc<Cell<bool>>) -> Option<AnimationLoop> {
+    let (on, animating) = (on.clone(), animating.clone());
     AnimationLoop::new(move |passed| {
         on.emit(Msg::Frame(passed));
-        if moving.get() { NextFrame::Frame } else { NextFrame::Rest }
+        if animating.get() { NextFrame::Frame } else { NextFrame::Rest }
     })
 }

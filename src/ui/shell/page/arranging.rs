@@ -1,4 +1,4 @@
-//! The dialog in which panels are hidden and moved.
+//! The *Panels* dialog: docks each panel at the side or at the bottom, or hides it.
 
 use crate::embed::{Dock, Layout, Panel};
 use crate::text::{self, Label};
@@ -7,10 +7,8 @@ use crate::ui::kit::elements::buttons::{Button, close_button};
 use crate::ui::kit::elements::part::Part;
 use yew::{Callback, Event, Html, html};
 
-/// The choice of a place for each panel.
 #[derive(PartialEq)]
 pub struct Arranging {
-    /// Where they stand now.
     pub layout: Layout,
     pub on: Callback<Msg>,
 }

@@ -13,9 +13,9 @@
 
 use super::arrivals::{inbox, traces};
 use super::dialogs::{self, Choices};
+use super::empty_state::EmptyState;
 use super::runs::{self, Stored};
 use super::tools::{Tools, closed, toolbox};
-use super::waiting::Waiting;
 use super::{opening, style_sheet, write_raft};
 use crate::browser::{self, Parcel};
 use crate::embed::Options;
@@ -47,7 +47,7 @@ pub struct Views {
     /// The runs that this browser keeps; the argument is the one that is open.
     pub stored: fn(Option<&RunId>) -> Rc<[Stored]>,
     /// Why no run is open, unless one is being opened. The page in whose frame this one stands is told.
-    pub closed: fn(&Waiting, &Callback<Msg>) -> Option<ScriptProblem>,
+    pub closed: fn(&EmptyState, &Callback<Msg>) -> Option<ScriptProblem>,
 }
 
 const VIEWS: Views = Views { tools: toolbox::tools, dialog: dialogs::dialog, stored: runs::stored, closed };

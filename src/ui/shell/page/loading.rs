@@ -1,4 +1,4 @@
-//! What stands in the place of a view whose code is still being loaded, or could not be.
+//! The placeholder of a lazily loaded view: a progress bar, or an error with a retry button.
 
 use crate::text::{self, Label, lessons, palette, write_raft};
 use crate::ui::kit::elements::Msg;
@@ -6,35 +6,29 @@ use crate::ui::kit::elements::buttons::{Button, close_button};
 use crate::ui::kit::elements::message::Dialog;
 use yew::{Callback, Html, html};
 
-/// How far the code of the views is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Loading {
-    /// It is on its way, or will be once the first picture is drawn.
+    /// Not requested yet.
     #[default]
     Waits,
-    /// It is asked for.
     Fetching,
-    /// It could not be fetched.
     Missing {
-        /// Whether because the host has a newer version of the page.
+        /// Whether the cause is a newer version on the web server.
         outdated: bool,
     },
 }
 
 impl Loading {
-    /// What is seen until it is there, with a button to try again if it does not come.
     pub fn view(self, on: &Callback<Msg>) -> Html {
         let Loading::Missing { outdated } = self else { return progress(text::FETCHING, (0, 0)) };
         let why = if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED };
         html! { <><p role="alert">{ why }</p>{ try_again(outdated, Msg::Fetch, on) }</> }
     }
 
-    /// The same in the place of a panel.
     pub fn panel(self, on: &Callback<Msg>) -> Html {
         html! { <div class="panel hint">{ self.view(on) }</div> }
     }
 
-    /// The same inside of a dialog.
     pub fn dialog(self, which: Dialog, on: &Callback<Msg>) -> Html {
         let title = match which {
             Dialog::Learn => lessons::LEARN,
@@ -55,13 +49,13 @@ impl Loading {
     }
 }
 
-/// What is being done, and how much of it, if that is known.
+/// A progress bar; indeterminate if `all` is 0.
 pub fn progress(doing: Label, (done, all): (u64, u64)) -> Html {
     let (max, value) = if all > 0 { (Some(all.to_string()), Some(done.to_string())) } else { (None, None) };
     html! { <><p role="status">{ doing }</p><progress {max} {value} aria-label={doing}></progress></> }
 }
 
-/// The button below why something is missing. A page that is older than its host's has to be loaded anew.
+/// The retry button. An outdated page has to be reloaded instead.
 pub fn try_again(outdated: bool, again: Msg, on: &Callback<Msg>) -> Html {
     let (word, msg) = if outdated { (text::RELOAD, Msg::Reload) } else { (text::TRY_AGAIN, again) };
     html! { <p class="choices">{ Button { class: "main", ..Button::new(word, msg) }.view(on) }</p> }

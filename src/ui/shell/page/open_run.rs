@@ -1,4 +1,4 @@
-//! The run that is open, and how it is looked at.
+//! The open run with its view state: playback, selection, layout, timeline and tools.
 
 mod actions;
 mod frame;
@@ -35,27 +35,26 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef};
 
-/// The run that is open.
 pub struct OpenRun {
     session: PageSession,
     pub playback: Playback,
     introduction: Option<Introduction>,
-    /// Whether there was one: the panels come in gently.
+    /// Whether an introduction has ended: the panels fade in then.
     introduced: bool,
     keeping: Keeping,
     painter: Option<Painter>,
     snapshot: Snapshot,
     narrator: Narrator,
-    /// How long ago the panels with many words were made, in milliseconds of real time.
+    /// Real milliseconds since the panels were refreshed.
     panels_age: f64,
     ring: Rc<Ring>,
-    /// How large messages are drawn.
+    /// The CSS transform that scales messages.
     scale: String,
     selection: Selection,
-    /// Why what is told came so, if somebody has asked.
+    /// The answer to *Why?*, while it is open.
     reason: Option<Reason>,
-    /// The entry under the pointer.
-    pointed: Option<(ServerId, Index)>,
+    /// The hovered log entry.
+    hovered: Option<(ServerId, Index)>,
     /// Whom commands go to; `None` for the leader.
     target: Option<ServerId>,
     last_command: LastCommand,
@@ -65,17 +64,15 @@ pub struct OpenRun {
     made_by: Option<Script>,
     /// `None` until the views are loaded.
     tools: Option<Box<dyn Tools>>,
-    /// Where the panels stand.
     pub layout: Layout,
     sizes: DockSizes,
-    /// Whether it has to be said anew how large the docks are.
-    unmeasured: bool,
-    /// The stage, and what tells its size.
+    /// Whether the resize handles have to measure the docks again.
+    docks_changed: bool,
     stage: NodeRef,
     measured: Option<Measured>,
-    /// The command line's field.
+    /// The command line's input.
     field: NodeRef,
-    /// Whether the run is open; shared with what its parts tell the page.
+    /// Shared with the callback of [`while_open`].
     open: Rc<Cell<bool>>,
     on: Callback<Msg>,
 }
@@ -86,9 +83,8 @@ impl Drop for OpenRun {
     }
 }
 
-/// What the parts of a run tell the page as long as that run is open. What comes later, as when something was fetched, would be taken
-/// for the next run: only what there is to say is still said.
-fn as_long_as(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
+/// A callback that drops messages once the run is closed: a late one would reach the next run. Notices still pass.
+fn while_open(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
     let open = open.clone();
     Callback::from(move |msg| {
         if open.get() || matches!(msg, Msg::Notice(_)) {
@@ -99,9 +95,9 @@ fn as_long_as(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
 
 /// The decision whose rule is shown.
 struct Reason {
-    /// The number of what happened.
+    /// The event's number.
     number: u64,
-    /// Whether time passed before it was shown.
+    /// Whether the run was playing before *Why?* paused it.
     played: bool,
 }
 
@@ -112,7 +108,6 @@ impl Reason {
 }
 
 impl OpenRun {
-    /// A run that has just been opened.
     pub fn new(
         mut session: PageSession,
         playing: bool,
@@ -126,7 +121,7 @@ impl OpenRun {
             session.flush();
         }
         let open = Rc::new(Cell::new(true));
-        let on = as_long_as(&open, on);
+        let on = while_open(&open, on);
         let (mut playback, mut selection) = (Playback { playing, speed }, Selection::Nothing);
         let mut arrival = session.take_arrival();
         let made_by = arrival.as_mut().and_then(|arrival| arrival.script.take());
@@ -154,7 +149,7 @@ impl OpenRun {
             scale: String::new(),
             selection,
             reason: None,
-            pointed: None,
+            hovered: None,
             target: None,
             last_command: LastCommand::Nothing,
             timeline,
@@ -163,7 +158,7 @@ impl OpenRun {
             tools: None,
             layout,
             sizes: DockSizes::default(),
-            unmeasured: true,
+            docks_changed: true,
             stage: NodeRef::default(),
             measured: None,
             field: NodeRef::default(),
@@ -174,32 +169,30 @@ impl OpenRun {
         run
     }
 
-    /// What there is to say about how it was opened.
     pub fn opening_notices(&self) -> impl Iterator<Item = String> {
         opening::notices(&self.session).into_iter().chain(opening::keeping_notice(&self.keeping))
     }
 
-    /// Gives the run its tools, and the script that was ordered with it. Once is enough.
+    /// Creates the tools, with the script that was ordered. A second call does nothing.
     pub fn set_tools(&mut self, views: Views, ordered: Option<Rc<ScriptStart>>) {
         if self.tools.is_some() {
             return;
         }
         let made_by = self.made_by.take();
         self.tools = Some(self.with(|context, _| (views.tools)(context, made_by, ordered)));
-        self.unmeasured = true;
-        self.look_again();
+        self.docks_changed = true;
+        self.refresh_now();
     }
 
-    /// Another language is spoken: everything is told again.
     pub fn retell(&mut self) {
-        self.snapshot.tell_again();
-        // It has named the messages.
+        self.snapshot.invalidate();
+        // It holds the messages' labels.
         self.painter = None;
         self.notify(RunEvent::LanguageChanged);
-        self.look_again();
+        self.refresh_now();
     }
 
-    /// Works on the run, with a function that tells the tools of an event.
+    /// Calls `act` with the run's context and a function that notifies the tools.
     fn with<T>(
         &mut self,
         act: impl FnOnce(&mut Context, &mut dyn FnMut(&mut Context, RunEvent) -> bool) -> T,
@@ -215,24 +208,21 @@ impl OpenRun {
         result
     }
 
-    /// What is shown from now on is not what came after what was shown.
+    /// Resets what assumes that time moves forward, after a seek or an undo.
     fn jumped(&mut self) {
         self.snapshot = Snapshot::new(self.session.world());
         self.narrator = Narrator::default();
-        self.look_again();
+        self.refresh_now();
     }
 
-    /// Tells the tools of an event, and returns their answer.
     pub fn notify(&mut self, event: RunEvent) -> bool {
         self.with(|context, notify| notify(context, event))
     }
 
-    /// What the tools show in a place.
     pub fn slot(&self, slot: Slot) -> Html {
         self.tools.as_ref().map(|tools| tools.view(slot, &self.on)).unwrap_or_default()
     }
 
-    /// How many servers it has.
     pub fn servers(&self) -> u8 {
         self.world().setup().servers
     }
@@ -244,7 +234,7 @@ impl OpenRun {
         wanted.then(|| self.world().digest().to_string())
     }
 
-    /// Why what is told came so, while somebody reads it.
+    /// The answer to *Why?*, as long as the run is paused at its event.
     fn reason(&self) -> Option<&Reason> {
         let still = !self.playback.playing;
         self.reason.as_ref().filter(|reason| still && reason.is_about(self.narrator.told()))
@@ -259,7 +249,6 @@ impl OpenRun {
         self.session.world()
     }
 
-    /// The page has been drawn.
     pub fn drawn(&mut self, root: &NodeRef) {
         self.prepare_painter(root);
         self.size_docks(root);

@@ -1,4 +1,4 @@
-//! Opening a run: what to ask for, and what the page says of how it went.
+//! Opening a run: which stored run an address or order means, and the notices about how that went.
 
 use crate::browser::{
     self, Area, Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun,
@@ -20,18 +20,15 @@ pub const SERVERS: u8 = 5;
 /// The largest seed that is drawn: short enough to be read out.
 const SEEDS: u64 = 1_000_000;
 
-/// What is to be opened.
 pub enum Start {
     /// A run of this browser, or a new one.
     Request(Request),
     /// A new run in the place of the one that has its name.
     Anew {
         run: RunId,
-        /// Where it is kept.
         area: Area,
-        /// What the new one is made from.
         setup: Setup,
-        /// Whether no later visit to the page itself begins with it.
+        /// Whether it belongs to an embedded frame, so that a plain visit does not resume it.
         own: bool,
     },
     /// A run that another tab had open.
@@ -82,24 +79,22 @@ fn own(options: &Options) -> Option<RunChoice> {
     }
 }
 
-/// A run that this browser keeps.
 pub fn named(run: RunId, servers: u8) -> Start {
     Start::Request(Request { which: RunChoice::Named(run), setup: Setup::new(another_seed(), servers) })
 }
 
-/// What a new run is made from that nobody has chosen anything for.
+/// The default setup.
 pub fn usual(seed: u64) -> Setup {
     Setup::new(seed, SERVERS)
 }
 
-/// A seed at random.
 pub fn another_seed() -> u64 {
     browser::random::seed().unwrap_or_default() % SEEDS
 }
 
 /// Opens a run. A new one is taken to the place in time `at` before anybody sees it.
 pub async fn open(start: Start, at: Option<Micros>, goes_on: ProgressCallback) -> Opened {
-    let heard = Rc::clone(&goes_on);
+    let progress = Rc::clone(&goes_on);
     let mut opened = match start {
         Start::Request(request) => browser::open(request, goes_on).await,
         Start::Anew { run, area, setup, own } => browser::anew(run, area, setup, own, goes_on).await,
@@ -109,12 +104,12 @@ pub async fn open(start: Start, at: Option<Micros>, goes_on: ProgressCallback) -
         Start::Disks(run) => run.start_from_disks(goes_on).await,
     };
     if let (Opened::Ready(session), Some(at)) = (&mut opened, at) {
-        browser::go_ahead(session, at, heard).await;
+        browser::go_ahead(session, at, progress).await;
     }
     opened
 }
 
-/// A part of the page could not be fetched: it may belong to an older version than the host has.
+/// After a failed fetch: checks whether the web server has a newer version.
 pub async fn find_out_why(on: &Callback<Msg>) {
     if browser::is_outdated().await {
         on.emit(Msg::Outdated);
@@ -133,7 +128,6 @@ pub fn skip_the_wait(session: &mut PageSession, lead: Micros) {
     session.advance(skipped as f64 / 1e6, browser::Pace::FASTEST);
 }
 
-/// What there is to say about how a run was opened that is not new.
 pub fn notices(session: &PageSession) -> Vec<String> {
     opening_notice(session).into_iter().chain(refused_notice(session.world())).collect()
 }
@@ -157,7 +151,7 @@ fn refused_notice(world: &World) -> Option<String> {
     (!servers.is_empty()).then(|| text::refused_disks(servers))
 }
 
-/// Why a run is not saved, in a sentence; nothing when it is, or was not meant to be.
+/// Why a run is not saved; `None` if it is, or was not meant to be.
 pub fn keeping_notice(keeping: &Keeping) -> Option<String> {
     match keeping {
         Keeping::Saved | Keeping::Memory(WhyMemory::Asked | WhyMemory::Shared) => None,
@@ -169,7 +163,7 @@ pub fn keeping_notice(keeping: &Keeping) -> Option<String> {
     }
 }
 
-/// Whether the run is saved, in a few words.
+/// The header's label.
 pub fn keeping_words(keeping: &Keeping) -> Label {
     match keeping {
         Keeping::Saved => text::SAVED_RUN,

@@ -1,4 +1,4 @@
-//! What stands beside the cluster: panels, dialogs, scripts, the page around this one. All of it is loaded after the first picture.
+//! The tools of a run: panels, dialogs, scripts and the host page. They are loaded after the first picture.
 
 mod embedding;
 mod first_things;
@@ -30,7 +30,7 @@ use yew::{Callback, Html};
 
 /// Keeps the code of the [`toolbox`] out of the first program: a direct call would bring it along.
 pub trait Tools {
-    /// Returns what the event says; `false` where it says nothing.
+    /// Returns the answer that [`RunEvent`] describes, else `false`.
     fn handle(&mut self, context: &mut Context, event: RunEvent) -> bool;
 
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html;
@@ -39,7 +39,6 @@ pub trait Tools {
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
 }
 
-/// What the open run tells its tools.
 #[derive(Clone, Copy)]
 pub enum RunEvent<'a> {
     /// So many milliseconds are about to pass. `true` if a script, the presenter or the host page has let them pass.
@@ -59,7 +58,7 @@ pub enum RunEvent<'a> {
     Message(&'a ToolMsg),
     /// The world may have changed.
     Changed,
-    /// A frame that is not drawn anew moves what moves.
+    /// An animation frame without a render.
     Paint,
     LanguageChanged,
     /// A dialog opens, or none is open.

@@ -1,6 +1,6 @@
-//! Loading the views, and what becomes of the page if they do not come.
+//! Lazy loading of the views: when it starts, and what the page does if it fails.
 
-use super::{App, AppMsg, later_on};
+use super::{App, AppMsg, spawn};
 use crate::browser;
 use crate::text;
 use crate::ui::kit::elements::Msg;
@@ -25,7 +25,7 @@ impl App {
         if lazy::views().is_none() && self.loading != Loading::Fetching {
             self.loading = Loading::Fetching;
             let on = self.on.clone();
-            later_on(ctx, Box::pin(async move { AppMsg::Loaded(lazy::load(&on).await) }));
+            spawn(ctx, Box::pin(async move { AppMsg::Loaded(lazy::load(&on).await) }));
         }
     }
 
@@ -35,7 +35,7 @@ impl App {
             return self.load(ctx);
         }
         let frames = if self.run.is_some() { MOST_FRAMES } else { 1 };
-        later_on(
+        spawn(
             ctx,
             Box::pin(async move {
                 for _ in 0..frames {
@@ -49,7 +49,6 @@ impl App {
         );
     }
 
-    /// The views have come, or not.
     pub(super) fn loaded(&mut self, views: Option<Views>) {
         let Some(views) = views else {
             self.loading = Loading::Missing { outdated: self.outdated };
@@ -64,28 +63,28 @@ impl App {
         if let Some(run) = &mut self.run {
             run.set_tools(views, None);
         }
-        self.fill();
+        self.fill_dialog();
     }
 
-    /// The calls of the page around this one are refused, and the next one tries again.
+    /// Refuses the host page's waiting calls. Its next call retries the load.
     fn refuse_calls(&mut self) {
         let why = if self.outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED };
         browser::cannot_answer(&why.to_string());
         let on = self.on.clone();
-        let again = match (&self.run, &self.under_way) {
-            (None, Some(under_way)) => under_way.order.again().into(),
+        let again = match (&self.run, &self.pending) {
+            (None, Some(pending)) => pending.order.again().into(),
             _ => Msg::Fetch,
         };
         let Some(window) = web_sys::window() else { return };
         self.next_call = Some(EventListener::once(&window, "message", move |_| on.emit(again)));
     }
 
-    /// A run is open, or the views have come: the dialog can be filled once both are there.
-    pub(super) fn fill(&mut self) {
+    /// Fills the dialog once both the run and the views are there.
+    pub(super) fn fill_dialog(&mut self) {
         // At once: a run without this note is taken for one of an earlier version.
         self.run.as_ref().and_then(OpenRun::name).into_iter().for_each(browser::note_use);
         if lazy::views().is_some() {
-            self.filled = self.dialog.is_some();
+            self.dialog_filled = self.dialog.is_some();
             self.prepare_dialog();
         }
     }

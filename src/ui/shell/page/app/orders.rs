@@ -1,9 +1,8 @@
-//! Which run is open, and the order for the next one.
+//! Opening a run: the pending order and its result.
 //!
-//! There is one order at a time. What shall happen with the run stays with it until the run is there. An order that comes later
-//! takes its place, and whatever is still fetched for the earlier one is not wanted when it comes.
+//! One order is pending at a time. A later order cancels it, and the result of its fetch is ignored.
 
-use super::{App, AppMsg, later_on};
+use super::{App, AppMsg, spawn};
 use crate::browser::{Area, Opened, PageSession};
 use crate::run::OpenResult;
 use crate::text::{self, Label};
@@ -13,38 +12,36 @@ use crate::ui::kit::elements::message::ScriptProblem;
 use crate::ui::kit::elements::order::{
     Access, Fetching, Order, OrderOptions, OrderResult, Outcome, RunSource, Ticket,
 };
+use crate::ui::shell::page::empty_state::EmptyState;
 use crate::ui::shell::page::open_run::OpenRun;
 use crate::ui::shell::page::opening::{self, Start};
-use crate::ui::shell::page::waiting::Waiting;
 use crate::ui::shell::page::{lazy, loading};
 use yew::{AttrValue, Context, Html, html};
 
-/// An order that is being carried out, or could not be.
-pub(super) struct UnderWay {
+pub(super) struct PendingOrder {
     pub(super) order: Order,
     ticket: Ticket,
-    /// How far a link or file is.
+    /// The progress of reading a link or file: label, done and total.
     progress: Option<(Label, (u64, u64))>,
 }
 
 impl App {
-    /// Takes an order. Whoever has given the one before is told that it is dropped.
+    /// Replaces the pending order, whose sender gets [`Outcome::Replaced`].
     pub(super) fn order(&mut self, ctx: &Context<App>, order: Order) {
-        let under_way = UnderWay { order, ticket: self.ticket.next(), progress: None };
-        if let Some(mut before) = self.under_way.replace(under_way) {
+        let pending = PendingOrder { order, ticket: self.ticket.next(), progress: None };
+        if let Some(mut before) = self.pending.replace(pending) {
             before.order.options.tell(Outcome::Replaced);
         }
-        self.carry_out(ctx);
+        self.open_pending(ctx);
     }
 
-    /// Opens the run that is ordered.
-    fn carry_out(&mut self, ctx: &Context<App>) {
-        let Some(UnderWay { order, ticket, .. }) = &mut self.under_way else { return };
+    fn open_pending(&mut self, ctx: &Context<App>) {
+        let Some(PendingOrder { order, ticket, .. }) = &mut self.pending else { return };
         let ticket = ticket.clone();
         let mut at = None;
         let start = match order.source.clone() {
-            RunSource::Nothing => return self.nothing_came(ctx, &[]),
-            RunSource::Fetched(fetch) => return carry_on(ctx, ticket.clone(), fetch.begin(ticket)),
+            RunSource::Nothing => return self.open_nothing(ctx, &[]),
+            RunSource::Fetched(fetch) => return await_order(ctx, ticket.clone(), fetch.begin(ticket)),
             what @ (RunSource::Link | RunSource::File) => {
                 order.options.plays = self.run.is_some() || !self.options.paused;
                 let open = if matches!(what, RunSource::Link) {
@@ -52,14 +49,14 @@ impl App {
                 } else {
                     self.arrivals.file(ticket.clone())
                 };
-                return carry_on(ctx, ticket, open);
+                return await_order(ctx, ticket, open);
             }
             RunSource::Visit => {
                 let options = &mut order.options;
                 (options.plays, options.introduces) =
                     (!self.options.paused, opening::is_plain(&self.options));
                 if self.options.script.is_some() {
-                    return carry_on(ctx, ticket, lazy::addressed(self.options.clone(), self.on.clone()));
+                    return await_order(ctx, ticket, lazy::addressed(self.options.clone(), self.on.clone()));
                 }
                 at = self.options.at;
                 opening::first(&self.options)
@@ -83,76 +80,74 @@ impl App {
         }
         self.close();
         let goes_on = ticket.goes_on(text::OPENING, &self.on);
-        carry_on(
+        await_order(
             ctx,
             ticket,
             Box::pin(async move { OrderResult::Opened(opening::open(start, at, goes_on).await) }),
         );
     }
 
-    /// Something has come of the order.
-    pub(super) fn came(&mut self, ctx: &Context<App>, came: OrderResult) {
-        match came {
+    pub(super) fn continue_order(&mut self, ctx: &Context<App>, result: OrderResult) {
+        match result {
             OrderResult::Order(next) => {
-                if let Some(UnderWay { order, progress, .. }) = &mut self.under_way {
+                if let Some(PendingOrder { order, progress, .. }) = &mut self.pending {
                     let reply = order.options.reply.take();
                     *order = next;
                     (order.options.reply, *progress) = (reply, None);
                 }
-                self.carry_out(ctx);
+                self.open_pending(ctx);
             }
             OrderResult::Opened(opened) => {
                 self.opened(opened);
                 self.load_soon(ctx);
                 self.wait_for_other_tab(ctx);
             }
-            OrderResult::Nothing(wrong) => self.nothing_came(ctx, &wrong),
+            OrderResult::Nothing(problems) => self.open_nothing(ctx, &problems),
             OrderResult::NotFetched if self.run.is_none() => {
-                self.waiting = Waiting::NotFetched { outdated: self.outdated };
-                self.under_way.iter_mut().for_each(|under_way| under_way.progress = None);
+                self.empty_state = EmptyState::NotFetched { outdated: self.outdated };
+                self.pending.iter_mut().for_each(|pending| pending.progress = None);
                 self.load(ctx);
             }
             OrderResult::NotFetched => {
-                self.under_way = None;
+                self.pending = None;
                 self.not_fetched(text::LATER_NOT_FETCHED);
             }
         }
     }
 
-    /// The run that is open stays. Where there is none, the visit begins as if nothing had been ordered.
-    fn nothing_came(&mut self, ctx: &Context<App>, wrong: &[ScriptProblem]) {
-        let visits = self
-            .under_way
-            .as_ref()
-            .is_some_and(|under_way| matches!(under_way.order.source, RunSource::Visit));
+    /// The open run stays. If there is none, the page falls back to a plain visit.
+    fn open_nothing(&mut self, ctx: &Context<App>, problems: &[ScriptProblem]) {
+        let visits =
+            self.pending.as_ref().is_some_and(|pending| matches!(pending.order.source, RunSource::Visit));
         if self.run.is_none() && visits {
-            self.waiting = Waiting::Unscripted(wrong.to_vec());
+            self.empty_state = EmptyState::ScriptErrors(problems.to_vec());
             return;
         }
-        wrong.iter().for_each(|wrong| self.notice(wrong.sentence.clone()));
-        if let (Some(UnderWay { mut order, .. }), Some(wrong)) = (self.under_way.take(), wrong.first()) {
-            order.options.tell(Outcome::Failed(wrong));
+        problems.iter().for_each(|problem| self.notice(problem.sentence.clone()));
+        if let (Some(PendingOrder { mut order, .. }), Some(problem)) = (self.pending.take(), problems.first())
+        {
+            order.options.tell(Outcome::Failed(problem));
         }
         if self.run.is_none() {
             self.order(ctx, Order::of(RunSource::Visit));
         }
     }
 
-    /// So much of so much is done of the order; `false` if that is not to be seen.
+    /// Updates the progress bar; `false` if the order was cancelled.
     pub(super) fn progress(&mut self, ticket: &Ticket, doing: Label, (done, all): (u64, u64)) -> bool {
-        let Some(under_way) = self.under_way.as_mut().filter(|_| ticket.is_wanted()) else { return false };
-        match under_way.order.source {
+        let Some(pending) = self.pending.as_mut().filter(|_| ticket.is_wanted()) else { return false };
+        match pending.order.source {
             RunSource::Link | RunSource::File | RunSource::Fetched(_) => {
-                under_way.progress = Some((doing, (done, all)))
+                pending.progress = Some((doing, (done, all)))
             }
-            _ => self.waiting = Waiting::Opening { done, all },
+            _ => self.empty_state = EmptyState::Opening { done, all },
         }
         true
     }
 
-    /// How far the link or file is that has come, over the page; nothing else can be seen of it.
-    pub(super) fn arriving(&self) -> Html {
-        let progress = self.under_way.as_ref().and_then(|under_way| under_way.progress);
+    /// The progress bar over the page while a link or file is read.
+    pub(super) fn progress_bar(&self) -> Html {
+        let progress = self.pending.as_ref().and_then(|pending| pending.progress);
         let Some((doing, done)) = progress else { return Html::default() };
         html! {
             <div class="arriving">
@@ -164,18 +159,18 @@ impl App {
 
     fn opened(&mut self, opened: Opened) {
         match opened {
-            Opened::Ready(session) => self.take_up(*session),
-            Opened::Elsewhere(elsewhere) => self.waiting = Waiting::Elsewhere(elsewhere),
-            Opened::Unreadable(run) => self.waiting = Waiting::Unreadable(run),
-            Opened::Impossible(error) => self.waiting = Waiting::Impossible(error),
+            Opened::Ready(session) => self.set_run(*session),
+            Opened::Elsewhere(elsewhere) => self.empty_state = EmptyState::Elsewhere(elsewhere),
+            Opened::Unreadable(run) => self.empty_state = EmptyState::Unreadable(run),
+            Opened::Impossible(error) => self.empty_state = EmptyState::Impossible(error),
             // Nobody wants to know.
             Opened::Stopped => {}
         }
     }
 
-    /// The run that was ordered takes the place of the one that is open, and what was to happen with it does.
-    fn take_up(&mut self, session: PageSession) {
-        let Some(UnderWay { order, .. }) = self.under_way.take() else { return };
+    /// Replaces the open run, and starts the order's script or introduction.
+    fn set_run(&mut self, session: PageSession) {
+        let Some(PendingOrder { order, .. }) = self.pending.take() else { return };
         let OrderOptions { plays, introduces, script, reply } = order.options;
         if self.run.is_some() {
             self.dialog = None;
@@ -192,44 +187,43 @@ impl App {
         if introduces {
             run.introduce();
         }
-        self.said_of_run = run.opening_notices().map(AttrValue::from).collect();
-        for notice in self.said_of_run.clone() {
+        self.run_notices = run.opening_notices().map(AttrValue::from).collect();
+        for notice in self.run_notices.clone() {
             self.notice(notice);
         }
         if let Some(reply) = reply {
             reply(Outcome::Open(run.world()));
         }
         self.run = Some(run);
-        self.fill();
+        self.fill_dialog();
     }
 
-    /// Puts the run that is open aside, saved as far as it has come. Speed and panels stay as they are.
+    /// Saves and closes the open run. Speed and layout stay.
     fn close(&mut self) {
         if let Some(mut run) = self.run.take() {
             self.speed = run.playback.speed;
             self.layout = run.usual_layout();
             run.react(Msg::Leave);
-            self.notices = self.notices_but_of_run();
-            self.said_of_run.clear();
+            self.notices = self.page_notices();
+            self.run_notices.clear();
         }
-        self.moving.set(false);
-        self.waiting = Waiting::default();
+        self.animating.set(false);
+        self.empty_state = EmptyState::default();
     }
 
-    /// A page whose run is open in another tab goes on with it when that is closed.
+    /// Waits until the other tab releases the run, and opens it then.
     pub(super) fn wait_for_other_tab(&self, ctx: &Context<App>) {
-        if let (Waiting::Elsewhere(elsewhere), Some(UnderWay { ticket, .. })) =
-            (&self.waiting, &self.under_way)
+        if let (EmptyState::Elsewhere(elsewhere), Some(PendingOrder { ticket, .. })) =
+            (&self.empty_state, &self.pending)
         {
             let (elsewhere, ticket) = (elsewhere.clone(), ticket.clone());
-            later_on(ctx, Box::pin(async move { AppMsg::Free(ticket, elsewhere.is_free().await) }));
+            spawn(ctx, Box::pin(async move { AppMsg::Free(ticket, elsewhere.is_free().await) }));
         }
     }
 
-    /// The other tab has given the run back, or not yet.
     pub(super) fn free(&mut self, ctx: &Context<App>, free: bool) {
-        match (&self.waiting, &self.under_way) {
-            (Waiting::Elsewhere(elsewhere), Some(UnderWay { order, .. })) if free => {
+        match (&self.empty_state, &self.pending) {
+            (EmptyState::Elsewhere(elsewhere), Some(PendingOrder { order, .. })) if free => {
                 let order = order.instead(RunSource::Elsewhere(elsewhere.clone(), Access::Itself));
                 self.order(ctx, order);
             }
@@ -238,7 +232,6 @@ impl App {
     }
 }
 
-/// Goes on with an order once something has come of it.
-fn carry_on(ctx: &Context<App>, ticket: Ticket, fetching: Fetching) {
-    later_on(ctx, Box::pin(async move { AppMsg::OrderResult(ticket, fetching.await) }));
+fn await_order(ctx: &Context<App>, ticket: Ticket, fetching: Fetching) {
+    spawn(ctx, Box::pin(async move { AppMsg::OrderResult(ticket, fetching.await) }));
 }

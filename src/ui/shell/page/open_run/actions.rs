@@ -1,4 +1,4 @@
-//! What each message does to the run.
+//! The open run's update function: actions, commands, playback, selection and keyboard shortcuts.
 
 use super::last_command::{LastCommand, NotTaken, refused};
 use super::{OpenRun, Reason};
@@ -22,7 +22,7 @@ use crate::ui::stage::narration::is_worth_telling;
 const QUIET: Micros = Micros::from_millis(300);
 
 impl OpenRun {
-    /// Reacts; `true` if the page has to be drawn again.
+    /// Returns whether the page has to be rendered again.
     pub fn react(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Frame(passed) => return self.frame(passed),
@@ -30,8 +30,8 @@ impl OpenRun {
                 self.session.save();
                 return false;
             }
-            Msg::Point(pointed) => {
-                return std::mem::replace(&mut self.pointed, pointed) != pointed;
+            Msg::Point(hovered) => {
+                return std::mem::replace(&mut self.hovered, hovered) != hovered;
             }
             Msg::StageSize(width, height) => return self.arrange(width, height),
             Msg::Act(action) => self.act(action),
@@ -59,31 +59,31 @@ impl OpenRun {
             _ => return false,
         }
         self.session.flush();
-        self.look_again();
+        self.refresh_now();
         true
     }
 
-    /// Looks at everything at once, however young it is.
-    pub fn look_again(&mut self) {
+    /// Refreshes all panels now, without the throttle.
+    pub fn refresh_now(&mut self) {
         self.panels_age = f64::INFINITY;
         self.look(0.0);
     }
 
     fn rearrange(&mut self, layout: Layout) {
         self.layout = layout;
-        self.unmeasured = true;
+        self.docks_changed = true;
     }
 
     fn tool(&mut self, msg: &ToolMsg) -> bool {
         let changed = self.notify(RunEvent::Message(msg));
         if changed {
             self.session.flush();
-            self.look_again();
+            self.refresh_now();
         }
         changed
     }
 
-    /// Does something to the world, and says so if it is not possible.
+    /// Applies an action, or shows a notice why it was refused.
     pub(super) fn act(&mut self, action: Action) {
         if let Err(not_possible) = self.try_to(action) {
             self.on.emit(Msg::Notice(refused(&not_possible)));
@@ -105,7 +105,7 @@ impl OpenRun {
         }
     }
 
-    /// Time stops for a reason while it is read.
+    /// Toggles the answer to *Why?*. The run pauses while it is open.
     fn ask_why(&mut self) {
         if let Some(shown) = self.reason.take().filter(|shown| shown.is_about(self.narrator.told())) {
             self.playback.playing |= shown.played;
@@ -116,21 +116,21 @@ impl OpenRun {
         }
     }
 
-    /// On to the next event; `false` if nothing comes by itself any more.
+    /// Steps to the next event; `false` if the run stops there.
     fn step(&mut self) -> bool {
         self.playback.playing = false;
         self.with(|context, notify| tools::step(context, notify))
     }
 
-    /// On to the next event that is worth telling, or over the heartbeats of an election timeout where there is none.
+    /// Steps to the next narrated event, or by one election timeout if there is none.
     fn step_on(&mut self) {
         let end = self.world().now().plus(QUIET);
         loop {
             let before = self.world();
-            let (heard, place) = (before.happened(), Place::of(before));
+            let (events_before, place) = (before.happened(), Place::of(before));
             let goes_on = self.step();
             let world = self.world();
-            let told = world.since(heard).any(|happening| is_worth_telling(&happening.what));
+            let told = world.since(events_before).any(|happening| is_worth_telling(&happening.what));
             if !goes_on || told || Place::of(world) == place {
                 break;
             }

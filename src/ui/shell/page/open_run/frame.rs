@@ -1,4 +1,4 @@
-//! The animation frame of the run that is open: time passes, and what moves is drawn.
+//! One animation frame: advances the simulation, refreshes panels and paints messages and timers.
 
 use super::OpenRun;
 use crate::run::Pace;
@@ -13,33 +13,33 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;
 
-/// How often the clock and panels with many words are made anew while the world runs, in milliseconds: nobody reads faster.
+/// Throttles the clock and the panels while the run plays, in milliseconds: nobody reads faster.
 const PANELS_EVERY: f64 = 120.0;
 
-/// How much virtual time passes at most before somebody listens, in milliseconds: a world soon forgets what happened, and
-/// a fast frame that comes late has a second of it.
+/// The longest slice of virtual time, in milliseconds. The world keeps only recent events, and a late frame at a high
+/// speed has a second of them.
 const HEAR_EVERY: f64 = 100.0;
 
 impl OpenRun {
-    /// Time passes; `true` if something besides the moving parts has changed.
+    /// Returns whether more than the animation has changed.
     pub(super) fn frame(&mut self, passed: f64) -> bool {
         if !self.playback.playing {
             return false;
         }
-        let said = self.sentence();
+        let card = self.sentence();
         let passed = self.paced(passed.min(Pace::LONGEST_FRAME_MS));
         self.advance(passed);
-        self.look_for_next();
+        self.check_introduction();
         self.session.flush();
         // The buttons show it, too, when the run has stopped in this frame.
-        let changed = self.look(passed) || self.sentence() != said || !self.playback.playing;
+        let changed = self.look(passed) || self.sentence() != card || !self.playback.playing;
         if !changed {
             self.paint();
         }
         changed
     }
 
-    /// Lets the virtual time pass that belongs to so many milliseconds.
+    /// Advances by `passed` milliseconds of real time.
     pub(super) fn advance(&mut self, passed: f64) {
         let fast = f64::from(self.playback.speed.millionths()) / 1e6;
         let slices = (passed * fast / HEAR_EVERY).ceil().max(1.0);
@@ -52,7 +52,7 @@ impl OpenRun {
         }
     }
 
-    /// Looks at the world after it may have changed; `true` if what the page shows of it has.
+    /// Refreshes the view models; `true` if one has changed.
     pub(super) fn look(&mut self, passed: f64) -> bool {
         let world = self.session.world();
         self.narrator.listen(passed, self.playback.playing, world.notable());
@@ -72,7 +72,7 @@ impl OpenRun {
         changed
     }
 
-    /// A run that was saved may not be any more: the user is told once.
+    /// Shows a notice, once, when the run is no longer saved.
     fn check_keeping(&mut self) {
         let keeping = self.session.keeping();
         if self.keeping != keeping {
@@ -83,7 +83,7 @@ impl OpenRun {
         }
     }
 
-    /// Moves what moves to where it is now.
+    /// Moves messages, timers and the clock without a render.
     pub(super) fn paint(&mut self) {
         self.notify(RunEvent::Paint);
         let selected = match self.selection {
@@ -101,7 +101,7 @@ impl OpenRun {
         }
     }
 
-    /// Finds the elements that move, once they are drawn.
+    /// Finds the animated elements after the first render.
     pub(super) fn prepare_painter(&mut self, root: &NodeRef) {
         if self.painter.is_some() {
             return;
@@ -115,18 +115,17 @@ impl OpenRun {
         }
     }
 
-    /// Makes the docks as large as they are wanted, once they are drawn.
     pub(super) fn size_docks(&mut self, root: &NodeRef) {
         let Some(page) = root.cast::<Element>() else { return };
         self.sizes.apply(&page, &self.layout);
-        if std::mem::take(&mut self.unmeasured) {
+        if std::mem::take(&mut self.docks_changed) {
             resize_handle::measure(&page);
         }
     }
 
-    /// Arranges the ring on a stage of this size.
+    /// Lays out the ring; `true` if it has changed.
     pub(super) fn arrange(&mut self, width: f64, height: f64) -> bool {
-        self.unmeasured = true;
+        self.docks_changed = true;
         let ring = Ring::new(self.world().members().len(), width, height);
         let changed = *self.ring != ring;
         if changed {

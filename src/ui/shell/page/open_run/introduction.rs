@@ -1,4 +1,4 @@
-//! The introduction of a first visit, in the run that is open.
+//! The introduction (onboarding) of a first visit: how it drives the open run, and its card.
 
 use super::OpenRun;
 use crate::embed::Layout;
@@ -20,22 +20,22 @@ use yew::{Callback, Html, html};
 
 pub struct Introduction {
     minute: FirstMinute,
-    /// The moments before, each with when it was told.
+    /// The earlier moments with their times, for *Back*.
     before: Vec<(Moment, Micros)>,
-    /// When the present one was.
+    /// The time of the current moment.
     since: Micros,
-    /// Whether the command is lost when the leader crashes, as somebody has said.
+    /// The reader's answer: whether the command is lost when the leader crashes.
     guess: Option<bool>,
-    /// Whether nothing moves while somebody reads.
+    /// `prefers-reduced-motion`: nothing moves while a card is read.
     calm: bool,
-    /// Where the panels stand after it. They leave it the room that they usually have.
+    /// The layout to restore at its end.
     layout: Layout,
 }
 
 /// How long time passes at most until the next moment, in milliseconds of virtual time.
 const LONGEST_WAIT: u32 = 3_000;
 
-/// What begins the introduction with a new run.
+/// The message that restarts the introduction in a new run.
 pub fn again() -> Msg {
     let setup = opening::usual(opening::another_seed());
     let options = OrderOptions { introduces: true, ..OrderOptions::default() };
@@ -58,17 +58,16 @@ impl OpenRun {
         });
     }
 
-    /// Where the panels stand, during the introduction also: after it.
+    /// The user's layout, also while the introduction hides it.
     pub fn usual_layout(&self) -> Layout {
         self.introduction.as_ref().map_or(self.layout, |introduction| introduction.layout)
     }
 
-    /// Whether there is one now.
     pub fn introduces(&self) -> bool {
         self.introduction.is_some()
     }
 
-    /// What the page is called in its style sheet because of it.
+    /// The page's CSS class.
     pub fn introduction_class(&self) -> Option<&'static str> {
         if self.introduces() { Some("introducing") } else { self.introduced.then_some("introduced") }
     }
@@ -103,7 +102,7 @@ impl OpenRun {
         }
     }
 
-    /// Somebody wants to go on: to what has happened since, or to what comes next, which comes sooner then.
+    /// *Next*: shows the next moment, and fast-forwards to it if needed.
     pub(super) fn go_on(&mut self) {
         let Some(Introduction { minute, .. }) = &mut self.introduction else { return };
         self.playback.playing = true;
@@ -111,12 +110,11 @@ impl OpenRun {
             return;
         }
         let known = !minute.hurry();
-        if !self.lead_on(false) && known {
+        if !self.next_moment(false) && known {
             self.hurry();
         }
     }
 
-    /// Somebody has said whether the command is lost.
     pub(super) fn guess(&mut self, lost: bool) {
         if let Some(introduction) = self.introduction.as_mut().filter(|it| !it.minute.is_unseen()) {
             introduction.guess = Some(lost);
@@ -124,9 +122,8 @@ impl OpenRun {
         }
     }
 
-    /// Tells the next moment, `by_itself` or because somebody wants to go on, or does what it needs; `false` if time has to pass
-    /// first.
-    fn lead_on(&mut self, by_itself: bool) -> bool {
+    /// Shows the next moment, or does the action that leads to it; `false` if time has to pass first.
+    fn next_moment(&mut self, by_itself: bool) -> bool {
         let (world, past) = (self.session.world(), self.session.is_past());
         let Some(introduction) = &mut self.introduction else { return false };
         let from = introduction.minute.moment();
@@ -145,19 +142,17 @@ impl OpenRun {
         true
     }
 
-    /// Lets time pass until the next moment.
     fn hurry(&mut self) {
         let millisecond = 1e6 / f64::from(self.playback.speed.millionths());
         for _ in 0..LONGEST_WAIT {
             self.advance(millisecond);
-            self.look_for_next();
-            if self.lead_on(false) {
+            self.check_introduction();
+            if self.next_moment(false) {
                 return;
             }
         }
     }
 
-    /// Shows the moment before again.
     pub(super) fn go_back(&mut self) {
         let Some(introduction) = &mut self.introduction else { return };
         let Some((moment, at)) = introduction.before.pop() else { return };
@@ -166,8 +161,8 @@ impl OpenRun {
         self.playback.playing = true;
     }
 
-    /// Whether something has happened that is told next.
-    pub(super) fn look_for_next(&mut self) {
+    /// Checks whether the next moment has come.
+    pub(super) fn check_introduction(&mut self) {
         if let Some(introduction) = &mut self.introduction {
             introduction.minute.look(self.session.world());
         }
@@ -177,7 +172,7 @@ impl OpenRun {
     pub(super) fn paced(&mut self, passed: f64) -> f64 {
         let Some(Introduction { minute, calm, .. }) = &mut self.introduction else { return passed };
         let speed = match minute.pass(passed, self.session.world(), *calm) {
-            Pace::GoOn if self.lead_on(true) => 0,
+            Pace::GoOn if self.next_moment(true) => 0,
             Pace::GoOn => FOLLOWED_BY_EYE,
             Pace::Pass(speed) => speed,
         };
@@ -190,7 +185,6 @@ impl OpenRun {
         Some((request.server, request.entry.index))
     }
 
-    /// What the introduction says now.
     pub(super) fn sentence(&self) -> Option<IntroductionCard> {
         let Introduction { minute, before, guess, .. } = self.introduction.as_ref()?;
         let on = self.on.clone();
@@ -212,7 +206,6 @@ impl OpenRun {
     }
 }
 
-/// What the introduction says, and the buttons that lead through it.
 #[derive(PartialEq)]
 pub struct IntroductionCard {
     moment: Moment,

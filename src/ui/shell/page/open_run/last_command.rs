@@ -1,4 +1,4 @@
-//! What was asked of the cluster last, and what came of it.
+//! The status line below the command line: the last command and its result.
 
 use crate::kv::ParseError;
 use crate::run::Refused;
@@ -6,28 +6,20 @@ use crate::sim::{RequestId, World};
 use crate::text::{self, CommandState};
 use crate::ui::shell::page::command_line::Answer;
 
-/// The last command that was given to the cluster.
 pub enum LastCommand {
-    /// There is none.
     Nothing,
-    /// It was not taken. The sentence is made when it is shown, perhaps in another language by then.
+    /// Its sentence is made when it is shown: the language may have changed by then.
     Not(NotTaken),
-    /// A leader has it.
     Request(RequestId),
 }
 
-/// Why a command was not taken.
 pub enum NotTaken {
-    /// It is none.
     NoCommand(ParseError),
-    /// Nobody was there to take this command.
     NoLeader(String),
-    /// The server did not take this command.
     Refused(String, Refused),
 }
 
 impl LastCommand {
-    /// What there is to say of it now.
     pub fn answer(&self, world: &World) -> Option<Answer> {
         let (standing, sentence) = match self {
             LastCommand::Nothing => return None,
@@ -45,7 +37,6 @@ impl LastCommand {
     }
 }
 
-/// Why something was not possible.
 pub fn refused(refused: &Refused) -> String {
     match refused {
         Refused::Action(error) => text::refused(error),

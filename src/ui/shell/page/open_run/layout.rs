@@ -1,7 +1,7 @@
-//! Where the parts of the page stand.
+//! The page's layout: header, notices, narration, stage, docks, timeline and controls.
 
 use super::OpenRun;
-use crate::embed::{self, Dock, Options, Panel, ScriptSource};
+use crate::embed::{self, Dock, Options, Panel};
 use crate::raft::Term;
 use crate::sim::{Happening, HappeningKind};
 use crate::text::{self, promises::not_raft};
@@ -21,12 +21,10 @@ use crate::ui::shell::page::tools::Slot;
 use crate::ui::shell::page::{opening, resize_handle};
 use crate::ui::stage::stage_view::narration_view::Narration;
 use crate::ui::stage::stage_view::ring::Stage;
-use js_sys::encode_uri_component;
 use std::rc::Rc;
 use yew::{AttrValue, Html, html};
 
 impl OpenRun {
-    /// The page with this run.
     pub fn view(&self, notices: Html, dark: bool, options: &Options, loading: Loading) -> Html {
         let (shown, selected) = (&self.snapshot, self.selection.server());
         let on = || self.on.clone();
@@ -41,7 +39,8 @@ impl OpenRun {
             dark,
             introduction: introduction.map(|_| self.playback.playing),
             embedded: options.embed,
-            whole: (options.embed && !options.hide.has(embed::Part::Links)).then(|| self.whole_page(options)),
+            whole: (options.embed && !options.hide.has(embed::Part::Links))
+                .then(|| self.full_page_address(options)),
             on: on(),
         };
         let stage = Stage {
@@ -107,7 +106,7 @@ impl OpenRun {
         }
     }
 
-    /// What a first visit sees beside the cluster: the introduction, and then what to try.
+    /// The introduction's card, and after it the first things to try.
     fn welcome(&self, options: &Options) -> Html {
         // The inspector and Figure 2 need the room.
         let nothing =
@@ -127,7 +126,7 @@ impl OpenRun {
         };
         let reason = self.reason();
         let narration = Narration {
-            told: self.snapshot.told.clone(),
+            told: self.snapshot.narration.clone(),
             begun: self.snapshot.term > Term::ZERO,
             reason: told.is_some_and(decided).then_some(reason.is_some()),
             on: self.on.clone(),
@@ -142,35 +141,12 @@ impl OpenRun {
         }
     }
 
-    /// The address of the page with this cluster, outside of a frame. Each visit fetches this: what prints all parameters of an
-    /// address is larger.
-    fn whole_page(&self, options: &Options) -> AttrValue {
-        let setup = self.world().setup();
-        let encoded = |text: &str| String::from(encode_uri_component(text));
-        let mut address = String::from("?");
-        let mut add = |name: &str, value: &str| {
-            address.push_str(name);
-            address.push_str(value);
-        };
-        let mut seed = options.seed;
-        match &options.script {
-            Some(ScriptSource::Text(text)) => add("script=", &encoded(text)),
-            Some(ScriptSource::Url(url)) => add("script-url=", &encoded(url)),
-            None => {
-                add("servers=", &setup.servers.to_string());
-                seed = Some(setup.seed);
-            }
-        }
-        if let Some(seed) = seed {
-            add("&seed=", &seed.to_string());
-        }
-        if let Some(language) = options.language {
-            add("&lang=", language.tag());
-        }
-        if let Some(theme) = options.theme {
-            add("&theme=", theme.name());
-        }
-        address.into()
+    /// The address of *Open full page*: this cluster outside of its frame.
+    fn full_page_address(&self, options: &Options) -> AttrValue {
+        let Options { script, seed, language, theme, .. } = options.clone();
+        let cluster = Some(self.world().setup()).filter(|_| script.is_none());
+        let (servers, seed) = (cluster.map(|setup| setup.servers), cluster.map(|setup| setup.seed).or(seed));
+        format!("?{}", Options { servers, seed, script, language, theme, ..Options::default() }).into()
     }
 
     /// A dock, unless it is empty.
@@ -201,13 +177,13 @@ impl OpenRun {
         }
     }
 
-    /// Who holds the entry that is pointed at, or else the one that was chosen.
+    /// The replicas of the hovered entry, or else of the selected one.
     fn quorum(&self) -> Option<Rc<Quorum>> {
         let chosen = match self.selection {
             Selection::Entry(server, index) => Some((server, index)),
             _ => None,
         };
-        let (server, index) = self.pointed.or(chosen).or_else(|| self.introduced_entry())?;
+        let (server, index) = self.hovered.or(chosen).or_else(|| self.introduced_entry())?;
         Quorum::of(&self.snapshot.logs, server, index).map(Rc::new)
     }
 

@@ -1,4 +1,4 @@
-//! All tools of a run, each in a file of its own.
+//! The toolbox: owns all panels and tools of a run, and dispatches events and messages to them.
 
 mod calls;
 
@@ -47,7 +47,6 @@ pub struct Toolbox {
     diagram: Diagram,
     embedding: EmbeddingTool,
     network: Network,
-    /// The script under way, and what is learned with it.
     learning: Learning,
     script: ScriptPanel,
     promises: Promises,
@@ -115,7 +114,6 @@ macro_rules! panels {
                 }
             }
 
-            /// Does something with each panel.
             fn each_panel(
                 &mut self,
                 context: &mut Context,
@@ -139,12 +137,12 @@ panels! {
 }
 
 impl Toolbox {
-    /// The page around this one hears of what has happened before the run may become another one.
-    fn tell_host(&mut self, context: &mut Context) {
+    /// Sends the host page its events. Call it before a message can replace the run.
+    fn notify_host(&mut self, context: &mut Context) {
         self.host.listen(context.reach, context.timeline, &mut self.learning);
     }
 
-    /// Opens the run that the panel of rules has found, if one is to be watched.
+    /// Opens the counterexample that the Rules panel has found, if the user wants to watch it.
     fn watch_breach(&mut self, reach: &Reach) {
         if let Some((script, breach)) = self.rules.take_script() {
             // What else it breaks on the way does not stop it.
@@ -165,7 +163,7 @@ impl Tools for Toolbox {
             }
             RunEvent::AfterFrame(passed) => {
                 timeline.keep_journal(reach.session);
-                self.tell_host(context);
+                self.notify_host(context);
                 self.spoken.pass(passed);
             }
             RunEvent::BeforeStep => {
@@ -227,7 +225,7 @@ impl Tools for Toolbox {
 }
 
 impl Toolbox {
-    /// Lets a frame's time pass as a tool wants it; `false` if none does.
+    /// Lets the first tool that drives the run advance it; `false` if none does.
     fn drive(&mut self, Context { reach, timeline, .. }: &mut Context, passed: f64) -> bool {
         // The past goes on as it went.
         let moved = self.presenter.advance(reach, timeline, passed)
@@ -261,7 +259,7 @@ impl Toolbox {
         if let Some(there) = self.events.key(context.reach, command, context.timeline) {
             return self.react(context, &ToolMsg::Timeline(there));
         }
-        self.tell_host(context);
+        self.notify_host(context);
         false
     }
 
@@ -270,7 +268,7 @@ impl Toolbox {
             self.diagram.point(context.reach, context.timeline, *point);
             return false;
         }
-        self.tell_host(context);
+        self.notify_host(context);
         match msg {
             ToolMsg::Diagram(msg) => self.diagram.react(context, msg),
             ToolMsg::Events(msg) => self.events.react(context, msg),
@@ -318,7 +316,7 @@ impl Toolbox {
 
     fn look(&mut self, context: &mut Context) {
         self.begin_lines(context);
-        self.tell_host(context);
+        self.notify_host(context);
         // What is out of sight costs nothing.
         let layout = *context.reach.layout;
         context.timeline.look_at_strip(context.reach);

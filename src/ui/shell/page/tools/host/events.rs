@@ -1,6 +1,6 @@
-//! The events that a host page is told.
+//! The payloads of the embedding API's events and results.
 
-use super::link::Link;
+use super::channel::Channel;
 use crate::embed::event::{Event, EventKind};
 use crate::embed::view::{View, ViolationView, Window, millis};
 use crate::sim::{ENGINE, Happening, Violation, World};
@@ -11,23 +11,17 @@ use crate::ui::shell::event_follower::FollowedEvent;
 use serde::Serialize;
 use std::borrow::Cow;
 
-/// A run is open.
 #[derive(Serialize)]
 pub struct ReadyEvent {
-    /// The version of the program.
     version: &'static str,
-    /// The number of the engine.
     engine: u32,
-    /// How many servers the cluster has.
     servers: u8,
-    /// Where all chance comes from.
     seed: u64,
     /// The virtual time in milliseconds.
     now: f64,
 }
 
 impl ReadyEvent {
-    /// A run that has just been opened.
     pub fn of(world: &World) -> ReadyEvent {
         let setup = world.setup();
         ReadyEvent {
@@ -40,13 +34,11 @@ impl ReadyEvent {
     }
 }
 
-/// What there is to see.
+/// The result of `state`.
 #[derive(Serialize)]
 pub struct State {
-    /// The cluster at the moment that is shown.
     #[serde(flatten)]
     view: View,
-    /// Whether time passes.
     playing: bool,
     /// How fast: virtual time by real time.
     speed: f64,
@@ -55,7 +47,6 @@ pub struct State {
 }
 
 impl State {
-    /// What the page shows.
     pub fn of(reach: &Reach) -> State {
         State {
             view: View::of(reach.session.world(), Window::USUAL),
@@ -77,7 +68,6 @@ pub struct ProgressEvent {
     pub marks: Marks,
 }
 
-/// Where a run is.
 #[derive(Clone, Copy, Serialize)]
 pub struct MomentEvent {
     /// The virtual time in milliseconds.
@@ -85,15 +75,14 @@ pub struct MomentEvent {
 }
 
 impl MomentEvent {
-    /// Where it is now.
     pub fn of(reach: &Reach) -> MomentEvent {
         MomentEvent { now: millis(reach.session.now()) }
     }
 }
 
-/// Tells what was heard, if it is of the kinds that a host page is told.
-pub fn tell(link: &Link, sound: FollowedEvent<'_>) {
-    match sound {
+/// Sends the event, if the API has one of its kind.
+pub fn emit(channel: &Channel, event: FollowedEvent<'_>) {
+    match event {
         FollowedEvent::Happened(happening) => {
             let what = EventKind::of(&happening.what);
             let name = match &what {
@@ -102,21 +91,21 @@ pub fn tell(link: &Link, sound: FollowedEvent<'_>) {
                 EventKind::Crash { .. } => "crash",
                 _ => return,
             };
-            link.tell(name, &happened(happening, what));
+            channel.emit(name, &happened(happening, what));
         }
-        FollowedEvent::Broken(violation) => link.tell("violation", &broken(violation)),
+        FollowedEvent::Broken(violation) => channel.emit("violation", &broken(violation)),
     }
 }
 
 fn happened(happening: &Happening, what: EventKind) -> Event {
-    let told = text::happening(&happening.what);
+    let sentence = text::happening(&happening.what);
     Event {
         number: happening.number,
         at: millis(happening.at),
         step: happening.event,
         what,
-        text: told.sentence,
-        section: told.section,
+        text: sentence.sentence,
+        section: sentence.section,
     }
 }
 
@@ -129,6 +118,6 @@ struct Broken {
 }
 
 fn broken(violation: &Violation) -> Broken {
-    let told = text::violation(violation);
-    Broken { violation: violation.into(), text: told.sentence, section: told.section }
+    let sentence = text::violation(violation);
+    Broken { violation: violation.into(), text: sentence.sentence, section: sentence.section }
 }

@@ -3,7 +3,7 @@
 //! The stage takes what the other parts leave. So the height that is asked for is the one that there is, with the stage as
 //! high as is good for its width: when it is given, nothing more is asked for.
 
-use super::link::{Link, object};
+use super::channel::{Channel, object};
 use crate::ui::kit::elements::measure::Measured;
 use serde::Serialize;
 use std::rc::Rc;
@@ -18,7 +18,7 @@ const HIGH: f64 = 520.0;
 /// From this height on a narrow frame has panels, where they are wanted; as in `www/later.css`.
 const WITH_PANELS: f64 = 800.0;
 
-/// Where they are: a lesson speaks of the logs, and a host may name panels.
+/// Matches if panels are needed: a lesson speaks of the logs, and a host may name panels.
 const WANT_PANELS: &str = ".page.embed:is(.with-panels, :has(.lesson-card:not(.practice))) .dock";
 
 /// How high a stage is, of its width, and between which heights. At 800 pixels that makes 580 for all of the page.
@@ -26,7 +26,6 @@ fn good_height(stage: f64, page: f64) -> f64 {
     if page < WIDE { (stage * 0.9).clamp(260.0, 400.0) } else { (stage * 0.525).clamp(260.0, 520.0) }
 }
 
-/// The eye on the stage.
 #[derive(Default)]
 pub struct Height(Option<Measured>);
 
@@ -37,21 +36,21 @@ struct Size {
 
 impl Height {
     /// Asks for another height whenever another one is good for the stage, from the moment on in which there is one.
-    pub fn watch(&mut self, link: &Rc<Link>) {
+    pub fn watch(&mut self, channel: &Rc<Channel>) {
         if self.0.is_some() {
             return;
         }
         let Some(window) = web_sys::window() else { return };
         let stage =
             window.document().and_then(|page| page.query_selector(".page.embed .stage").ok().flatten());
-        let link = link.clone();
-        let ask = Callback::from(move |size| ask(&link, &window, size));
+        let channel = channel.clone();
+        let ask = Callback::from(move |size| ask(&channel, &window, size));
         self.0 = stage.and_then(|stage| Measured::new(&stage, ask));
     }
 }
 
 /// Asks for another height, if another one is good for a stage of this size.
-fn ask(link: &Link, window: &Window, (width, height): (f64, f64)) {
+fn ask(channel: &Channel, window: &Window, (width, height): (f64, f64)) {
     let length = |length: Result<JsValue, JsValue>| length.ok().and_then(|length| length.as_f64());
     let (Some(across), Some(down)) = (length(window.inner_width()), length(window.inner_height())) else {
         return;
@@ -69,16 +68,16 @@ fn ask(link: &Link, window: &Window, (width, height): (f64, f64)) {
     // No frame is that high.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     let wished = wished.clamp(0.0, 10_000.0) as u32;
-    if height > 0.0 && link.height.replace(Some(wished)) != Some(wished) {
-        say_again(link);
+    if height > 0.0 && channel.height.replace(Some(wished)) != Some(wished) {
+        send_height(channel);
     }
 }
 
-/// Says which height was asked for last, if one was.
-pub fn say_again(link: &Link) {
-    if let (Some(height), Some(window)) = (link.height.get(), web_sys::window()) {
-        link.tell("resize", &Size { height });
-        say_in_dialects(link, &window, height);
+/// Sends the last requested height, if there is one.
+pub fn send_height(channel: &Channel) {
+    if let (Some(height), Some(window)) = (channel.height.get(), web_sys::window()) {
+        channel.emit("resize", &Size { height });
+        send_to_other_hosts(channel, &window, height);
     }
 }
 
@@ -90,8 +89,8 @@ fn height_of_panels(window: &Window) -> f64 {
     ["side", "bottom"].into_iter().filter_map(panel).sum()
 }
 
-/// What hosts understand that know nothing of this page: Embedly's dialect, and Canvas'.
-fn say_in_dialects(link: &Link, window: &Window, height: u32) {
+/// The resize messages of Embedly and Canvas, for hosts without `embed.js`.
+fn send_to_other_hosts(channel: &Channel, window: &Window, height: u32) {
     let address = window.location().href().unwrap_or_default();
     let field = |text: &str| JsValue::from_str(text);
     let embedly = object(&[
@@ -100,7 +99,7 @@ fn say_in_dialects(link: &Link, window: &Window, height: u32) {
         ("height", JsValue::from(height)),
     ]);
     if let Ok(text) = js_sys::JSON::stringify(&embedly) {
-        link.post(&text);
+        channel.post(&text);
     }
-    link.post(&object(&[("subject", field("lti.frameResize")), ("height", JsValue::from(height))]));
+    channel.post(&object(&[("subject", field("lti.frameResize")), ("height", JsValue::from(height))]));
 }

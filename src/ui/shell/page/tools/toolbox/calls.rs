@@ -1,4 +1,4 @@
-//! What the host page's calls do.
+//! The methods of the embedding API: what each call of the host page does to the run.
 
 use super::{Toolbox, Tools as _};
 use crate::embed::{self, Call, Method, Problem, Speed, WhyNot};
@@ -12,24 +12,23 @@ use crate::ui::kit::elements::script_start::ScriptStart;
 use crate::ui::learn::page::Player;
 use crate::ui::panels::panel::Context;
 use crate::ui::shell::page::tools;
-use crate::ui::shell::page::tools::host::{self, Failure, MomentEvent, State};
+use crate::ui::shell::page::tools::host::{self, Channel, Failure, MomentEvent, ReadyEvent, State};
 use crate::ui::timeline::timeline_view::soon;
 use std::mem;
 use std::rc::Rc;
 
-/// How long the page may be busy with lines that nobody sees, in milliseconds: hidden pages get their turn once a second.
+/// How long a hidden page runs lines at a time, in milliseconds: browsers wake it once a second.
 const SLICE: f64 = 50.0;
 
 /// How much real time passes at once for such lines, in milliseconds, at the greatest speed.
 const STRIDE: f64 = 10.0;
 
 impl Toolbox {
-    /// Reacts to the host page.
     pub(super) fn react_to_host(&mut self, context: &mut Context, msg: HostMsg) {
         match msg {
             HostMsg::Called => {}
             HostMsg::Look => {
-                if self.host.unseen().look(context.reach.playback.playing) {
+                if self.host.hidden_page.look(context.reach.playback.playing) {
                     self.hurry(context);
                 }
             }
@@ -41,8 +40,9 @@ impl Toolbox {
             soon(context.reach.on, HostMsg::Called);
             return;
         }
-        while let Some(call) = self.host.next_call() {
-            self.carry_out(context, call);
+        let Some(channel) = self.host.channel() else { return };
+        while let Some(call) = channel.next_call() {
+            self.call(context, &channel, call);
         }
     }
 
@@ -50,22 +50,26 @@ impl Toolbox {
         tools::advance(context, passed, |context, event| self.handle(context, event));
     }
 
-    /// Nobody sees how the lines of the host are done, and no time passes by itself: they are done at once.
+    /// A hidden page gets no animation frames: runs the host's lines at full speed instead.
     fn hurry(&mut self, context: &mut Context) {
         let speed = mem::replace(&mut context.reach.playback.speed, Speed::MAX);
         let end = clock() + SLICE;
-        while self.host.work().has_lines() && context.reach.playback.playing && clock() < end {
+        while self.host.pending_calls.has_lines() && context.reach.playback.playing && clock() < end {
             self.advance(context, STRIDE);
         }
         context.reach.playback.speed = speed;
-        self.host.unseen().still();
+        self.host.hidden_page.still();
     }
 
-    fn carry_out(&mut self, context: &mut Context, Call { number, method }: Call) {
+    fn call(&mut self, context: &mut Context, channel: &Rc<Channel>, Call { number, method }: Call) {
         let Context { reach, timeline, safety } = context;
         match method {
-            Method::Hello => return self.host.greet(number, reach.session.world()),
-            Method::State => return self.host.answer(number, &State::of(reach)),
+            // The host page may have begun to listen only now.
+            Method::Hello => {
+                channel.answer(number, &ReadyEvent::of(reach.session.world()));
+                return host::send_height(channel);
+            }
+            Method::State => return channel.answer(number, &State::of(reach)),
             Method::Play => reach.playback.playing = true,
             Method::Pause => {
                 reach.playback.playing = false;
@@ -77,28 +81,33 @@ impl Toolbox {
             }
             Method::Seek { at } => {
                 safety.before_time(reach);
-                self.host.work().seek(number, at);
+                self.host.pending_calls.seek(number, at);
                 return self.seek_on(context);
             }
             Method::Run { lines } => {
                 let held = reach.playback.playing && self.script_plays(reach);
-                self.host.work().run(reach, timeline, number, &lines, held);
+                self.host.pending_calls.run(reach, timeline, number, &lines, held);
                 return safety.after_change(reach);
             }
-            Method::Cancel { which } => self.host.work().cancel(reach, timeline, which),
-            Method::Reset { script } => return self.reset(reach, number, script.as_deref()),
+            Method::Cancel { which } => self.host.pending_calls.cancel(reach, timeline, which),
+            Method::Reset { script } => {
+                return match self.reset(reach, script.as_deref()) {
+                    Ok(order) => reach.on.emit(channel.answered_with(number, order).into()),
+                    Err(failure) => channel.refuse(number, &failure),
+                };
+            }
             Method::Set { name, value } => {
-                if !self.set(reach, number, &name, &value) {
-                    return;
+                if let Err(why) = set(reach, &name, &value) {
+                    return channel.refuse(number, &Failure::plain(why));
                 }
             }
         }
         // What has happened is told before the answer.
-        self.tell_host(context);
-        self.host.answer(number, &MomentEvent::of(context.reach));
+        self.notify_host(context);
+        channel.answer(number, &MomentEvent::of(context.reach));
     }
 
-    /// Whether the run goes on as its script has it, and neither its reader nor anybody else is to do something.
+    /// Whether the run's own script is playing, and waits for nobody.
     fn script_plays(&mut self, reach: &Reach) -> bool {
         !reach.session.is_past()
             && self.learning.under_way().is_some_and(|play| !play.waits() && play.fits(reach.session))
@@ -107,61 +116,51 @@ impl Toolbox {
     /// Lines of the host page that have waited for the script begin when it has ended, or waits for its reader.
     pub(super) fn begin_lines(&mut self, Context { reach, timeline, .. }: &mut Context) {
         if !self.script_plays(reach) {
-            self.host.work().release(reach, timeline);
+            self.host.pending_calls.release(reach, timeline);
         }
     }
 
     fn seek_on(&mut self, Context { reach, timeline, safety }: &mut Context) {
         let bound = self.learning.under_way().is_some();
-        self.host.work().go_on(reach, timeline, bound);
+        self.host.pending_calls.go_on(reach, timeline, bound);
         safety.after_change(reach);
     }
 
-    /// The run from its beginning, or that of another script.
-    fn reset(&mut self, reach: &mut Reach, number: u64, script: Option<&str>) {
-        let script = match script.map(host::whole).transpose() {
-            Ok(script) => script,
-            Err(failure) => return self.host.refuse(number, &failure),
-        };
+    /// The order that restarts the run, or starts another script.
+    fn reset(&self, reach: &Reach, script: Option<&str>) -> Result<Order, Failure> {
+        let script = script.map(host::parse_script).transpose()?;
         let watch = |script| ScriptStart::watch(Rc::new(script), reach.session.run().cloned());
         let begun = script.map(watch).or_else(|| self.learning.player.as_ref().map(Player::beginning));
         let plays = !host::began_paused();
-        let order = match begun {
+        Ok(match begun {
             Some(begun) => ScriptStart { plays: begun.plays && plays, ..begun }.order(),
             None => {
                 let source = RunSource::New(Rc::new(reach.session.world().setup().clone()));
                 Order { source, options: OrderOptions { plays, ..OrderOptions::default() } }
             }
-        };
-        reach.on.emit(self.host.answered_with(number, order).into());
+        })
     }
+}
 
-    /// A parameter gets another value; `false`, and the call is refused, if it is none that can while the run goes on.
-    fn set(&mut self, reach: &mut Reach, number: u64, name: &str, value: &str) -> bool {
-        let encoded = |text: &str| String::from(js_sys::encode_uri_component(text));
-        let (options, problems) = embed::parse(&format!("{}={}", encoded(name), encoded(value)));
-        if let Some(problem) = problems.first() {
-            let why = match problem {
-                Problem::Bad { because, .. } => text::bad_value(name, value, &because.fits()),
-                other => other.to_string(),
-            };
-            self.host.refuse(number, &Failure::plain(why));
-            return false;
-        }
-        match name {
-            "speed" => reach.playback.speed = options.speed.unwrap_or(reach.playback.speed),
-            "paused" => reach.playback.playing = !options.paused,
-            "panels" => *reach.layout = options.panels.unwrap_or(*reach.layout),
-            "theme" => reach.on.emit(Msg::Theme(options.theme)),
-            "lang" => options.language.into_iter().for_each(|language| reach.on.emit(Msg::Speak(language))),
-            _ => {
-                let wanted =
-                    "speed, paused, panels, theme or lang: the others are for the beginning of a run";
-                let why = WhyNot::Field { name: "name", wanted };
-                self.host.refuse(number, &Failure::plain(why.to_string()));
-                return false;
-            }
-        }
-        true
+/// Changes one of the address parameters that may change during a run.
+fn set(reach: &mut Reach, name: &str, value: &str) -> Result<(), String> {
+    let encoded = |text: &str| String::from(js_sys::encode_uri_component(text));
+    let (options, problems) = embed::parse(&format!("{}={}", encoded(name), encoded(value)));
+    match problems.first() {
+        Some(Problem::Bad { because, .. }) => return Err(text::bad_value(name, value, &because.fits())),
+        Some(other) => return Err(other.to_string()),
+        None => {}
     }
+    match name {
+        "speed" => reach.playback.speed = options.speed.unwrap_or(reach.playback.speed),
+        "paused" => reach.playback.playing = !options.paused,
+        "panels" => *reach.layout = options.panels.unwrap_or(*reach.layout),
+        "theme" => reach.on.emit(Msg::Theme(options.theme)),
+        "lang" => options.language.into_iter().for_each(|language| reach.on.emit(Msg::Speak(language))),
+        _ => {
+            let wanted = "speed, paused, panels, theme or lang: the others are for the beginning of a run";
+            return Err(WhyNot::Field { name: "name", wanted }.to_string());
+        }
+    }
+    Ok(())
 }

@@ -1,45 +1,44 @@
-//! What a script expects, and whether it is so.
+//! The `expectation` event: each `expect` line of a script, and whether it was met.
 
-use super::link::{Failure, Link};
+use super::channel::{Channel, Failure};
 use crate::script::{Line, Performance, PerformanceState, Step};
 use crate::text::scripts as words;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// Tells the host page once of each expectation of a script that was met or not.
+/// Remembers which were sent, so that each is sent once.
 #[derive(Default)]
-pub struct Verdicts {
+pub struct Expectations {
     /// The script that was seen last.
     lines: Option<Arc<[Line]>>,
     /// How many of its expectations were met.
     met: usize,
-    /// Whether it was told that it has failed.
+    /// Whether its failure was sent.
     failed: bool,
 }
 
 #[derive(Serialize)]
-struct Verdict {
+struct ExpectationEvent {
     /// The line, from 1 on.
     line: usize,
     /// The condition, as it stands there.
     expected: String,
-    /// Whether it is so.
     met: bool,
     /// What is so instead, in a sentence.
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
 }
 
-impl Verdicts {
-    /// Looks at a script that is under way, or over.
-    pub fn see(&mut self, performance: &Performance, link: &Link) {
+impl Expectations {
+    pub fn see(&mut self, performance: &Performance, channel: &Channel) {
         let lines = performance.lines();
         if !self.lines.as_ref().is_some_and(|known| Arc::ptr_eq(known, lines)) {
-            *self = Verdicts { lines: Some(lines.clone()), met: 0, failed: false };
+            *self = Expectations { lines: Some(lines.clone()), met: 0, failed: false };
         }
         let (met, _) = performance.expectations();
         for (line, expected) in expectations(lines).take(met).skip(self.met) {
-            link.tell("expectation", &Verdict { line: line + 1, expected, met: true, text: None });
+            channel
+                .emit("expectation", &ExpectationEvent { line: line + 1, expected, met: true, text: None });
         }
         self.met = met;
         if let PerformanceState::Failed(failure) = performance.standing()
@@ -48,11 +47,11 @@ impl Verdicts {
             let text = words::failure(failure);
             match expectations(lines).find(|(line, _)| line + 1 == failure.line) {
                 Some((line, expected)) => {
-                    let verdict = Verdict { line: line + 1, expected, met: false, text: Some(text) };
-                    link.tell("expectation", &verdict);
+                    let verdict = ExpectationEvent { line: line + 1, expected, met: false, text: Some(text) };
+                    channel.emit("expectation", &verdict);
                 }
                 None => {
-                    link.tell("error", &Failure { message: text, line: Some(failure.line), column: None })
+                    channel.emit("error", &Failure { message: text, line: Some(failure.line), column: None })
                 }
             }
         }

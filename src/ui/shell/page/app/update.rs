@@ -1,6 +1,6 @@
-//! What each message does to the page.
+//! The app's update function: messages for the page. All others go to the open run.
 
-use super::{App, AppMsg, later_on};
+use super::{App, AppMsg, spawn};
 use crate::browser;
 use crate::embed;
 use crate::text::{self, Catalogue, Language};
@@ -15,7 +15,7 @@ use crate::ui::shell::page::{languages, remembered};
 use yew::Context;
 
 impl App {
-    /// Reacts; `true` if the page has to be drawn again.
+    /// Returns whether the page has to be rendered again.
     pub(super) fn react(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let msg = match &mut self.run {
             Some(run) => run.in_introduction(msg),
@@ -34,7 +34,7 @@ impl App {
                     }
                     Msg::Deleted(all)
                 };
-                later_on(ctx, Box::pin(delete));
+                spawn(ctx, Box::pin(delete));
             }
             Msg::Deleted(done) => {
                 if !done {
@@ -45,11 +45,13 @@ impl App {
             Msg::Arrival(msg) => return self.arrivals.react(&msg),
             Msg::Trace(msg) => return self.arrivals.react_to_trace(msg),
             Msg::Fetch => self.load(ctx),
-            Msg::Dialog(dialog) => self.show(ctx, dialog),
-            Msg::Key(Command::Help) | Msg::Command(Command::Help) => self.show(ctx, Some(Dialog::Help)),
-            Msg::Key(Command::Palette) if self.run.is_some() => self.show(ctx, Some(Dialog::Palette)),
+            Msg::Dialog(dialog) => self.show_dialog(ctx, dialog),
+            Msg::Key(Command::Help) | Msg::Command(Command::Help) => {
+                self.show_dialog(ctx, Some(Dialog::Help))
+            }
+            Msg::Key(Command::Palette) if self.run.is_some() => self.show_dialog(ctx, Some(Dialog::Palette)),
             Msg::Key(Command::Palette) => drop(typed_ahead::take()),
-            Msg::Key(Command::NewRun) => self.show(ctx, Some(Dialog::NewRun)),
+            Msg::Key(Command::NewRun) => self.show_dialog(ctx, Some(Dialog::NewRun)),
             Msg::KeysOn(on) => self.keys_on.set(on),
             Msg::Speak(language) => {
                 let (ticket, on) = (self.language.next(), self.on.clone());
@@ -60,9 +62,9 @@ impl App {
                     }
                     AppMsg::Language(ticket, language, catalogue)
                 };
-                later_on(ctx, Box::pin(fetch));
+                spawn(ctx, Box::pin(fetch));
             }
-            Msg::Theme(wanted) => self.dress(wanted),
+            Msg::Theme(wanted) => self.set_theme(wanted),
             Msg::Notice(sentence) => self.notice(sentence),
             Msg::Dismiss(sentence) => self.dismiss(&sentence),
             for_the_run => {
@@ -87,8 +89,7 @@ impl App {
         true
     }
 
-    /// Speaks another language from now on, if it could be fetched.
-    pub(super) fn speak(&mut self, language: Language, catalogue: Option<Option<Catalogue>>) {
+    pub(super) fn set_language(&mut self, language: Language, catalogue: Option<Option<Catalogue>>) {
         let Some(catalogue) = catalogue else { return self.not_fetched(text::LANGUAGE_NOT_FETCHED) };
         languages::say(catalogue);
         if !self.options.embed {
@@ -100,7 +101,7 @@ impl App {
         self.list_runs();
     }
 
-    /// Loads the page anew. A run that is saved is opened again; any other goes along in the address.
+    /// Reloads the page. A saved run reopens by itself; any other is put into the address as a link.
     fn reload(&mut self) {
         let with_link = self.run.as_mut().is_some_and(|run| {
             run.react(Msg::Leave);
@@ -111,8 +112,8 @@ impl App {
         }
     }
 
-    /// Changes the colours, to the other ones if it is not said to which, and remembers them.
-    fn dress(&mut self, wanted: Option<embed::Theme>) {
+    /// Sets and stores the theme; `None` toggles between light and dark.
+    fn set_theme(&mut self, wanted: Option<embed::Theme>) {
         let Some(theme) = &mut self.theme else { return };
         let chosen = wanted.unwrap_or_else(|| theme.switch());
         theme.choose(chosen);

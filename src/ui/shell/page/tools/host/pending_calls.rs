@@ -1,8 +1,7 @@
-//! What a host page has asked for that takes its time: lines of the script language, and going further than the run has
-//! come.
+//! The host page's calls that take several frames: `run` with script lines, and `seek` into the future.
 
+use super::channel::Failure;
 use super::events::MomentEvent;
-use super::link::Failure;
 use crate::script::{Line, Performance, Script, ScriptError};
 use crate::sim::Micros;
 use crate::ui::kit::elements::clock::clock;
@@ -13,39 +12,32 @@ use crate::ui::timeline::timeline_view::Timeline;
 use std::collections::VecDeque;
 use std::mem;
 
-/// How much virtual time a seek passes at once, of that between two looks at what has happened.
+/// The virtual time that a seek advances between two checks for violations.
 const STRIDE: Micros = Micros::from_millis(100);
 
-/// How long it takes before the page gets its turn, in milliseconds.
+/// How long a seek blocks the page at a time, in milliseconds.
 const SLICE: f64 = 12.0;
 
-/// What has come of a call: its number, and where the run is.
+/// A call's number and its result.
 type CallResult = (u64, Result<MomentEvent, Failure>);
 
-/// All of it. Lines are done one call after the other; who goes elsewhere ends them.
+/// A queue: one `run` after the other. A `seek` cancels them.
 #[derive(Default)]
-pub struct Work {
-    doing: Option<ActiveCall>,
+pub struct PendingCalls {
+    active: Option<ActiveCall>,
     waiting: VecDeque<(u64, Script)>,
     done: Vec<CallResult>,
     /// Lines that are all done, until somebody has looked at what they have expected.
     over: Vec<Performance>,
-    /// Whether time was asked for.
+    /// Whether the next slice of a seek is scheduled.
     asked: bool,
     /// Whether lines wait for the run's own script.
     held: bool,
 }
 
 enum ActiveCall {
-    Lines {
-        number: u64,
-        performing: Box<Performing>,
-    },
-    /// On the way to a moment.
-    Seek {
-        number: u64,
-        at: Micros,
-    },
+    Lines { number: u64, performing: Box<Performing> },
+    Seek { number: u64, at: Micros },
 }
 
 impl ActiveCall {
@@ -56,8 +48,8 @@ impl ActiveCall {
     }
 }
 
-impl Work {
-    /// Lines are to be done, perhaps once the run's own script has let go of it.
+impl PendingCalls {
+    /// Queues script lines. If `held`, they wait for the run's own script.
     pub fn run(&mut self, reach: &mut Reach, timeline: &mut Timeline, number: u64, lines: &str, held: bool) {
         self.held |= held;
         match read(lines) {
@@ -67,17 +59,17 @@ impl Work {
         self.begin(reach, timeline);
     }
 
-    /// The run's own script has let go of it.
+    /// The run's own script has ended or waits: the held lines start.
     pub fn release(&mut self, reach: &mut Reach, timeline: &mut Timeline) {
         if mem::take(&mut self.held) {
             self.begin(reach, timeline);
         }
     }
 
-    /// Nobody waits for this call any more. Those after it begin.
+    /// Drops a call without an answer, and starts the next.
     pub fn cancel(&mut self, reach: &mut Reach, timeline: &mut Timeline, which: u64) {
         self.waiting.retain(|(number, _)| *number != which);
-        match self.doing.take_if(|doing| doing.number() == which) {
+        match self.active.take_if(|active| active.number() == which) {
             Some(ActiveCall::Lines { performing, .. }) => reach.playback.playing &= performing.played(),
             Some(ActiveCall::Seek { .. }) => {}
             None => return,
@@ -85,21 +77,20 @@ impl Work {
         self.begin(reach, timeline);
     }
 
-    /// The page goes to a moment, and time stands still there.
     pub fn seek(&mut self, number: u64, at: Micros) {
-        self.give_up("the host has gone elsewhere before it was done");
-        self.doing = Some(ActiveCall::Seek { number, at });
+        self.fail_all("the host has gone elsewhere before it was done");
+        self.active = Some(ActiveCall::Seek { number, at });
     }
 
-    /// What is under way comes to nothing.
-    pub fn give_up(&mut self, why: &str) {
+    /// Fails all calls with this message.
+    pub fn fail_all(&mut self, why: &str) {
         self.held = false;
-        let doing = self.doing.take().map(|doing| doing.number());
+        let active = self.active.take().map(|active| active.number());
         let waiting = self.waiting.drain(..).map(|(number, _)| number);
-        self.done.extend(doing.into_iter().chain(waiting).map(|number| (number, Err(Failure::plain(why)))));
+        self.done.extend(active.into_iter().chain(waiting).map(|number| (number, Err(Failure::plain(why)))));
     }
 
-    /// What has come of calls since it was asked last.
+    /// Takes the results that are not sent yet.
     pub fn done(&mut self) -> Vec<CallResult> {
         mem::take(&mut self.done)
     }
@@ -107,35 +98,35 @@ impl Work {
     /// Shows the lines that are under way, and those that have ended since.
     pub fn performances(&mut self, mut see: impl FnMut(&Performance)) {
         self.over.drain(..).for_each(|performance| see(&performance));
-        if let Some(ActiveCall::Lines { performing, .. }) = &self.doing {
+        if let Some(ActiveCall::Lines { performing, .. }) = &self.active {
             see(performing.performance());
         }
     }
 
     /// Whether lines are under way, or wait for the run's own script.
     pub fn has_lines(&self) -> bool {
-        self.held || matches!(self.doing, Some(ActiveCall::Lines { .. }))
+        self.held || matches!(self.active, Some(ActiveCall::Lines { .. }))
     }
 
-    /// Whether it has to be told when there is time; once for each time that is given.
+    /// Whether the next slice of a seek has to be scheduled; `true` once for each slice.
     pub fn wants_time(&mut self) -> bool {
-        let seeking = matches!(self.doing, Some(ActiveCall::Seek { .. }));
+        let seeking = matches!(self.active, Some(ActiveCall::Seek { .. }));
         seeking && !mem::replace(&mut self.asked, true)
     }
 
     /// Lets the time of a frame pass as the lines have it; `false` if none are under way.
     pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> bool {
         let Some(ActiveCall::Lines { number, mut performing }) =
-            self.doing.take_if(|doing| matches!(doing, ActiveCall::Lines { .. }))
+            self.active.take_if(|active| matches!(active, ActiveCall::Lines { .. }))
         else {
             return false;
         };
-        let Some(came) = performing.advance(reach, timeline, passed) else {
+        let Some(state) = performing.advance(reach, timeline, passed) else {
             self.done.push((number, Err(Failure::plain("the run has gone on in another way"))));
             self.begin(reach, timeline);
             return false;
         };
-        self.take(reach, timeline, number, performing, came);
+        self.take(reach, timeline, number, performing, state);
         self.begin(reach, timeline);
         true
     }
@@ -144,7 +135,7 @@ impl Work {
     /// further than that has come.
     pub fn go_on(&mut self, reach: &mut Reach, timeline: &mut Timeline, bound: bool) {
         self.asked = false;
-        let Some(ActiveCall::Seek { number, at }) = self.doing else { return };
+        let Some(ActiveCall::Seek { number, at }) = self.active else { return };
         // While the past is still being made, there is none to go to.
         if timeline.way().open().is_none() {
             return;
@@ -156,40 +147,40 @@ impl Work {
         } else if !pass(reach, timeline, at) {
             return;
         }
-        self.doing = None;
+        self.active = None;
         self.done.push((number, Ok(MomentEvent::of(reach))));
         self.begin(reach, timeline);
     }
 
     /// Begins what waits, one after the other, as long as it takes no time.
     fn begin(&mut self, reach: &mut Reach, timeline: &mut Timeline) {
-        while self.doing.is_none()
+        while self.active.is_none()
             && !self.held
             && let Some((number, script)) = self.waiting.pop_front()
         {
             let mut performing = Box::new(Performing::new(&script, reach));
-            let came = performing.begin(reach, timeline);
-            self.take(reach, timeline, number, performing, came);
+            let state = performing.begin(reach, timeline);
+            self.take(reach, timeline, number, performing, state);
         }
     }
 
-    /// Goes on, or ends, with what has come of lines.
+    /// Continues or finishes a call, by the state of its lines.
     fn take(
         &mut self,
         reach: &mut Reach,
         timeline: &mut Timeline,
         number: u64,
         mut performing: Box<Performing>,
-        mut came: LineState,
+        mut state: LineState,
     ) {
         // What there is to read is not for the host, and what is broken it is told.
-        while matches!(came, LineState::Done) && performing.go_on() {
-            came = performing.begin(reach, timeline);
+        while matches!(state, LineState::Done) && performing.go_on() {
+            state = performing.begin(reach, timeline);
         }
-        let result = match came {
+        let result = match state {
             LineState::Going => {
                 reach.playback.playing = true;
-                self.doing = Some(ActiveCall::Lines { number, performing });
+                self.active = Some(ActiveCall::Lines { number, performing });
                 return;
             }
             LineState::Failed(failure) => {
@@ -223,7 +214,7 @@ fn pass(reach: &mut Reach, timeline: &mut Timeline, at: Micros) -> bool {
     false
 }
 
-/// Lines that can be done in a run that is open.
+/// Parses lines for the open run: no setup line is allowed.
 fn read(lines: &str) -> Result<Script, Failure> {
     let script = parse(lines)?;
     let begins = |line: &Line| matches!(line, Line::Setup(_));
@@ -237,11 +228,8 @@ fn read(lines: &str) -> Result<Script, Failure> {
     }
 }
 
-/// A script that a world can be made for, as a host page has written it.
-///
-/// # Errors
-/// The first mistake.
-pub fn whole(text: &str) -> Result<Script, Failure> {
+/// Parses a script, and checks that its setup is valid.
+pub fn parse_script(text: &str) -> Result<Script, Failure> {
     let script = parse(text)?;
     script.world().map_err(|impossible| Failure {
         message: impossible.why.to_string(),
@@ -251,14 +239,13 @@ pub fn whole(text: &str) -> Result<Script, Failure> {
     Ok(script)
 }
 
-/// Lines as a host page has written them.
 fn parse(text: &str) -> Result<Script, Failure> {
     Script::parse(text).map_err(|errors| {
         let first = errors.first();
         Failure {
             message: first.map_or_else(String::new, |ScriptError { error, .. }| error.to_string()),
-            line: first.map(|wrong| wrong.line),
-            column: first.map(|wrong| wrong.error.column),
+            line: first.map(|problem| problem.line),
+            column: first.map(|problem| problem.error.column),
         }
     })
 }

@@ -23,24 +23,23 @@ use yew::Callback;
 /// How many calls wait at most while no run is open.
 const WAITING: usize = 1_000;
 
-/// The way to the host page. It stays as long as the page does.
-pub struct Link {
+/// Lives as long as the page.
+pub struct Channel {
     host: Window,
     /// The frame's name, for hosts with several of them.
     id: Option<String>,
-    /// What was called, and not carried out yet.
     calls: RefCell<VecDeque<Call>>,
     /// Why no run is open, if none will be by itself.
     pub closed: RefCell<Option<Failure>>,
     /// The height that was asked for last.
     pub height: Cell<Option<u32>>,
-    /// What is wrong with the address without keeping a run from being open, until it is told.
-    pub untold: RefCell<Vec<Failure>>,
-    /// Tells the app, for whoever has asked for this last: a run that is closed tells nothing any more.
+    /// Errors in the address that did not keep the run from opening, until they are sent.
+    pub unsent_errors: RefCell<Vec<Failure>>,
+    /// The latest caller's callback: that of a closed run drops its messages.
     on: RefCell<Callback<Msg>>,
 }
 
-/// Why something could not be done, for those who write host pages.
+/// An error for the host page's author.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct Failure {
     pub message: String,
@@ -53,61 +52,59 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// One that has no place.
     pub fn plain(message: impl Into<String>) -> Failure {
         Failure { message: message.into(), line: None, column: None }
     }
 }
 
 thread_local! {
-    static LINK: RefCell<Option<Rc<Link>>> = const { RefCell::new(None) };
+    static LINK: RefCell<Option<Rc<Channel>>> = const { RefCell::new(None) };
 }
 
-/// The way to the host page; `None` outside of a frame, and in one that is not meant to be part of the page around it: such
-/// a one has what its visitor keeps.
-pub fn to_host(on: &Callback<Msg>) -> Option<Rc<Link>> {
-    LINK.with(|link| {
-        let mut link = link.borrow_mut();
-        match &*link {
-            Some(link) => drop(link.on.replace(on.clone())),
-            None => *link = Link::begin(on.clone()),
+/// `None` outside of a frame, and without `embed`: such a frame shows the visitor's saved runs, which its host must not read.
+pub fn to_host(on: &Callback<Msg>) -> Option<Rc<Channel>> {
+    LINK.with(|channel| {
+        let mut channel = channel.borrow_mut();
+        match &*channel {
+            Some(channel) => drop(channel.on.replace(on.clone())),
+            None => *channel = Channel::begin(on.clone()),
         }
-        link.clone()
+        channel.clone()
     })
 }
 
-impl Link {
-    fn begin(on: Callback<Msg>) -> Option<Rc<Link>> {
+impl Channel {
+    fn begin(on: Callback<Msg>) -> Option<Rc<Channel>> {
         let window = web_sys::window()?;
         let host = window.parent().ok()?.filter(|parent| *parent != window)?;
         let (options, problems) = embed::parse(&query());
         if !options.embed {
             return None;
         }
-        let untold = problems.iter().map(|problem| Failure::plain(problem.to_string())).collect();
-        let link = Rc::new(Link {
+        let unsent_errors = problems.iter().map(|problem| Failure::plain(problem.to_string())).collect();
+        let channel = Rc::new(Channel {
             host,
             id: name(),
             calls: RefCell::default(),
             closed: RefCell::default(),
             height: Cell::default(),
-            untold: RefCell::new(untold),
+            unsent_errors: RefCell::new(unsent_errors),
             on: RefCell::new(on),
         });
-        let hearing = link.clone();
-        let hear = move |event: &MessageEvent| {
-            if event.source().is_some_and(|source| *source == ***hearing.host) {
-                hearing.hear(&event.data());
+        let receiver = channel.clone();
+        let receive = move |event: &MessageEvent| {
+            if event.source().is_some_and(|source| *source == ***receiver.host) {
+                receiver.receive(&event.data());
             }
         };
-        early(&window).iter().for_each(&hear);
+        early(&window).iter().for_each(&receive);
         // It stays as long as the page does.
-        EventListener::new(&window, "message", move |event| event.dyn_ref().into_iter().for_each(&hear))
+        EventListener::new(&window, "message", move |event| event.dyn_ref().into_iter().for_each(&receive))
             .forget();
-        Some(link)
+        Some(channel)
     }
 
-    fn hear(&self, message: &JsValue) {
+    fn receive(&self, message: &JsValue) {
         if !message.is_object() {
             return;
         }
@@ -132,12 +129,11 @@ impl Link {
         }
     }
 
-    /// The call that has waited longest.
     pub fn next_call(&self) -> Option<Call> {
         self.calls.borrow_mut().pop_front()
     }
 
-    /// The call that has waited longest, if it brings another run.
+    /// The next call, if it is a `reset` with a script.
     pub fn next_reset(&self) -> Option<Call> {
         let mut calls = self.calls.borrow_mut();
         let resets =
@@ -145,34 +141,31 @@ impl Link {
         if resets { calls.pop_front() } else { None }
     }
 
-    /// Says what has come of a call.
     pub fn answer(&self, number: u64, result: &impl Serialize) {
         self.send(&[("call", call(number)), ("result", plain(result))]);
     }
 
-    /// Says why nothing has.
     pub fn refuse(&self, number: u64, failure: &Failure) {
         self.send(&[("call", call(number)), ("error", plain(failure))]);
     }
 
-    /// An order with which this call is answered: when its run is open, or cannot be.
-    pub fn answered_with(self: &Rc<Link>, number: u64, mut order: Order) -> Order {
-        let link = self.clone();
+    /// Makes the order answer this call, when its run is open or has failed.
+    pub fn answered_with(self: &Rc<Channel>, number: u64, mut order: Order) -> Order {
+        let channel = self.clone();
         order.options.reply = Some(Rc::new(move |outcome| match outcome {
-            Outcome::Open(world) => link.answer(number, &ReadyEvent::of(world)),
-            Outcome::Replaced => link.refuse(number, &Failure::plain("it was reset again")),
-            Outcome::Failed(wrong) => link.refuse(number, &Failure::from(wrong.clone())),
+            Outcome::Open(world) => channel.answer(number, &ReadyEvent::of(world)),
+            Outcome::Replaced => channel.refuse(number, &Failure::plain("it was reset again")),
+            Outcome::Failed(problem) => channel.refuse(number, &Failure::from(problem.clone())),
         }));
         order
     }
 
-    /// Says that something has happened.
-    pub fn tell(&self, event: &str, detail: &impl Serialize) {
+    pub fn emit(&self, event: &str, detail: &impl Serialize) {
         self.send(&[("event", JsValue::from_str(event)), ("detail", plain(detail))]);
     }
 
-    /// Says why no run is open. Calls are answered all the same.
-    pub fn tell_closed(&self, why: &Failure) {
+    /// Sends an `error` event that says that calls are still answered.
+    pub fn emit_closed(&self, why: &Failure) {
         self.send(&[
             ("event", JsValue::from_str("error")),
             ("detail", plain(why)),
@@ -186,14 +179,13 @@ impl Link {
         self.post(&object(version.iter().chain(&id).chain(fields)));
     }
 
-    /// Sends a message as it is.
     pub fn post(&self, message: &JsValue) {
         // A host that is gone hears nothing.
         self.host.post_message(message, "*").ok();
     }
 }
 
-/// What was sent before this part of the program was there; `www/boot.js` has kept it.
+/// The messages that `www/boot.js` buffered until now.
 fn early(window: &Window) -> Vec<MessageEvent> {
     let name = JsValue::from_str("raftglassEarly");
     let kept = Reflect::get(window, &name).unwrap_or_default();
@@ -209,7 +201,6 @@ fn call(number: u64) -> JsValue {
     JsValue::from_f64(number as f64)
 }
 
-/// An object with these fields.
 pub fn object<'a>(fields: impl IntoIterator<Item = &'a (&'a str, JsValue)>) -> JsValue {
     let object = Object::new();
     for (name, value) in fields {
@@ -225,7 +216,7 @@ fn plain(value: &impl Serialize) -> JsValue {
     value.serialize(&Serializer::json_compatible()).unwrap_or(JsValue::NULL)
 }
 
-/// What stands under a name. Messages are copies, in which nothing runs.
+/// A field of a message. Messages are structured clones, so no getter runs.
 fn field(message: &JsValue, name: &str) -> Value {
     let Ok(value) = Reflect::get(message, &JsValue::from_str(name)) else { return Value::Other };
     if value.is_undefined() {

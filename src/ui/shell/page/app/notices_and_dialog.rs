@@ -1,4 +1,4 @@
-//! What the page says above the run, and the dialog that is open.
+//! Notices (the toasts above the cluster) and the modal dialog.
 
 use super::App;
 use crate::text::{self, Label};
@@ -19,21 +19,20 @@ impl App {
         self.notices = others.chain([sentence.clone()]).collect();
     }
 
-    /// Says that a part of the page could not be fetched, or that the host has newer ones.
+    /// Reports a failed fetch, or the newer version that caused it.
     pub(super) fn not_fetched(&mut self, sentence: Label) {
         self.notice(if self.outdated { text::OUTDATED } else { sentence }.say());
     }
 
-    /// All but those that say how the run was opened.
-    pub(super) fn notices_but_of_run(&self) -> Rc<[AttrValue]> {
-        self.notices.iter().filter(|notice| !self.said_of_run.contains(notice)).cloned().collect()
+    pub(super) fn page_notices(&self) -> Rc<[AttrValue]> {
+        self.notices.iter().filter(|notice| !self.run_notices.contains(notice)).cloned().collect()
     }
 
     pub(super) fn dismiss(&mut self, sentence: &AttrValue) {
         self.notices = self.notices.iter().filter(|notice| *notice != sentence).cloned().collect();
     }
 
-    pub(super) fn show(&mut self, ctx: &Context<App>, dialog: Option<Dialog>) {
+    pub(super) fn show_dialog(&mut self, ctx: &Context<App>, dialog: Option<Dialog>) {
         dialog::close();
         self.dialog = dialog;
         self.seed = opening::another_seed();
@@ -43,7 +42,7 @@ impl App {
         self.prepare_dialog();
     }
 
-    /// What a dialog shows is made when somebody is going to look.
+    /// A dialog's content is computed only when it opens.
     pub(super) fn prepare_dialog(&mut self) {
         if let Some(run) = &mut self.run {
             run.notify(RunEvent::Dialog(self.dialog));
@@ -66,7 +65,7 @@ impl App {
         let inside = match lazy::views() {
             Some(views) if of_the_page || self.run.is_some() => (views.dialog)(which, &self.choices(which)),
             // Below it stands what can be done for the run that it belongs to.
-            Some(_) if self.waiting.asks() => return Html::default(),
+            Some(_) if self.empty_state.asks() => return Html::default(),
             _ => self.loading.dialog(which, &self.on),
         };
         let class = match which {
