@@ -3,7 +3,7 @@
 use super::errors::setup_error;
 use super::units::milliseconds;
 use crate::kv::{Answer, Argument, BadTag, ParseError};
-use crate::sim::{ActionError, Micros, Request, RequestOutcome, WhyLost, WhyUnknown};
+use crate::sim::{ActionError, Request, RequestOutcome, WhyLost, WhyUnknown};
 
 /// The state of a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,9 +36,9 @@ pub fn request(request: &Request) -> (CommandState, String) {
             t!(
                 "{command}: {answer} (committed at index {index} after {time})",
                 command,
-                answer = said(answer),
+                answer = reply(answer),
                 index = entry.index,
-                time = took(*at, *answered)
+                time = milliseconds(answered.since(*at).0)
             ),
         ),
         RequestOutcome::Lost { why: WhyLost::Replaced { by }, .. } => (
@@ -69,7 +69,7 @@ pub fn request(request: &Request) -> (CommandState, String) {
 }
 
 /// What the service answered.
-pub(super) fn said(answer: &Answer) -> String {
+pub fn reply(answer: &Answer) -> String {
     match answer {
         Answer::Ok => t!("ok").to_string(),
         Answer::Value(value) => value.clone(),
@@ -113,10 +113,6 @@ fn command_error(error: &ParseError) -> String {
             t!("a space is missing next to the quote at column {column}", column)
         }
     }
-}
-
-fn took(asked: Micros, answered: Micros) -> String {
-    milliseconds(answered.since(asked).0)
 }
 
 /// There is no leader to propose to.

@@ -27,10 +27,10 @@ pub fn assumed(question: &Question) -> String {
         .then(|| t!("A new leader appends nothing by itself (no no-op).").to_owned());
     let logs = !question.scene.servers.is_empty() || matches!(question.asked, Prompt::Possible(_));
     let logs = logs.then(|| t!("Each number in a log is the term of an entry, from index 1 on.").to_owned());
-    sentences([happening(question)].into_iter().chain(noop).chain(logs))
+    sentences([situation(question)].into_iter().chain(noop).chain(logs))
 }
 
-fn happening(question: &Question) -> String {
+fn situation(question: &Question) -> String {
     let down = question.scene.servers.iter().filter(|server| !server.up);
     let down: ServerSet = down.map(|server| server.id).collect();
     match &question.asked {
@@ -53,7 +53,9 @@ fn happening(question: &Question) -> String {
             };
             sentences([first, rest.to_owned()])
         }
-        Prompt::Committed(Committed { leader, known: Some(_), .. }) => heard(&question.scene, *leader),
+        Prompt::Committed(Committed { leader, known: Some(_), .. }) => {
+            all_replies_received(&question.scene, *leader)
+        }
         Prompt::Committed(_) => {
             t!("Servers may crash, restart and start elections at any time. Disks keep what was written.")
                 .to_owned()
@@ -69,21 +71,23 @@ fn happening(question: &Question) -> String {
             t!("All servers are running. A server may start as many elections as it needs.").to_owned()
         }
         Prompt::Story(AfterStory::Logs) | Prompt::Forgotten(..) => {
-            sentences([counted(question), story_assumes().to_owned()])
+            sentences([server_count(question), story_assumptions().to_owned()])
         }
-        Prompt::Changed(change, _) => {
-            sentences([changed(*change).to_owned(), counted(question), story_assumes().to_owned()])
-        }
+        Prompt::Changed(change, _) => sentences([
+            changed_rule(*change).to_owned(),
+            server_count(question),
+            story_assumptions().to_owned(),
+        ]),
         Prompt::Applied(_) => {
-            let rest = [story_assumes(), t!("There are no snapshots.")].map(str::to_owned);
-            sentences([counted(question)].into_iter().chain(rest))
+            let rest = [story_assumptions(), t!("There are no snapshots.")].map(str::to_owned);
+            sentences([server_count(question)].into_iter().chain(rest))
         }
-        Prompt::Timing(timing) => sentences([counted(question), timed(timing)]),
+        Prompt::Timing(timing) => sentences([server_count(question), timers_and_delays(timing)]),
         Prompt::Statements(_) => {
             let leader = question.scene.servers.iter().find(|server| server.leads);
             let all = [
                 Some(t!("All servers are running and can reach each other.").to_owned()),
-                leader.map(|leader| heard(&question.scene, leader.id)),
+                leader.map(|leader| all_replies_received(&question.scene, leader.id)),
                 Some(t!("A server may start as many elections as it needs.").to_owned()),
             ];
             sentences(all.into_iter().flatten())
@@ -102,7 +106,7 @@ fn happening(question: &Question) -> String {
 }
 
 /// What a leader has heard of the others, whose logs show that some were cut off.
-fn heard(scene: &Scene, leader: ServerId) -> String {
+fn all_replies_received(scene: &Scene, leader: ServerId) -> String {
     let behind = scene.server(leader).map(|seen| scene.behind(seen)).filter(|behind| !behind.is_empty());
     let cut_off = behind.map(|servers| {
         t!(
@@ -116,18 +120,18 @@ fn heard(scene: &Scene, leader: ServerId) -> String {
 }
 
 /// How many servers there are, where no table shows them all.
-fn counted(question: &Question) -> String {
+fn server_count(question: &Question) -> String {
     cluster_size(question).map_or_else(String::new, |servers| t!("There are {servers} servers.", servers))
 }
 
-fn story_assumes() -> &'static str {
+fn story_assumptions() -> &'static str {
     t!(
         "All logs are empty at first. Leaders send heartbeats all the time, and before each next step everything arrives that can."
     )
 }
 
 /// A rule that is not as in the paper.
-fn changed(change: Change) -> &'static str {
+fn changed_rule(change: Change) -> &'static str {
     match change {
         Change::VoteForAnyLog => {
             t!("A rule is changed: servers vote for the first candidate of a term, whatever its log.")
@@ -152,7 +156,7 @@ fn changed(change: Change) -> &'static str {
 }
 
 /// When timers run out, and how long messages take.
-fn timed(timing: &Timing) -> String {
+fn timers_and_delays(timing: &Timing) -> String {
     let crashed = t!(
         "The leader, {crashed}, has just crashed. All logs are equal, disks take no time, and no other election timer is near its end.",
         crashed = timing.crashed

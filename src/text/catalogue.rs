@@ -1,7 +1,7 @@
 //! Catalogues: where a sentence stands in them, and what must hold for one, found out while the program is compiled.
 
-use super::filling::same_names;
 use super::language::{Language, translations};
+use super::placeholders::same_names;
 
 macro_rules! first {
     ($language:ident $tag:literal $own_name:literal $module:ident, $($others:tt)*) => {

@@ -6,7 +6,7 @@
 
 super::catalogue::catalogue! {
     Chinese:
-    actions answers challenges cli clients debugging decisions diagram disks embedding entries errors events exams finding first_minute happenings inspecting inspector keys lab labels legend lessons marking messages misconceptions network
+    actions answers challenges cli clients debugging decisions diagram disks embedding entries errors events exams finding first_minute happenings inspector keys lab labels legend lessons marking messages misconceptions network
     palette palette_synonyms panels picture practice practising problems promises questions reasons rules scripts servers share solving spoken study timeline traces violations why write_raft wrong_answers;
     // Names, and what is built of names alone.
     same:

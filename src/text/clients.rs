@@ -1,6 +1,7 @@
 //! Clients that retry until they get a reply.
 
-use super::answers::said;
+use super::answers::reply;
+pub use super::answers::reply as answer;
 use super::units::milliseconds;
 use crate::kv::{Answer, RequestTag};
 use crate::raft::ServerId;
@@ -33,7 +34,7 @@ pub(super) fn client_step(tag: RequestTag, step: &ClientStep) -> String {
                 "{client} gets the reply to #{serial}: {answer}.",
                 client,
                 serial = tag.serial,
-                answer = said(answer)
+                answer = reply(answer)
             )
         }
         ClientStep::GaveUp { why: WhyGaveUp::NoAnswer } => {
@@ -129,7 +130,7 @@ pub fn asked_before(count: u32) -> String {
 /// The reply to a command.
 #[must_use]
 pub fn answered(answer: &Answer, micros: u64) -> String {
-    t!("Reply after {time}: {answer}", time = milliseconds(micros), answer = said(answer))
+    t!("Reply after {time}: {answer}", time = milliseconds(micros), answer = reply(answer))
 }
 
 /// A client stopped waiting for the reply.
@@ -180,11 +181,5 @@ pub fn sent_elsewhere(tag: RequestTag, server: ServerId, leader: Option<ServerId
 /// A reply in flight.
 #[must_use]
 pub fn answers(tag: RequestTag, server: ServerId, answer: &Answer) -> String {
-    t!("{server} → {client}: {tag} {answer}", server, client = tag.client, tag, answer = said(answer))
-}
-
-/// What the service answered.
-#[must_use]
-pub fn answer(answer: &Answer) -> String {
-    said(answer)
+    t!("{server} → {client}: {tag} {answer}", server, client = tag.client, tag, answer = reply(answer))
 }

@@ -1,6 +1,6 @@
 //! Commands in the log, whole and in short.
 
-use super::inspecting::EMPTY;
+use super::inspector::EMPTY;
 use super::labels::NOOP;
 use crate::kv::RequestTag;
 use crate::raft::Payload;

@@ -1,7 +1,7 @@
 //! A decision as a plain sentence, with the section of the paper that it follows.
 
-use super::servers::{entry_id, server_list};
-use super::votes::{logs, no_vote, refusal};
+use super::servers::server_list;
+use super::votes::{log_comparison, refusal, refusal_reason};
 use crate::raft::{Decision, EntryId, Ignored, Index, ServerId, Term, VoteRefusal};
 
 /// A sentence and where the paper says so.
@@ -24,33 +24,6 @@ impl Sentence {
 /// What `server` decided, and on which numbers the decision rests.
 #[must_use]
 pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
-    match *decision {
-        Decision::Campaign { .. }
-        | Decision::GrantVote { .. }
-        | Decision::RefuseVote { .. }
-        | Decision::CountVote { .. }
-        | Decision::BecomeLeader { .. } => election(server, decision),
-        Decision::AdoptTerm { .. } | Decision::AcceptLeader { .. } | Decision::RefuseStaleTerm { .. } => {
-            terms(server, decision)
-        }
-        Decision::AcceptEntries { .. } => entries(server, decision),
-        Decision::Truncate { .. } | Decision::RefuseEntries { .. } | Decision::BackUp { .. } => {
-            conflicts(server, decision)
-        }
-        Decision::Commit { .. } | Decision::WaitForOwnTerm { .. } | Decision::FollowCommit { .. } => {
-            commits(server, decision)
-        }
-        Decision::AskBeforeCampaign { .. }
-        | Decision::GrantPreVote { .. }
-        | Decision::LoseQuorum { .. }
-        | Decision::HandOver { .. }
-        | Decision::KeepLeadership { .. }
-        | Decision::ServeRead { .. } => optional(server, decision),
-        Decision::Ignore { from, because } => Sentence::new("", ignore(server, from, because)),
-    }
-}
-
-fn election(server: ServerId, decision: &Decision) -> Sentence {
     match *decision {
         Decision::Campaign { term, majority, told_by: Some(leader) } => Sentence::new(
             t!("thesis §3.10"),
@@ -80,7 +53,7 @@ fn election(server: ServerId, decision: &Decision) -> Sentence {
                 server,
                 candidate,
                 term,
-                logs = logs(candidate, theirs, server, mine)
+                logs = log_comparison(candidate, theirs, server, mine)
             ),
         ),
         Decision::RefuseVote { candidate, because } => Sentence::new(
@@ -118,66 +91,6 @@ fn election(server: ServerId, decision: &Decision) -> Sentence {
                 votes = server_list(votes)
             ),
         ),
-        _ => Sentence::new("", String::new()),
-    }
-}
-
-/// Decisions that only occur with options of the core.
-fn optional(server: ServerId, decision: &Decision) -> Sentence {
-    match *decision {
-        Decision::AskBeforeCampaign { term, majority } => Sentence::new(
-            t!("thesis §9.6"),
-            t!(
-                "{server}'s election timer ran out. It stays in term {term} and asks who would vote for it \
-                 (pre-vote). With {majority} it will start an election.",
-                server,
-                term,
-                majority = votes(majority)
-            ),
-        ),
-        Decision::GrantPreVote { candidate, mine, theirs } => Sentence::new(
-            t!("thesis §9.6"),
-            t!(
-                "{server} would vote for {candidate}: {logs}.",
-                server,
-                candidate,
-                logs = logs(candidate, theirs, server, mine)
-            ),
-        ),
-        Decision::LoseQuorum { heard, majority } => Sentence::new(
-            t!("thesis §6.2"),
-            t!(
-                "{server} steps down: within an election timeout it reached only {heard} of the {majority} servers it \
-                 needs, itself included.",
-                server,
-                heard = heard.len(),
-                majority
-            ),
-        ),
-        Decision::HandOver { to } => Sentence::new(
-            t!("thesis §3.10"),
-            t!("{server} starts to transfer its leadership to {to}.", server, to),
-        ),
-        Decision::KeepLeadership { to } => Sentence::new(
-            t!("thesis §3.10"),
-            t!("{server} stays the leader: {to} did not take over within an election timeout.", server, to),
-        ),
-        Decision::ServeRead { index, confirmed_by } => Sentence::new(
-            t!("thesis §6.4"),
-            t!(
-                "{server} answers a read from its state at index {index}: {confirmed_by} confirmed that it is still \
-                 the leader.",
-                server,
-                index,
-                confirmed_by = server_list(confirmed_by)
-            ),
-        ),
-        _ => Sentence::new("", String::new()),
-    }
-}
-
-fn terms(server: ServerId, decision: &Decision) -> Sentence {
-    match *decision {
         Decision::AdoptTerm { from, to, shown_by } => Sentence::new(
             "§5.1",
             t!(
@@ -202,12 +115,6 @@ fn terms(server: ServerId, decision: &Decision) -> Sentence {
                 mine
             ),
         ),
-        _ => Sentence::new("", String::new()),
-    }
-}
-
-fn entries(server: ServerId, decision: &Decision) -> Sentence {
-    match *decision {
         Decision::AcceptEntries { leader, new_entries: 0, .. } => Sentence::new(
             "§5.2",
             t!("{server} hears from its leader {leader} and resets its election timer.", server, leader),
@@ -217,24 +124,18 @@ fn entries(server: ServerId, decision: &Decision) -> Sentence {
             t!(
                 "{server} appends {entries} from {leader}. Their logs now match up to index {matched}.",
                 server,
-                entries = entries_from(Index(matched.0.saturating_sub(new_entries as u64)).next(), matched),
+                entries = entry_range(Index(matched.0.saturating_sub(new_entries as u64)).next(), matched),
                 leader,
                 matched
             ),
         ),
-        _ => Sentence::new("", String::new()),
-    }
-}
-
-fn conflicts(server: ServerId, decision: &Decision) -> Sentence {
-    match *decision {
         Decision::Truncate { from, to, mine, theirs } => Sentence::new(
             "§5.3",
             t!(
                 "{server} deletes {entries}: its entry {from} is from term {mine}, the leader's is from term \
                  {theirs}.",
                 server,
-                entries = entries_from(from, to),
+                entries = entry_range(from, to),
                 from,
                 mine,
                 theirs
@@ -246,7 +147,7 @@ fn conflicts(server: ServerId, decision: &Decision) -> Sentence {
                 "{server} rejects {leader}'s AppendEntries: {reason}.",
                 server,
                 leader,
-                reason = no_match(prev_log, mine, last)
+                reason = mismatch_reason(prev_log, mine, last)
             ),
         ),
         Decision::BackUp { follower, from, to, .. } => Sentence::new(
@@ -259,26 +160,6 @@ fn conflicts(server: ServerId, decision: &Decision) -> Sentence {
                 to
             ),
         ),
-        _ => Sentence::new("", String::new()),
-    }
-}
-
-/// Why a follower cannot append a leader's entries.
-fn no_match(prev_log: EntryId, mine: Option<Term>, last: EntryId) -> String {
-    let index = prev_log.index;
-    match mine {
-        Some(mine) => t!(
-            "its entry {index} is from term {mine}, the leader's is from term {theirs}",
-            index,
-            mine,
-            theirs = prev_log.term
-        ),
-        None => t!("it does not have entry {index} yet, its log {ends}", index, ends = ends(last.index)),
-    }
-}
-
-fn commits(server: ServerId, decision: &Decision) -> Sentence {
-    match *decision {
         Decision::Commit { from, to, stored_on, .. } => {
             let (from, stored) = (from.next(), server_list(stored_on));
             let sentence = if from == to {
@@ -328,7 +209,69 @@ fn commits(server: ServerId, decision: &Decision) -> Sentence {
                 leader_commit
             ),
         ),
-        _ => Sentence::new("", String::new()),
+        // These occur only with options of the core.
+        Decision::AskBeforeCampaign { term, majority } => Sentence::new(
+            t!("thesis §9.6"),
+            t!(
+                "{server}'s election timer ran out. It stays in term {term} and asks who would vote for it \
+                 (pre-vote). With {majority} it will start an election.",
+                server,
+                term,
+                majority = votes(majority)
+            ),
+        ),
+        Decision::GrantPreVote { candidate, mine, theirs } => Sentence::new(
+            t!("thesis §9.6"),
+            t!(
+                "{server} would vote for {candidate}: {logs}.",
+                server,
+                candidate,
+                logs = log_comparison(candidate, theirs, server, mine)
+            ),
+        ),
+        Decision::LoseQuorum { heard, majority } => Sentence::new(
+            t!("thesis §6.2"),
+            t!(
+                "{server} steps down: within an election timeout it reached only {heard} of the {majority} servers it \
+                 needs, itself included.",
+                server,
+                heard = heard.len(),
+                majority
+            ),
+        ),
+        Decision::HandOver { to } => Sentence::new(
+            t!("thesis §3.10"),
+            t!("{server} starts to transfer its leadership to {to}.", server, to),
+        ),
+        Decision::KeepLeadership { to } => Sentence::new(
+            t!("thesis §3.10"),
+            t!("{server} stays the leader: {to} did not take over within an election timeout.", server, to),
+        ),
+        Decision::ServeRead { index, confirmed_by } => Sentence::new(
+            t!("thesis §6.4"),
+            t!(
+                "{server} answers a read from its state at index {index}: {confirmed_by} confirmed that it is still \
+                 the leader.",
+                server,
+                index,
+                confirmed_by = server_list(confirmed_by)
+            ),
+        ),
+        Decision::Ignore { from, because } => Sentence::new("", ignore(server, from, because)),
+    }
+}
+
+/// Why a follower cannot append a leader's entries.
+fn mismatch_reason(prev_log: EntryId, mine: Option<Term>, last: EntryId) -> String {
+    let index = prev_log.index;
+    match mine {
+        Some(mine) => t!(
+            "its entry {index} is from term {mine}, the leader's is from term {theirs}",
+            index,
+            mine,
+            theirs = prev_log.term
+        ),
+        None => t!("it does not have entry {index} yet, its log {ends}", index, ends = log_end(last.index)),
     }
 }
 
@@ -367,9 +310,11 @@ fn ignore(server: ServerId, from: ServerId, because: Ignored) -> String {
 /// Why a server has to reply as it did, by itself; `None` where only the whole sentence says it.
 pub fn reason(server: ServerId, decision: &Decision) -> Option<String> {
     Some(match *decision {
-        Decision::GrantVote { candidate, mine, theirs, .. } => logs(candidate, theirs, server, mine),
-        Decision::RefuseVote { candidate, because } => no_vote(server, candidate, because),
-        Decision::RefuseEntries { prev_log, mine, last, .. } => no_match(prev_log, mine, last),
+        Decision::GrantVote { candidate, mine, theirs, .. } => {
+            log_comparison(candidate, theirs, server, mine)
+        }
+        Decision::RefuseVote { candidate, because } => refusal_reason(server, candidate, because),
+        Decision::RefuseEntries { prev_log, mine, last, .. } => mismatch_reason(prev_log, mine, last),
         _ => return None,
     })
 }
@@ -378,18 +323,10 @@ fn votes(number: usize) -> String {
     if number == 1 { t!("1 vote").to_string() } else { t!("{number} votes", number) }
 }
 
-fn entries_from(from: Index, to: Index) -> String {
+fn entry_range(from: Index, to: Index) -> String {
     if from == to { t!("entry {to}", to) } else { t!("entries {from} to {to}", from, to) }
 }
 
-pub(super) fn last_entry(entry: EntryId) -> String {
-    if entry.index == Index::ZERO {
-        t!("empty").to_string()
-    } else {
-        t!("ends at {entry}", entry = entry_id(entry))
-    }
-}
-
-fn ends(last: Index) -> String {
+fn log_end(last: Index) -> String {
     if last == Index::ZERO { t!("is empty").to_owned() } else { t!("ends at index {last}", last) }
 }

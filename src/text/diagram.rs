@@ -156,7 +156,7 @@ pub enum Ended {
 #[must_use]
 pub fn message(trip: &Trip, sent: Micros, ended: Ended) -> Sentence {
     let Trip { from, to, term, .. } = *trip;
-    let (what, sent) = (says(trip), seconds(sent.0));
+    let (what, sent) = (message_kind(trip), seconds(sent.0));
     let sentence = match ended {
         Ended::Flying => {
             t!("{from} → {to}: {what} of term {term}, sent at {sent}, in flight.", from, to, what, term, sent)
@@ -177,7 +177,7 @@ pub fn message(trip: &Trip, sent: Micros, ended: Ended) -> Sentence {
             )
         }
         Ended::Lost(after, why) => {
-            let (after, why) = (milliseconds(after.0), lost(why));
+            let (after, why) = (milliseconds(after.0), loss_reason(why));
             t!(
                 "{from} → {to}: {what} of term {term}, sent at {sent}, lost {after} later: {why}.",
                 from,
@@ -193,7 +193,7 @@ pub fn message(trip: &Trip, sent: Micros, ended: Ended) -> Sentence {
     Sentence::new("", sentence)
 }
 
-fn says(trip: &Trip) -> String {
+fn message_kind(trip: &Trip) -> String {
     let kind = trip.kind.name();
     match trip.gist {
         _ if trip.is_heartbeat() => t!("AppendEntries (heartbeat)").to_owned(),
@@ -203,7 +203,7 @@ fn says(trip: &Trip) -> String {
     }
 }
 
-fn lost(why: LossReason) -> &'static str {
+fn loss_reason(why: LossReason) -> &'static str {
     match why {
         LossReason::Chance => t!("random loss"),
         LossReason::Disconnected => t!("a server is disconnected"),

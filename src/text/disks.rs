@@ -12,12 +12,12 @@ pub fn corruption(corruption: &Corruption) -> String {
     t!(
         "{place}: found {found}, expected {expected}",
         place,
-        found = found_there(found),
-        expected = would_fit(expected)
+        found = found_content(found),
+        expected = expected_content(expected)
     )
 }
 
-fn found_there(found: &FoundContent) -> String {
+fn found_content(found: &FoundContent) -> String {
     match found {
         FoundContent::Nothing => t!("nothing").to_string(),
         FoundContent::Text(text) => format!("“{text}”"),
@@ -27,7 +27,7 @@ fn found_there(found: &FoundContent) -> String {
     }
 }
 
-fn would_fit(expected: &Expected) -> String {
+fn expected_content(expected: &Expected) -> String {
     match expected {
         Expected::State => t!("the key that holds term and vote").to_string(),
         Expected::Cell => t!("“state”, or the next block of the log").to_string(),

@@ -11,7 +11,7 @@ pub(super) fn line_error(error: &LineError) -> String {
     t!(
         "column {column}: found {found}, expected {fits}",
         column,
-        found = found_there(found),
+        found = found_text(found),
         fits = fits(*expected)
     )
 }
@@ -22,7 +22,7 @@ pub(super) fn script_error(error: &ScriptError) -> String {
     t!("line {line}, {error}", line = error.line, error = line_error(&error.error))
 }
 
-fn found_there(found: &FoundText) -> String {
+fn found_text(found: &FoundText) -> String {
     match found {
         FoundText::End => t!("the end of the line").to_owned(),
         FoundText::Text(text) => format!("“{text}”"),

@@ -14,7 +14,7 @@ pub fn happening(what: &HappeningKind) -> Sentence {
         HappeningKind::Decided { server, decision: decided } => decision(*server, decided),
         HappeningKind::Sent(trip) => Sentence::new(
             "",
-            t!("{from} sends {kind} to {to}.", from = trip.from, kind = a(trip.kind), to = trip.to),
+            t!("{from} sends {kind} to {to}.", from = trip.from, kind = with_article(trip.kind), to = trip.to),
         ),
         HappeningKind::Delivered(trip) => Sentence::new(
             "",
@@ -66,58 +66,34 @@ pub fn happening(what: &HappeningKind) -> Sentence {
         HappeningKind::Started { server, incarnation: 1, .. } => {
             Sentence::new(t!("Figure 2"), t!("{server} starts as a follower with an empty disk.", server))
         }
-        other => from_outside(other),
-    }
-}
-
-/// What actions and faults cause.
-fn from_outside(what: &HappeningKind) -> Sentence {
-    let sentence = match what {
-        HappeningKind::Client { tag, step } => return Sentence::new("§8", client_step(*tag, step)),
-        HappeningKind::VoteRefused { candidate, voter, votes, majority, pre_vote } => {
-            return vote_refused(*candidate, *voter, votes.len(), *majority, *pre_vote);
-        }
-        HappeningKind::Crashed { server } => {
-            t!("{server} crashes. It loses its memory but keeps its disk.", server)
-        }
-        HappeningKind::DiskFull { server } => {
-            t!(
+        HappeningKind::Client { tag, step } => Sentence::new("§8", client_step(*tag, step)),
+        HappeningKind::VoteRefused { candidate, voter, votes, majority, pre_vote } => vote_refused(*candidate, *voter, votes.len(), *majority, *pre_vote),
+        HappeningKind::Crashed { server } => Sentence::new("", t!("{server} crashes. It loses its memory but keeps its disk.", server)),
+        HappeningKind::DiskFull { server } => Sentence::new("", t!(
                 "{server} stops: its disk is full. No message that depended on the failed write was sent.",
                 server
-            )
-        }
-        HappeningKind::DiskFailed { server } => {
-            t!(
+            )),
+        HappeningKind::DiskFailed { server } => Sentence::new("", t!(
                 "{server} stops: its disk failed. No message that depended on the failed write was sent.",
                 server
-            )
-        }
-        HappeningKind::Done(action) => done(action),
-        HappeningKind::Torn { server, name } => {
-            t!("{server}'s crash interrupted a write: {stored}.", server, stored = stored(name))
-        }
-        HappeningKind::Started { server, .. } => t!(
+            )),
+        HappeningKind::Done(action) => Sentence::new("", done(action)),
+        HappeningKind::Torn { server, name } => Sentence::new("", t!("{server}'s crash interrupted a write: {stored}.", server, stored = stored(name))),
+        HappeningKind::Started { server, .. } => Sentence::new(t!("Figure 2"), t!(
             "{server} restarts from its disk, as a follower. Its commitIndex was only in memory and starts at 0 \
              again.",
             server
-        ),
-        HappeningKind::RefusedToStart { server } => {
-            t!("{server} refuses to start: its disk is corrupted.", server)
-        }
-        HappeningKind::Disconnected { server } => {
-            t!("{server} is disconnected from all other servers.", server)
-        }
-        HappeningKind::Connected { server } => t!("{server} is connected again.", server),
-        HappeningKind::DiskChanged { server } => t!("{server}'s disk was changed from outside.", server),
-        HappeningKind::Reloaded => t!(
+        )),
+        HappeningKind::RefusedToStart { server } => Sentence::new("", t!("{server} refuses to start: its disk is corrupted.", server)),
+        HappeningKind::Disconnected { server } => Sentence::new("", t!("{server} is disconnected from all other servers.", server)),
+        HappeningKind::Connected { server } => Sentence::new("", t!("{server} is connected again.", server)),
+        HappeningKind::DiskChanged { server } => Sentence::new("", t!("{server}'s disk was changed from outside.", server)),
+        HappeningKind::Reloaded => Sentence::new("", t!(
             "The page was reloaded, so every running server restarts from its disk. commitIndex was only in \
                  memory and starts at 0 again."
         )
-        .to_string(),
-        _ => String::new(),
-    };
-    let section = if matches!(what, HappeningKind::Started { .. }) { t!("Figure 2") } else { "" };
-    Sentence::new(section, sentence)
+        .to_string()),
+    }
 }
 
 fn vote_refused(
@@ -170,7 +146,7 @@ pub fn stored(name: &DurableId) -> String {
     t!("term {term}, {vote}, log up to index {index}", term = name.term, vote, index = name.last.index)
 }
 
-fn a(kind: Kind) -> String {
+fn with_article(kind: Kind) -> String {
     let kind = kind.name();
     if kind.starts_with('A') { t!("an {kind}", kind) } else { t!("a {kind}", kind) }
 }

@@ -1,7 +1,7 @@
 //! What the lab's tests have found, and what they say in a terminal.
 
 use super::Label;
-use super::units::{decimals, grouped, seconds};
+use super::units::{decimals, grouped, seconds, truncated};
 use crate::lab::maelstrom::{self, NodeFailure, name};
 use crate::lab::{Counted, Failure, Kind, MOST_MESSAGES, Mistake, ProgramFailure, ProgramFault, Silence};
 use crate::raft::Term;
@@ -203,12 +203,7 @@ fn mistake_of(server: &str, mistake: &Mistake) -> String {
 
 /// A text of the program under test, which may be of any length.
 fn short(text: &str) -> String {
-    const MOST: usize = 40;
-    if text.chars().count() <= MOST {
-        text.to_owned()
-    } else {
-        text.chars().take(MOST).chain(['…']).collect()
-    }
+    truncated(text, 40)
 }
 
 /// `lab` without a program.
@@ -414,9 +409,9 @@ pub fn evidence(found: &maelstrom::Outcome) -> Vec<String> {
         evidence.operations.iter().filter_map(|operation| Some((operation.answered.as_ref()?, operation)));
     let mut answers: Vec<_> = answers.collect();
     answers.sort_by_key(|((at, _), _)| *at);
-    let told = answers.iter().skip(answers.len().saturating_sub(SHOWN)).map(|((at, answer), operation)| {
+    let lines = answers.iter().skip(answers.len().saturating_sub(SHOWN)).map(|((at, answer), operation)| {
         let (from, client, command) = (seconds(operation.invoked), operation.client, &operation.command);
         format!("{from} – {}  c{client}: {command} → {answer}", seconds(*at))
     });
-    told.collect()
+    lines.collect()
 }

@@ -1,8 +1,8 @@
 //! A sentence with its place in the catalogues, and the macros that make one.
 
 use super::catalogue;
-use super::filling::fill;
 use super::language::translated;
+use super::placeholders::fill;
 use std::fmt;
 use std::ops::Deref;
 
@@ -63,7 +63,7 @@ macro_rules! t {
     }};
     ($english:literal, $($name:ident $(= $value:expr)?),+ $(,)?) => {{
         static SENTENCE: $crate::text::Label = label!($english);
-        const _: () = $crate::text::filling::assert_names($english, &[$(stringify!($name)),+]);
+        const _: () = $crate::text::placeholders::assert_names($english, &[$(stringify!($name)),+]);
         SENTENCE.fill(&[$(&t!(@value $name $(= $value)?)),+])
     }};
     (@value $name:ident) => { $name };

@@ -70,23 +70,23 @@ impl Language {
 
 thread_local! {
     // A page has one thread; of tests, each has one of its own.
-    static IN_FORCE: Cell<Option<Catalogue>> = const { Cell::new(None) };
+    static CURRENT: Cell<Option<Catalogue>> = const { Cell::new(None) };
 }
 
 /// Says everything in the language of a catalogue from now on, or in English.
 pub fn speak(catalogue: Option<Catalogue>) {
-    IN_FORCE.set(catalogue);
+    CURRENT.set(catalogue);
 }
 
 /// The language that is in force.
 #[must_use]
 pub fn language() -> Language {
-    IN_FORCE.get().map_or(Language::English, Catalogue::language)
+    CURRENT.get().map_or(Language::English, Catalogue::language)
 }
 
 /// What stands at a place of the catalogue that is in force.
 pub(super) fn translated(place: u16) -> Option<&'static str> {
-    IN_FORCE.get()?.sentence(place)
+    CURRENT.get()?.sentence(place)
 }
 
 #[cfg(test)]

@@ -16,21 +16,21 @@ pub(super) fn flaw(log: &[Term], flaw: &Flaw) -> String {
     match flaw {
         Flaw::Falls(index) => t!(
             "In {log}, entry {index} is from term {lower}, after one from term {higher}.",
-            log = whole(log),
+            log = without_breaks(log),
             index,
             lower = term(*index),
             higher = term(index.previous())
         ),
         Flaw::Differs { from, shared, at } => t!(
             "In {log}, entry {shared} is the same as {server}'s, and entry {at} is not.",
-            log = whole(log),
+            log = without_breaks(log),
             shared,
             server = from,
             at
         ),
         Flaw::Begins { from, at, there } => t!(
             "{log} is impossible: term {term} begins at index {at}, and at index {there} on {server}. A term has one leader, which appends its first entry once.",
-            log = whole(log),
+            log = without_breaks(log),
             term = term(*at),
             at,
             there,
@@ -43,13 +43,13 @@ pub(super) fn flaw(log: &[Term], flaw: &Flaw) -> String {
         ),
         Flaw::Unsent { leader, at } => t!(
             "{log} is impossible: entry {at} is from {leader}'s own term, and {leader} does not have it.",
-            log = whole(log),
+            log = without_breaks(log),
             at,
             leader
         ),
         Flaw::Uncommitted { leader, index, term } => t!(
             "{log} is impossible: {leader} has committed entry {index}, so the leader of term {term} had the same entry.",
-            log = whole(log),
+            log = without_breaks(log),
             leader,
             index,
             term
@@ -58,12 +58,11 @@ pub(super) fn flaw(log: &[Term], flaw: &Flaw) -> String {
 }
 
 /// A log within a sentence, which no line breaks.
-fn whole(log: &[Term]) -> String {
+fn without_breaks(log: &[Term]) -> String {
     terms(log).replace(' ', "\u{a0}")
 }
 
 /// A log with a dash at each index that has no entry.
-/// A log of which entries may be missing.
 pub(super) fn gaps(log: &[Term]) -> String {
     let sign = |term: &Term| if *term == Term(0) { "–".to_owned() } else { term.to_string() };
     log.iter().map(sign).collect::<Vec<_>>().join(" ")

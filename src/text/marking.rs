@@ -2,7 +2,7 @@
 
 use super::log_comparisons::{flaw, why_appended, why_commits, why_vote};
 use super::practice::{sentences, terms};
-use super::reasons::{reason, short, why_true};
+use super::reasons::{entry_in_sentence, reason, why_true};
 use super::servers::server_list;
 use crate::practice::{
     AfterStory, Arrives, Claim, Committed, Elected, Happens, Outcome, Possible, Prompt, Question, Scene,
@@ -23,7 +23,7 @@ pub fn reasons(question: &Question) -> Vec<String> {
             }
             (Prompt::Possible(possible), Claim::Log(log)) => why_possible(possible, &question.scene, log),
             (Prompt::Message(arrives), Claim::Outcome(outcome)) if !right => {
-                why_otherwise(arrives, &question.scene, question, outcome).unwrap_or_else(whole)
+                why_other_outcome(arrives, &question.scene, question, outcome).unwrap_or_else(whole)
             }
             (Prompt::Story(AfterStory::Logs), Claim::Command(command)) => {
                 why_kept(&question.story, &course, command, right).unwrap_or_else(whole)
@@ -69,11 +69,11 @@ fn why_votes(Elected { candidate, votes }: &Elected, scene: &Scene, server: Serv
     let voters = votes_for(server).unwrap_or_default();
     let refusing: ServerSet =
         scene.running().map(|other| other.id).filter(|id| !voters.contains(*id)).collect();
-    counted(server, voters, refusing, scene.servers.len())
+    vote_count(server, voters, refusing, scene.servers.len())
 }
 
 /// The votes that a server can get, of how many, and who refuses.
-fn counted(server: ServerId, voters: ServerSet, refusing: ServerSet, all: usize) -> String {
+fn vote_count(server: ServerId, voters: ServerSet, refusing: ServerSet, all: usize) -> String {
     let (count, majority) = (voters.len(), all / 2 + 1);
     if count >= majority {
         return t!(
@@ -101,18 +101,21 @@ fn why_lost(committed: &Committed, scene: &Scene, entry: EntryId) -> String {
         return t!(
             "{winner} does not have {entry} and can still win an election.",
             winner,
-            entry = short(entry)
+            entry = entry_in_sentence(entry)
         );
     }
     let lacking = scene.running().find(|server| !server.has(entry));
     let Some(lacking) = lacking else {
-        return t!("All servers have {entry}, and so has every later leader.", entry = short(entry));
+        return t!(
+            "All servers have {entry}, and so has every later leader.",
+            entry = entry_in_sentence(entry)
+        );
     };
     let votes = scene.votes().into_iter().find(|(server, _)| *server == lacking.id);
     t!(
         "{server} does not have {entry}, and can get only {count} of {all} votes.",
         server = lacking.id,
-        entry = short(entry),
+        entry = entry_in_sentence(entry),
         count = votes.map_or(0, |(_, votes)| votes.len()),
         all = scene.servers.len()
     )
@@ -154,7 +157,7 @@ fn why_possible(possible: &Possible, scene: &Scene, log: &[Term]) -> String {
 }
 
 /// What a server does otherwise than this outcome says, if it is one thing.
-fn why_otherwise(
+fn why_other_outcome(
     Arrives { message, .. }: &Arrives,
     scene: &Scene,
     question: &Question,
@@ -260,7 +263,7 @@ fn why_next(
     let (server, voters) =
         votes.into_iter().find(|(server, votes)| servers.contains(*server) != (votes.len() > all / 2))?;
     let refusing = scene.running().map(|other| other.id).filter(|id| !voters.contains(*id)).collect();
-    Some(counted(server, voters, refusing, all))
+    Some(vote_count(server, voters, refusing, all))
 }
 
 /// The votes that a server gets that does not win.

@@ -107,13 +107,13 @@ pub fn hint_heartbeats_lost(loss: &str, in_a_row: u32, every: Micros) -> String 
     t!(
         "Healthy leaders will be replaced. {loss} of all messages are lost, so about every {every} a follower misses {missed} and starts an election (§5.2).",
         loss,
-        every = about(every),
+        every = roughly(every),
         missed
     )
 }
 
 /// A mean length of time, roughly.
-fn about(length: Micros) -> String {
+fn roughly(length: Micros) -> String {
     let tenths = length.0 / 100_000;
     if tenths < 10 { format!("{} ms", (length.0 / 10_000).max(1) * 10) } else { format!("{} s", tenths / 10) }
 }

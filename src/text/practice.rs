@@ -88,7 +88,7 @@ pub fn asked(question: &Question) -> String {
             t!("These are the logs of three servers. Which of the following can a fourth one have at the same moment?")
                 .to_owned()
         }
-        Prompt::Message(arrives) => arriving(arrives),
+        Prompt::Message(arrives) => arriving_message(arrives),
         Prompt::Refusals(Refusals { leader, follower, next_index, .. }) => t!(
             "{leader} has just been elected. Its nextIndex for {follower} is {next_index}. How many of its AppendEntries does {follower} refuse before it accepts one?",
             leader,
@@ -124,7 +124,7 @@ pub fn story(question: &Question) -> Vec<String> {
     question.story.iter().map(happens).collect()
 }
 
-fn happens(event: &Happens) -> String {
+fn story_step(event: &Happens) -> String {
     match event {
         Happens::Elected { server, term } => t!("{server} is elected in term {term}.", server, term),
         Happens::Takes { leader, command, .. } => {
@@ -158,7 +158,7 @@ pub(super) fn listed<T: ToString>(all: impl Iterator<Item = T>) -> String {
 }
 
 /// A message with its arguments, and what it asks of the learner.
-fn arriving(Arrives { message, late }: &Arrives) -> String {
+fn arriving_message(Arrives { message, late }: &Arrives) -> String {
     let Message { from, to, term, body } = message;
     match body {
         Body::AppendEntries { prev_log, entries, leader_commit } => {
@@ -208,7 +208,7 @@ pub fn claim(claim: &Claim) -> String {
         Claim::Server(server) => server.to_string(),
         Claim::Entry(entry) => self::entry(*entry),
         Claim::Nobody => t!("No server").to_owned(),
-        Claim::That(statement) => stated(*statement),
+        Claim::That(statement) => statement_text(*statement),
         Claim::Study { number, place } => study::answer(*number, *place).to_owned(),
         Claim::Log(log) => gaps(log),
         Claim::Outcome(outcome) => self::outcome(outcome),
@@ -263,7 +263,7 @@ pub(crate) fn entry(entry: EntryId) -> String {
     t!("entry {index}, from term {term}", index = entry.index, term = entry.term)
 }
 
-fn stated(statement: Statement) -> String {
+fn statement_text(statement: Statement) -> String {
     match statement {
         Statement::Votes { voter, candidate } => {
             t!("If {candidate} starts an election in a new term, {voter} votes for it.", candidate, voter)

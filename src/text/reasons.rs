@@ -18,11 +18,12 @@ pub fn reason(question: &Question) -> Sentence {
     if let (Prompt::Study, Some(number)) = (&question.asked, question.name.study()) {
         return super::study::reason(number);
     }
-    let mut told = why(&question.asked, &question.scene, question.options());
+    let mut explanation = why(&question.asked, &question.scene, question.options());
     if let Prompt::Applied(applied) = &question.asked {
-        told.sentence = sentences([told.sentence].into_iter().chain(why_not_applied(applied, question)));
+        explanation.sentence =
+            sentences([explanation.sentence].into_iter().chain(why_not_applied(applied, question)));
     }
-    told
+    explanation
 }
 
 /// The same for a question of which no more is known: what it asks, the servers, and the options.
@@ -33,8 +34,8 @@ pub(crate) fn why(asked: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence
         Prompt::Committed(committed) => why_committed(committed, scene),
         Prompt::Possible(possible) => why_possible(possible),
         Prompt::Message(arrives) => why_answered(arrives, scene),
-        Prompt::Statements(all) => why_stated(all, scene),
-        Prompt::Timing(timing) => why_then(timing),
+        Prompt::Statements(all) => why_statements(all, scene),
+        Prompt::Timing(timing) => why_timing(timing),
         Prompt::Refusals(refusals) => why_refused_so_often(refusals),
         Prompt::Story(AfterStory::Logs) => {
             let lost = options.iter().filter(|option| !option.right);
@@ -54,10 +55,14 @@ pub(crate) fn why(asked: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence
             );
             Sentence::new("§5.1, §5.4.1", stepped_down)
         }
-        Prompt::Changed(change, None) if !change.is_harmless() => why_spared(change_section(*change)),
-        Prompt::Changed(change, broken) => why_broken(broken.as_ref(), change_section(*change), false),
-        Prompt::Forgotten(Forgotten::Vote | Forgotten::LastEntry, None) => why_spared(t!("Figure 2")),
-        Prompt::Forgotten(_, broken) => why_broken(broken.as_ref(), t!("Figure 2"), true),
+        Prompt::Changed(change, None) if !change.is_harmless() => {
+            why_nothing_violated(change_section(*change))
+        }
+        Prompt::Changed(change, broken) => why_violated(broken.as_ref(), change_section(*change), false),
+        Prompt::Forgotten(Forgotten::Vote | Forgotten::LastEntry, None) => {
+            why_nothing_violated(t!("Figure 2"))
+        }
+        Prompt::Forgotten(_, broken) => why_violated(broken.as_ref(), t!("Figure 2"), true),
         Prompt::Applied(applied) => why_applied(applied),
     }
 }
@@ -142,19 +147,19 @@ fn why_possible(possible: &Possible) -> Sentence {
 }
 
 /// What decides each statement; the same is said once.
-fn why_stated(all: &[Stated], scene: &Scene) -> Sentence {
-    let mut said: Vec<String> = Vec::new();
+fn why_statements(all: &[Stated], scene: &Scene) -> Sentence {
+    let mut reasons: Vec<String> = Vec::new();
     for stated in all {
         let why = why_true(stated, scene);
-        if !said.contains(&why) {
-            said.push(why);
+        if !reasons.contains(&why) {
+            reasons.push(why);
         }
     }
-    Sentence::new("§5.3, §5.4", sentences(said))
+    Sentence::new("§5.3, §5.4", sentences(reasons))
 }
 
 /// An entry within a sentence.
-pub(super) fn short(entry: EntryId) -> String {
+pub(super) fn entry_in_sentence(entry: EntryId) -> String {
     t!("entry {index} of term {term}", index = entry.index, term = entry.term)
 }
 
@@ -181,25 +186,29 @@ pub(super) fn why_true(Stated { statement, because, .. }: &Stated, scene: &Scene
         ),
         (_, Because::CommitIndex(leader, index)) => t!("{leader}'s commitIndex is {index}.", leader, index),
         (Statement::Committed(entry) | Statement::Lost(entry), Because::CanWinWithout(winner)) => {
-            t!("{winner} does not have {entry} and can still win an election.", winner, entry = short(*entry))
+            t!(
+                "{winner} does not have {entry} and can still win an election.",
+                winner,
+                entry = entry_in_sentence(*entry)
+            )
         }
         (Statement::Committed(entry) | Statement::Lost(entry), Because::CanWinWith(winner)) => t!(
             "{winner} has {entry} and can win an election. Its next entry commits both.",
             winner,
-            entry = short(*entry)
+            entry = entry_in_sentence(*entry)
         ),
         (Statement::Committed(entry) | Statement::Lost(entry), Because::NobodyWinsWith) => {
-            t!("No server with {entry} can win an election.", entry = short(*entry))
+            t!("No server with {entry} can win an election.", entry = entry_in_sentence(*entry))
         }
         (Statement::Committed(entry) | Statement::Lost(entry), _) => {
-            t!("No server without {entry} can win an election.", entry = short(*entry))
+            t!("No server without {entry} can win an election.", entry = entry_in_sentence(*entry))
         }
         _ => String::new(),
     }
 }
 
 /// Who votes for whom, and when that is enough.
-fn why_then(timing: &Timing) -> Sentence {
+fn why_timing(timing: &Timing) -> Sentence {
     let votes = listed(timing.votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())));
     let votes = t!(
         "Candidates vote for themselves, the others for the candidate whose request arrives first. The votes are {votes}.",
@@ -279,7 +288,7 @@ fn why_refused_so_often(refusals: &Refusals) -> Sentence {
         follower,
         agrees
     );
-    let way = match backtracking {
+    let backtracks = match backtracking {
         Backtracking::OneByOne => {
             t!(
                 "The first prevLogIndex is {first}, and each refusal lowers it by one.",
@@ -292,7 +301,7 @@ fn why_refused_so_often(refusals: &Refusals) -> Sentence {
             follower
         ),
     };
-    Sentence::new("§5.3", sentences([agree, way]))
+    Sentence::new("§5.3", sentences([agree, backtracks]))
 }
 
 fn change_section(change: Change) -> &'static str {
@@ -306,7 +315,7 @@ fn change_section(change: Change) -> &'static str {
 }
 
 /// What the run violates, and what that property says.
-fn why_broken(broken: Option<&Violation>, section: &'static str, forgets: bool) -> Sentence {
+fn why_violated(broken: Option<&Violation>, section: &'static str, forgets: bool) -> Sentence {
     if let Some(violation) = broken {
         let (promise, _) = super::promises::promise(violation.invariant);
         let found = super::violation(violation).sentence;
@@ -323,7 +332,7 @@ fn why_broken(broken: Option<&Violation>, section: &'static str, forgets: bool) 
 }
 
 /// Nothing is violated, though it could be.
-fn why_spared(section: &'static str) -> Sentence {
+fn why_nothing_violated(section: &'static str) -> Sentence {
     let spared = t!(
         "This could violate a property, but in this story it does not: no term has two leaders, each new leader has all committed entries, and the logs match."
     );

@@ -200,17 +200,17 @@ pub fn chart(bars: impl Iterator<Item = (u64, u64, u64)>) -> String {
 pub fn asked_of(question: &Question) -> String {
     let timeouts = question.setup.dials.election_timeout;
     let (from, to) = (timeouts.min.0 / 1_000, timeouts.max.0 / 1_000);
-    let mut said = t!("Election timeouts: {from} to {to} ms.", from, to);
+    let mut text = t!("Election timeouts: {from} to {to} ms.", from, to);
     if to - from < NARROW {
-        said.push(' ');
-        said.push_str(t!("They are almost equal, so votes are often split. Try 150 to 300 ms."));
+        text.push(' ');
+        text.push_str(t!("They are almost equal, so votes are often split. Try 150 to 300 ms."));
     }
     let off = rules_off(&question.setup);
     if !off.is_empty() {
-        said.push(' ');
-        said.push_str(&changed(&off));
+        text.push(' ');
+        text.push_str(&changed(&off));
     }
-    said
+    text
 }
 
 /// Election timeouts that differ by less than this, in milliseconds, split votes again and again.

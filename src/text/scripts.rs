@@ -202,7 +202,7 @@ pub fn failure(failure: &Failure) -> String {
     } else {
         ""
     };
-    why_failed(why) + &perhaps(failure) + unit
+    why_failed(why) + &likely_cause(failure) + unit
 }
 
 /// Who crashes a leader at once leaves entries that only some have.
@@ -212,7 +212,7 @@ const ELECTABLE: Label = label!(
 );
 
 /// What perhaps explains a failure.
-fn perhaps(Failure { why, cause, .. }: &Failure) -> String {
+fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
     let cause = match cause.as_deref() {
         Some(Cause::StillFollows { server, leader }) => {
             return t!(
@@ -267,7 +267,7 @@ fn why_failed(why: &WhyFailed) -> String {
             t!(
                 "No message in flight matches {name}. In flight: {in_flight}.",
                 name,
-                in_flight = named(in_flight)
+                in_flight = joined(in_flight, MOST_NAMED)
             )
         }
         WhyFailed::Action(error) => refused(error),
@@ -285,16 +285,12 @@ fn why_failed(why: &WhyFailed) -> String {
 }
 
 fn list(observed: &[Condition]) -> String {
-    joined(observed, observed.len(), 0)
+    joined(observed, observed.len())
 }
 
-fn named(in_flight: &[MessageName]) -> String {
-    joined(in_flight, MOST_NAMED, in_flight.len().saturating_sub(MOST_NAMED))
-}
-
-fn joined(things: &[impl Display], most: usize, left: usize) -> String {
+fn joined(things: &[impl Display], most: usize) -> String {
     let shown: Vec<String> = things.iter().take(most).map(ToString::to_string).collect();
-    match (shown.is_empty(), left) {
+    match (shown.is_empty(), things.len() - shown.len()) {
         (true, _) => t!("nothing").to_owned(),
         (false, 0) => shown.join(JOINED.say()),
         (false, left) => t!("{shown}; and {left} more", shown = shown.join(JOINED.say()), left),

@@ -2,7 +2,7 @@
 
 use super::cli;
 use super::errors::{replay_error, script_error};
-use super::units::{grouped, seconds};
+use super::units::{grouped, seconds, truncated};
 use crate::run::result::Uncheckable;
 use crate::run::share::{Agreement, LONGEST_FILE, MOST_BRANCHES, MOST_EVENTS, ShareError};
 use crate::script::ScriptError;
@@ -84,7 +84,7 @@ pub fn share_error(error: &ShareError) -> String {
         ShareError::Line(error) => t!("Its actions cannot be read: {error}.", error = script_error(error)),
         ShareError::Script(errors) => script_mistakes(errors),
         ShareError::Note { line, found } => {
-            t!("Line {line} is not valid in a saved run: “{found}”.", line, found = brief(found))
+            t!("Line {line} is not valid in a saved run: “{found}”.", line, found = truncated(found, 60))
         }
         ShareError::NoSetup => {
             t!("The settings of the cluster are missing: a line that begins with “raftglass”.").to_owned()
@@ -110,15 +110,6 @@ fn script_mistakes(errors: &[ScriptError]) -> String {
             more = rest.len()
         ),
     }
-}
-
-/// The beginning of a text.
-fn brief(text: &str) -> String {
-    let mut brief: String = text.chars().take(60).collect();
-    if brief.len() < text.len() {
-        brief.push('…');
-    }
-    brief
 }
 
 /// Whether a run has become again what it was.

@@ -40,7 +40,7 @@ fn a_label_is_said_in_the_language_that_is_in_force() {
 #[test]
 fn a_busy_run_is_told_in_both_languages() {
     let mut world = World::new(Setup::new(7, 5)).expect("a cluster");
-    let mut told = 0;
+    let mut count = 0;
     for round in 0..3_000_u64 {
         if round % 500 == 250 {
             let server = ServerId::new(1 + (round / 1_000) as u8).expect("one of five");
@@ -54,10 +54,10 @@ fn a_busy_run_is_told_in_both_languages() {
             let chinese = in_chinese(|| happening(&news.what).sentence);
             assert!(is_chinese(&chinese) && !is_english(&chinese), "{english}: {chinese}");
             assert!(!chinese.contains(['{', '}']) && !english.contains(['{', '}']), "{english}: {chinese}");
-            told += 1;
+            count += 1;
         }
     }
-    assert!(told > 1_000, "only {told} happenings");
+    assert!(count > 1_000, "only {told} happenings");
 }
 
 /// What is quoted is the same in all languages.
@@ -126,7 +126,7 @@ fn every_sentence_is_made_with_the_macros_and_none_is_left_over() {
 
 /// The sources of sentences, without the catalogue and what it is made with.
 fn files(folder: &Path) -> Vec<PathBuf> {
-    const MADE_WITH: [&str; 4] = ["catalogue.rs", "filling.rs", "label.rs", "tests.rs"];
+    const MADE_WITH: [&str; 4] = ["catalogue.rs", "placeholders.rs", "label.rs", "tests.rs"];
     let translations = Language::ALL.map(|language| format!("{language:?}").to_lowercase());
     let mut found = Vec::new();
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();

@@ -105,7 +105,7 @@ pub fn scale(at: Micros) -> String {
 /// How long before the present, or before the end of a branch that does not go on.
 #[must_use]
 pub fn before_now(time: Micros) -> String {
-    t!("{time} before now", time = span(time))
+    t!("{time} before now", time = duration(time))
 }
 
 /// The same, of another branch.
@@ -114,11 +114,11 @@ pub fn before_its_end(time: Micros) -> String {
     if time == Micros::ZERO {
         t!("at its end").to_string()
     } else {
-        t!("{time} before its end", time = span(time))
+        t!("{time} before its end", time = duration(time))
     }
 }
 
-fn span(time: Micros) -> String {
+fn duration(time: Micros) -> String {
     match time.0 {
         0..1_000_000 => milliseconds(time.0),
         1_000_000..60_000_000 => format!("{}.{} s", time.0 / 1_000_000, time.0 / 100_000 % 10),
@@ -148,20 +148,20 @@ mod tests {
 
     #[test]
     fn moments_of_the_scale_are_short() {
-        let told = |micros: u64| scale(Micros(micros));
-        assert_eq!(told(0), "0 s");
-        assert_eq!(told(200_000), "0.2 s");
-        assert_eq!(told(1_500_000), "1.5 s");
-        assert_eq!(told(59_000_000), "59 s");
-        assert_eq!(told(90_000_000), "1:30");
-        assert_eq!(told(3_750_000_000), "1:02:30");
+        let text = |micros: u64| scale(Micros(micros));
+        assert_eq!(text(0), "0 s");
+        assert_eq!(text(200_000), "0.2 s");
+        assert_eq!(text(1_500_000), "1.5 s");
+        assert_eq!(text(59_000_000), "59 s");
+        assert_eq!(text(90_000_000), "1:30");
+        assert_eq!(text(3_750_000_000), "1:02:30");
     }
 
     #[test]
     fn how_long_ago_is_told_as_people_do() {
-        let told = |micros: u64| before_now(Micros(micros));
-        assert_eq!(told(12_300), "12.3 ms before now");
-        assert_eq!(told(1_234_567), "1.2 s before now");
-        assert_eq!(told(90_000_000), "1:30 min before now");
+        let text = |micros: u64| before_now(Micros(micros));
+        assert_eq!(text(12_300), "12.3 ms before now");
+        assert_eq!(text(1_234_567), "1.2 s before now");
+        assert_eq!(text(90_000_000), "1:30 min before now");
     }
 }

@@ -3,12 +3,11 @@
 mod failed;
 mod faults;
 mod hangs;
-mod own_log;
 mod places;
 mod unjudged;
 
 pub use failed::{OTHER_REASONS, why_failed};
-use faults::shown;
+use faults::short_command;
 pub use faults::{fault, fault_here};
 pub use hangs::hang;
 pub use places::place_in_code;
@@ -255,21 +254,27 @@ fn outcome(call: &Call) -> Label {
 #[must_use]
 pub fn event(trace: &Trace, event: &Event) -> (String, Option<Label>) {
     let (sentence, outcome) = match &event.what {
-        EventKind::Call(call) => (asked(&call.request), Some(outcome(call))),
+        EventKind::Call(call) => (request(&call.request), Some(outcome(call))),
         EventKind::Start(server) => (t!("{server} starts", server), None),
         EventKind::Crash(server) => (t!("{server} stops", server), None),
         EventKind::Connect(server) => (t!("{server} is connected", server), None),
         EventKind::Disconnect(server) => (t!("{server} is cut off", server), None),
         EventKind::Save(server) => (t!("{server} saves its state", server), None),
-        EventKind::Apply { server, index, command } => {
-            (t!("{server} applies {command} at index {index}", server, command = shown(command), index), None)
-        }
+        EventKind::Apply { server, index, command } => (
+            t!(
+                "{server} applies {command} at index {index}",
+                server,
+                command = short_command(command),
+                index
+            ),
+            None,
+        ),
         EventKind::Late { .. } => (t!("a reply arrives late").to_owned(), None),
     };
     (trace.rename(&sentence), outcome)
 }
 
-fn asked(request: &Request) -> String {
+fn request(request: &Request) -> String {
     match request {
         Request::Message(Message { from, to, term, body }) => match body {
             Body::AppendEntries { prev_log, entries, .. } => {

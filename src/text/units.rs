@@ -70,6 +70,15 @@ pub fn grouped(number: u64) -> String {
     grouped
 }
 
+/// The first `most` characters of a text, and an ellipsis if it has more.
+pub(super) fn truncated(text: &str, most: usize) -> String {
+    let mut start: String = text.chars().take(most).collect();
+    if start.len() < text.len() {
+        start.push('…');
+    }
+    start
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

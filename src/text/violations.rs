@@ -48,35 +48,11 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
 #[must_use]
 pub fn violation(violation: &Violation) -> Sentence {
     let name = invariant_name(violation.invariant);
-    let told = match violation.invariant {
-        Invariant::ElectionSafety
-        | Invariant::OneVotePerTerm
-        | Invariant::ElectedByMajority
-        | Invariant::VoteForUpToDate
-        | Invariant::VoteSetOnce
-        | Invariant::LeaderSetOnce
-        | Invariant::VotedForItself
-        | Invariant::RoleTransitions => election(violation),
-        Invariant::LeaderAppendOnly
-        | Invariant::LogMatching
-        | Invariant::LeaderCompleteness
-        | Invariant::TermsInOrder
-        | Invariant::CommittedOnMajority
-        | Invariant::CommittedStays
-        | Invariant::CommitIndexIsCommitted
-        | Invariant::CommitOwnTerm
-        | Invariant::StateMachineSafety => entries(violation),
-        Invariant::SurvivesRestart
-        | Invariant::TermDurableFirst
-        | Invariant::VoteDurableFirst
-        | Invariant::EntriesDurableFirst
-        | Invariant::AppendEntriesFromLog => said(violation),
-        _ => numbers(violation),
-    };
-    Sentence { sentence: t!("Violated: {name}. {sentence}", name, sentence = told.sentence), ..told }
+    let Sentence { sentence, section } = finding(violation);
+    Sentence::new(section, t!("Violated: {name}. {sentence}", name, sentence))
 }
 
-fn election(violation: &Violation) -> Sentence {
+fn finding(violation: &Violation) -> Sentence {
     let Violation { server, others, term, index, .. } = *violation;
     let others = server_list(others);
     match violation.invariant {
@@ -125,17 +101,10 @@ fn election(violation: &Violation) -> Sentence {
                 term
             ),
         ),
-        _ => Sentence::new(
+        Invariant::RoleTransitions => Sentence::new(
             t!("Figure 4"),
             t!("{server}'s role in term {term} cannot follow its previous role.", server, term),
         ),
-    }
-}
-
-fn entries(violation: &Violation) -> Sentence {
-    let Violation { server, others, term, index, .. } = *violation;
-    let others = server_list(others);
-    match violation.invariant {
         Invariant::LeaderAppendOnly => Sentence::new(
             t!("Figure 3"),
             t!(
@@ -197,7 +166,7 @@ fn entries(violation: &Violation) -> Sentence {
             t!("Figure 2"),
             t!("{server} treats index {index} as committed, but no leader has committed it.", server, index),
         ),
-        _ => Sentence::new(
+        Invariant::CommitOwnTerm => Sentence::new(
             "§5.4.2",
             t!(
                 "{server}, the leader of term {term}, committed index {index} by counting copies, but that entry is \
@@ -207,63 +176,60 @@ fn entries(violation: &Violation) -> Sentence {
                 index
             ),
         ),
-    }
-}
-
-fn said(violation: &Violation) -> Sentence {
-    let Violation { server, others, term, index, .. } = *violation;
-    let others = server_list(others);
-    let told = match violation.invariant {
-        Invariant::SurvivesRestart if index.0 > 0 => {
+        Invariant::SurvivesRestart if index.0 > 0 => Sentence::new(
+            t!("Figure 2"),
             t!(
                 "{server} restarted without the entry at index {index}, term {term}, which it had acknowledged.",
                 server,
                 index,
                 term
-            )
-        }
-        Invariant::SurvivesRestart => {
+            ),
+        ),
+        Invariant::SurvivesRestart => Sentence::new(
+            t!("Figure 2"),
             t!(
                 "{server} restarted and forgot its term or vote: it had already sent messages in term {term}.",
                 server,
                 term
-            )
-        }
-        Invariant::TermDurableFirst => {
-            t!("{server} sent a message of term {term} before that term was on its disk.", server, term)
-        }
-        Invariant::VoteDurableFirst => {
+            ),
+        ),
+        Invariant::TermDurableFirst => Sentence::new(
+            t!("Figure 2"),
+            t!("{server} sent a message of term {term} before that term was on its disk.", server, term),
+        ),
+        Invariant::VoteDurableFirst => Sentence::new(
+            t!("Figure 2"),
             t!(
                 "{server} sent its vote for {others} in term {term} before it was on its disk.",
                 server,
                 others,
                 term
-            )
-        }
-        Invariant::EntriesDurableFirst => {
+            ),
+        ),
+        Invariant::EntriesDurableFirst => Sentence::new(
+            t!("Figure 2"),
             t!(
                 "{server} acknowledged index {index} to {others} before it was on its disk.",
                 server,
                 index,
                 others
+            ),
+        ),
+        Invariant::AppendEntriesFromLog => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} sent {others} entries up to index {index} that are not in its log.",
+                server,
+                others,
+                index
+            ),
+        ),
+        _ => {
+            let about = if violation.others.is_empty() { String::new() } else { t!(" and {others}", others) };
+            Sentence::new(
+                t!("Figure 2"),
+                t!("{server}{about}: term {term}, index {index}.", server, about, term, index),
             )
         }
-        _ => t!(
-            "{server} sent {others} entries up to index {index} that are not in its log.",
-            server,
-            others,
-            index
-        ),
-    };
-    Sentence::new(t!("Figure 2"), told)
-}
-
-fn numbers(violation: &Violation) -> Sentence {
-    let Violation { server, others, term, index, .. } = *violation;
-    let about =
-        if others.is_empty() { String::new() } else { t!(" and {others}", others = server_list(others)) };
-    Sentence::new(
-        t!("Figure 2"),
-        t!("{server}{about}: term {term}, index {index}.", server, about, term, index),
-    )
+    }
 }

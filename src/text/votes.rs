@@ -1,7 +1,7 @@
 //! Why a server votes for a candidate, or does not: the same words for what happens, for lessons, exams and wrong answers.
 
-use super::decisions::last_entry;
-use crate::raft::{EntryId, ServerId, VoteRefusal};
+use super::servers::entry_id;
+use crate::raft::{EntryId, Index, ServerId, VoteRefusal};
 use std::cmp::Ordering;
 
 /// What a server does that has not voted yet, by the last entries of both logs.
@@ -9,17 +9,17 @@ pub(super) fn vote((voter, mine): (ServerId, EntryId), (candidate, theirs): (Ser
     if theirs < mine {
         return refusal(voter, candidate, VoteRefusal::NewerLog { mine, theirs });
     }
-    let logs = logs(candidate, theirs, voter, mine);
+    let logs = log_comparison(candidate, theirs, voter, mine);
     t!("{voter} votes for {candidate}: {logs}.", voter, candidate, logs)
 }
 
 pub(super) fn refusal(server: ServerId, candidate: ServerId, because: VoteRefusal) -> String {
-    let reason = no_vote(server, candidate, because);
+    let reason = refusal_reason(server, candidate, because);
     t!("{server} does not vote for {candidate}: {reason}.", server, candidate, reason)
 }
 
 /// Why a server does not vote for a candidate.
-pub(super) fn no_vote(server: ServerId, candidate: ServerId, because: VoteRefusal) -> String {
+pub(super) fn refusal_reason(server: ServerId, candidate: ServerId, because: VoteRefusal) -> String {
     match because {
         VoteRefusal::AlreadyVoted { voted_for, term } if voted_for == server => {
             t!("it has already voted for itself in term {term}", term)
@@ -29,17 +29,17 @@ pub(super) fn no_vote(server: ServerId, candidate: ServerId, because: VoteRefusa
         }
         VoteRefusal::NewerLog { mine, theirs } => t!(
             "its own log ({mine}) is more up-to-date than {candidate}'s ({theirs})",
-            mine = last_entry(mine),
+            mine = log_end(mine),
             candidate,
-            theirs = last_entry(theirs)
+            theirs = log_end(theirs)
         ),
     }
 }
 
 /// How the log of a candidate that gets a vote compares with the voter's.
-pub(super) fn logs(candidate: ServerId, theirs: EntryId, voter: ServerId, mine: EntryId) -> String {
+pub(super) fn log_comparison(candidate: ServerId, theirs: EntryId, voter: ServerId, mine: EntryId) -> String {
     let order = theirs.cmp(&mine);
-    let (theirs, mine) = (last_entry(theirs), last_entry(mine));
+    let (theirs, mine) = (log_end(theirs), log_end(mine));
     match order {
         Ordering::Equal => t!("{candidate}'s log is as up-to-date as {voter}'s", candidate, voter),
         Ordering::Greater => t!(
@@ -56,5 +56,13 @@ pub(super) fn logs(candidate: ServerId, theirs: EntryId, voter: ServerId, mine: 
             voter,
             mine
         ),
+    }
+}
+
+fn log_end(entry: EntryId) -> String {
+    if entry.index == Index::ZERO {
+        t!("empty").to_string()
+    } else {
+        t!("ends at {entry}", entry = entry_id(entry))
     }
 }

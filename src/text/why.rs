@@ -1,7 +1,7 @@
 //! Why a server decided as it did: the rule, what it says, and the numbers that it compares.
 
-use super::servers::{server_list, vote};
-use crate::raft::{Decision, EntryId, Ignored, Index, ServerId, ServerSet, Term, VoteRefusal};
+pub use super::servers::{server_list as why_servers, vote as why_vote};
+use crate::raft::{Decision, EntryId, Ignored, Index, Term, VoteRefusal};
 
 /// A rule of the paper.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -108,12 +108,6 @@ pub fn why_rule(decision: &Decision) -> Rule {
                  current term."
             ),
         ),
-        _ => why_rule_of_logs(decision),
-    }
-}
-
-fn why_rule_of_logs(decision: &Decision) -> Rule {
-    match decision {
         Decision::AcceptEntries { .. } => rule(
             t!("Check that the logs match"),
             t!("Figure 2, AppendEntries 2–4; §5.3"),
@@ -189,7 +183,6 @@ fn why_rule_of_logs(decision: &Decision) -> Rule {
             t!("A leader answers from its own state once a majority has confirmed that it still leads."),
         ),
         Decision::Ignore { because, .. } => rule(t!("Nothing to do"), "", ignored(*because)),
-        _ => rule("", "", ""),
     }
 }
 
@@ -215,16 +208,15 @@ fn ignored(because: Ignored) -> &'static str {
 pub fn why_sides(decision: &Decision) -> (String, String) {
     let pair = |one: &str, other: &str| (one.to_string(), other.to_string());
     match decision {
-        Decision::GrantVote { candidate, .. }
-        | Decision::RefuseVote { candidate, .. }
-        | Decision::GrantPreVote { candidate, .. } => pair(&candidate.to_string(), t!("own")),
-        Decision::AcceptEntries { leader, .. } | Decision::RefuseEntries { leader, .. } => {
-            pair(&leader.to_string(), t!("own"))
-        }
+        Decision::GrantVote { candidate: other, .. }
+        | Decision::RefuseVote { candidate: other, .. }
+        | Decision::GrantPreVote { candidate: other, .. }
+        | Decision::AcceptEntries { leader: other, .. }
+        | Decision::RefuseEntries { leader: other, .. }
+        | Decision::AcceptLeader { leader: other, .. }
+        | Decision::AdoptTerm { shown_by: other, .. }
+        | Decision::RefuseStaleTerm { from: other, .. } => pair(&other.to_string(), t!("own")),
         Decision::Truncate { .. } | Decision::FollowCommit { .. } => pair(t!("leader"), t!("own")),
-        Decision::AdoptTerm { shown_by, .. } => pair(&shown_by.to_string(), t!("own")),
-        Decision::RefuseStaleTerm { from, .. } => pair(&from.to_string(), t!("own")),
-        Decision::AcceptLeader { leader, .. } => pair(&leader.to_string(), t!("own")),
         Decision::CountVote { .. } | Decision::BecomeLeader { .. } | Decision::LoseQuorum { .. } => {
             why_sides_of_a_count()
         }
@@ -299,14 +291,4 @@ pub fn why_ends(last: EntryId) -> String {
 #[must_use]
 pub fn why_indexes(from: Index, to: Index) -> String {
     if from == to { from.to_string() } else { format!("{from}–{to}") }
-}
-
-#[must_use]
-pub fn why_vote(voted_for: Option<ServerId>) -> String {
-    vote(voted_for)
-}
-
-#[must_use]
-pub fn why_servers(servers: ServerSet) -> String {
-    server_list(servers)
 }

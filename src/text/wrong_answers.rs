@@ -2,12 +2,11 @@
 //!
 //! Each condition that an answer can have, and each decision, has its sentence here; one without does not compile.
 
-use super::decisions::decision as told;
 use super::labels::NOOP;
 use super::servers::server_list;
 use super::units::milliseconds;
 use super::violations::invariant_name;
-use super::votes::{logs, refusal};
+use super::votes::{log_comparison, refusal};
 use crate::raft::{Decision, Kind, ServerId, ServerSet};
 use crate::script::{
     Being, Condition, Fact, Fate, JudgedAnswer, LogEntry, Number, Obstacle, Pattern, PeerNumber,
@@ -18,7 +17,10 @@ use crate::sim::HappeningKind;
 /// Why an answer is wrong.
 #[must_use]
 pub fn why_wrong(answer: &JudgedAnswer) -> String {
-    answer.refuted_by().and_then(reason).unwrap_or_else(|| instead(answer))
+    answer.refuted_by().and_then(reason).unwrap_or_else(|| match answer.observed.first() {
+        Some(first) => observation(first, answer),
+        None => t!("No client has sent such a request.").to_owned(),
+    })
 }
 
 /// What a decision rests on; `None` where what came of it says more.
@@ -41,7 +43,7 @@ fn reason(what: &HappeningKind) -> Option<String> {
             "{server} has no reason to refuse: it has not voted for another server in term {term}, and {logs}.",
             server,
             term,
-            logs = logs(candidate, theirs, server, mine)
+            logs = log_comparison(candidate, theirs, server, mine)
         )),
         Decision::WaitForOwnTerm { index, term, current, .. } => Some(t!(
             "Entry {index} is from term {term}. A leader counts copies only of entries from its own term, {current}.",
@@ -83,7 +85,7 @@ fn reason(what: &HappeningKind) -> Option<String> {
         | Decision::LoseQuorum { .. }
         | Decision::HandOver { .. }
         | Decision::KeepLeadership { .. }
-        | Decision::ServeRead { .. } => Some(told(server, decision).sentence),
+        | Decision::ServeRead { .. } => Some(super::decision(server, decision).sentence),
         Decision::Campaign { .. }
         | Decision::AskBeforeCampaign { .. }
         | Decision::GrantPreVote { .. }
@@ -94,14 +96,7 @@ fn reason(what: &HappeningKind) -> Option<String> {
 }
 
 /// What the run shows instead. Servers of which the same is true are named together.
-fn instead(answer: &JudgedAnswer) -> String {
-    let Some(first) = answer.observed.first() else {
-        return t!("No client has sent such a request.").to_owned();
-    };
-    found(first, answer)
-}
-
-fn found(condition: &Condition, answer: &JudgedAnswer) -> String {
+fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
     if let Some(Obstacle::TooFewCopies { index, stored_on, majority }) = answer.obstacle {
         return t!(
             "Entry {index} is on the disks of {servers}. The leader commits it only when {majority} servers have it.",
@@ -116,21 +111,21 @@ fn found(condition: &Condition, answer: &JudgedAnswer) -> String {
                 Condition::Servers(ServerSelector::One(server), other) if other == fact => Some(*server),
                 _ => None,
             });
-            of_servers(alike.collect(), fact, answer)
+            server_fact(alike.collect(), fact, answer)
         }
         Condition::Leader(true) => t!("A server leads the latest term.").to_owned(),
         Condition::Leader(false) => t!("No server leads the latest term.").to_owned(),
         Condition::Messages(pattern, count) => messages(pattern, count.number),
-        Condition::Asked(_, fate) => asked(fate),
+        Condition::Asked(_, fate) => client_outcome(fate),
         Condition::InvariantsHold => t!("No safety property is violated.").to_owned(),
         Condition::Violated(invariant, _) => {
             t!("This safety property is violated: {name}.", name = invariant_name(*invariant))
         }
-        Condition::And(all) => all.first().map_or_else(String::new, |first| found(first, answer)),
+        Condition::And(all) => all.first().map_or_else(String::new, |first| observation(first, answer)),
     }
 }
 
-fn of_servers(set: ServerSet, fact: &Fact, answer: &JudgedAnswer) -> String {
+fn server_fact(set: ServerSet, fact: &Fact, answer: &JudgedAnswer) -> String {
     let servers = server_list(set);
     match fact {
         Fact::Is(being) => role(set, *being, answer.obstacle),
@@ -275,7 +270,7 @@ fn messages(pattern: &Pattern, count: u64) -> String {
 }
 
 /// What the client knows that asked last.
-fn asked(fate: &Fate) -> String {
+fn client_outcome(fate: &Fate) -> String {
     match fate {
         Fate::Waits => t!("The client has no reply yet.").to_owned(),
         Fate::Answered(reply) => t!("The client got this reply: {reply}.", reply),

@@ -1,4 +1,4 @@
-//! The Chinese of `hand`.
+//! The Chinese of `palette`.
 
 use super::Pair;
 

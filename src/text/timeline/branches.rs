@@ -53,7 +53,7 @@ pub fn delete_branch(branch: &str) -> String {
 pub fn branch_begins(branch: &str, at: Micros, left: &str) -> String {
     t!(
         "{branch} starts at {at}. The old timeline is kept as {left}.",
-        branch = capital(branch),
+        branch = capitalized(branch),
         at = seconds(at.0),
         left
     )
@@ -84,7 +84,7 @@ pub fn undo_what(action: &str, at: Micros) -> String {
     t!("Undo: {action}, at {at}", action, at = seconds(at.0))
 }
 
-fn capital(text: &str) -> String {
+fn capitalized(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     fn a_branch_that_begins_says_where_the_old_one_is() {
-        let told = branch_begins("branch 2", Micros(1_234_567), "branch 1");
-        assert_eq!(told, "Branch 2 starts at 1.234 s. The old timeline is kept as branch 1.");
+        let notice = branch_begins("branch 2", Micros(1_234_567), "branch 1");
+        assert_eq!(notice, "Branch 2 starts at 1.234 s. The old timeline is kept as branch 1.");
     }
 }

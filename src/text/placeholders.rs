@@ -44,7 +44,7 @@ pub(super) const fn assert_names(sentence: &str, names: &[&str]) {
     let text = sentence.as_bytes();
     let (mut at, mut known) = (0, 0);
     while let Some((start, end)) = next_name(text, at) {
-        if known < names.len() && is(text, start, end, names[known].as_bytes()) {
+        if known < names.len() && equals_at(text, start, end, names[known].as_bytes()) {
             known += 1;
         } else if !contains(names, known, text, start, end) {
             panic!("the names after a sentence are not those in its braces, in their order");
@@ -67,7 +67,7 @@ const fn has_names_of(one: &[u8], other: &[u8]) -> bool {
         let mut mine = 0;
         let mut found = false;
         while let Some((start, end)) = next_name(one, mine) {
-            found = found || is(one, start, end, name);
+            found = found || equals_at(one, start, end, name);
             mine = end;
         }
         if !found {
@@ -97,7 +97,7 @@ const fn next_name(text: &[u8], from: usize) -> Option<(usize, usize)> {
 const fn contains(names: &[&str], known: usize, text: &[u8], start: usize, end: usize) -> bool {
     let mut at = 0;
     while at < known {
-        if is(text, start, end, names[at].as_bytes()) {
+        if equals_at(text, start, end, names[at].as_bytes()) {
             return true;
         }
         at += 1;
@@ -105,7 +105,7 @@ const fn contains(names: &[&str], known: usize, text: &[u8], start: usize, end: 
     false
 }
 
-const fn is(text: &[u8], start: usize, end: usize, name: &[u8]) -> bool {
+const fn equals_at(text: &[u8], start: usize, end: usize, name: &[u8]) -> bool {
     if end - start != name.len() {
         return false;
     }
