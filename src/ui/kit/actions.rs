@@ -90,7 +90,7 @@ fn shown(mut rows: Vec<ActionButton>) -> Vec<ActionButton> {
 /// An action, and its row of the table.
 pub type ActionButton = (Action, ButtonRow);
 
-/// How an action is offered.
+/// An action's button: its words, group, shortcut and state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ButtonRow {
     pub text: ActionText,
@@ -115,7 +115,7 @@ impl ButtonRow {
     }
 }
 
-/// Where in the inspector a button stands.
+/// The section of the inspector that has the button.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Group {
     Main,
@@ -123,7 +123,7 @@ pub enum Group {
     More,
     /// Behind *Disk faults*.
     DiskFault,
-    /// In sight as long as the disk has a fault.
+    /// Visible as long as the disk has a fault.
     DiskRepair,
 }
 

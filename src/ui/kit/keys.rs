@@ -2,30 +2,22 @@
 
 use crate::text;
 
-/// Something that a key does.
+/// What a keyboard shortcut does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Command {
-    /// Play, or pause.
     PlayPause,
-    /// Go to the next event that is worth telling.
+    /// Go to the next notable event.
     Step,
     /// Go back to the one before.
     Back,
-    /// Go to the next event.
     NextEvent,
-    /// Go back by one event.
     EventBefore,
-    /// Go back to the mark before on the timeline.
+    /// Go to the previous mark on the timeline.
     MarkBefore,
-    /// Go on to the next mark.
     NextMark,
-    /// Show the decision before.
     DecisionBefore,
-    /// Show the next decision.
     NextDecision,
-    /// The next speed of the dial.
     Faster,
-    /// The speed before.
     Slower,
     /// Show this server in the inspector, by its number.
     SelectServer(u8),
@@ -38,40 +30,33 @@ pub enum Command {
     CrashOrRestart,
     /// Reload the selected server from its disk.
     Reload,
-    /// Drop the selected message.
     Drop,
     /// Hold the selected message, or release it.
     Hold,
-    /// Double the selected message.
     Duplicate,
     /// Go on with the introduction, a lesson or exam questions.
     GoOn,
-    /// Go to the command line.
+    /// Focus the command line.
     CommandLine,
-    /// Open the command palette.
     Palette,
-    /// Presenter mode, or not any more.
+    /// Toggle presenter mode.
     Present,
-    /// Choose a new run.
     NewRun,
     Help,
-    /// Take the inspector's selection away.
     Deselect,
-    /// Take back the last action.
     Undo,
-    /// Do again what was taken back.
     Redo,
 }
 
 impl Command {
-    /// Whether it goes from one thing to the next, so that a key that is held down does it again and again.
+    /// Whether it auto-repeats while its key is held down.
     #[must_use]
     pub fn steps(self) -> bool {
-        use Command::{
-            Back, DecisionBefore, EventBefore, MarkBefore, NextDecision, NextEvent, NextMark, Step,
-        };
-        let events = matches!(self, Step | Back | NextEvent | EventBefore);
-        events || matches!(self, MarkBefore | NextMark | DecisionBefore | NextDecision)
+        use Command::*;
+        matches!(
+            self,
+            Step | Back | NextEvent | EventBefore | MarkBefore | NextMark | DecisionBefore | NextDecision
+        )
     }
 
     /// The letter of its key, as the list of keys shows it.
@@ -159,7 +144,7 @@ pub fn command(key: &str) -> Option<Command> {
         " " | "k" => Command::PlayPause,
         "." | "ArrowRight" => Command::Step,
         "," | "ArrowLeft" => Command::Back,
-        // As in players of films: not every keyboard has square brackets.
+        // As in video players: not every keyboard has square brackets.
         "[" | "j" => Command::MarkBefore,
         "]" | "l" => Command::NextMark,
         "<" => Command::DecisionBefore,
@@ -188,7 +173,7 @@ fn server_number(key: &str) -> Option<u8> {
     key.parse().ok().filter(|number| key.len() == 1 && (1..=9).contains(number))
 }
 
-/// The keys with what they do, as the list of `?` shows them.
+/// The shortcuts with their descriptions, as the help dialog lists them.
 pub const LIST: [(&[&str], text::Label); 28] = [
     (&["Ctrl K"], text::palette::KEY_PALETTE),
     (&["Shift F10"], text::palette::KEY_MENU),
@@ -227,23 +212,10 @@ mod tests {
     #[test]
     fn every_listed_key_does_something() {
         for (keys, _) in LIST {
-            // Those that are heard elsewhere are tested on the page.
-            let others = [
-                "…",
-                "Ctrl K",
-                "Shift F10",
-                "Shift →",
-                "Shift ←",
-                "PgDn",
-                "PgUp",
-                "B",
-                "F5",
-                "Ctrl Z",
-                "Ctrl Shift Z",
-                "Home",
-                "End",
-            ];
-            for key in keys.iter().filter(|key| !others.contains(key)) {
+            // Keys that other code handles are tested on the page.
+            let others = ["…", "PgDn", "PgUp", "B", "F5", "Home", "End"];
+            let has_modifier = |key: &str| key.contains(' ');
+            for key in keys.iter().filter(|key| !others.contains(key) && !has_modifier(key)) {
                 let pressed = match *key {
                     "Space" => " ".to_string(),
                     "→" => "ArrowRight".to_string(),

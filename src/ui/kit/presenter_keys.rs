@@ -1,21 +1,18 @@
-//! What keys do in presenter mode, on a keyboard or on a remote control.
+//! The shortcuts of presenter mode, on a keyboard or a remote control.
 
-/// What a press does, on a keyboard or on a presenter's remote control.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Press {
-    /// On to the next thing worth telling; stops there, or at once if it is on its way already.
+    /// Plays up to the next notable event; pauses if it is playing there already.
     Next,
     /// Back to the one before.
     Back,
-    /// Nothing is seen, until the next press.
+    /// Blanks the screen until the next press.
     Blank,
-    /// All of the screen, or not any more.
     FullScreen,
     Leave,
 }
 
-/// What a key does in presenter mode, as a browser names it. Remote controls send PageDown, PageUp, `b` or a full stop,
-/// F5 and Escape.
+/// `key` is a `KeyboardEvent.key`. Remote controls send PageDown, PageUp, `b` or a full stop, F5 and Escape.
 #[must_use]
 pub fn press(key: &str) -> Option<Press> {
     Some(match key {

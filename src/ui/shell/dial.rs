@@ -8,10 +8,10 @@ const DECADE: [u32; 10] = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80];
 /// The decades below real time: 1/1000 to 1.
 const DECADES_BELOW: u32 = 3;
 
-/// The dial's last position; the first is 0.
+/// The slider's last position; the first is 0.
 pub const LAST: u32 = (DECADES_BELOW + 1) * 10;
 
-/// The speed at a position; positions beyond the last stand at the last.
+/// The speed at a position, which is clamped to [`LAST`].
 ///
 /// Below real time the speeds are 1/n for round n, above they are round themselves.
 #[must_use]
@@ -38,7 +38,7 @@ pub fn position_of(speed: Speed) -> u32 {
     (0..=LAST).min_by_key(ratio).unwrap_or(LAST)
 }
 
-/// The next speed of the dial above `speed`, or below it; the end of the dial stays where it is.
+/// The slider's next speed above or below `speed`, within its range.
 #[must_use]
 pub fn beside(speed: Speed, faster: bool) -> Speed {
     if faster {

@@ -1,7 +1,7 @@
 //! Follows the events of a run for a host page: each once and in order, also across time travel and branches.
 //!
-//! The run can go back and on in another way. What is looked at again in the past is no news; of a branch only that is news
-//! which comes after the place where it has left another one.
+//! Events that are replayed in the past are not reported again. Of a branch, only the events after its fork
+//! are reported.
 
 use crate::sim::{BranchId, Happening, History, Journal, Progress, ReplayEnd, Source, Violation, World};
 use std::collections::BTreeMap;
@@ -9,11 +9,10 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug)]
 pub enum FollowedEvent<'a> {
     Happened(&'a Happening),
-    /// An invariant is broken.
     Broken(&'a Violation),
 }
 
-/// How far somebody has listened in a branch.
+/// How much of a branch has been reported.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct Position {
     /// The number of the last happening.
@@ -23,86 +22,88 @@ struct Position {
 
 #[derive(Clone, Debug)]
 pub struct EventFollower {
-    /// How far, by branch.
-    heard: BTreeMap<BranchId, Position>,
-    /// The branch that was listened to last; `None` before the first time.
+    reported: BTreeMap<BranchId, Position>,
+    /// The branch of the last `listen`; `None` before the first.
     branch: Option<BranchId>,
-    /// How far before that.
-    begin: Position,
-    /// Whether the other branches are known.
-    open: bool,
+    /// Where the first `listen` begins.
+    start: Position,
+    knows_branches: bool,
 }
 
 impl EventFollower {
-    /// One who has heard what a world remembers of itself and all that was before.
+    /// Skips everything that has happened so far.
     #[must_use]
     pub fn from_now_on(world: &World) -> EventFollower {
-        EventFollower { begin: Position::all_of(world), ..EventFollower::from_the_beginning() }
+        EventFollower { start: Position::end_of(world), ..EventFollower::from_the_beginning() }
     }
 
-    /// One who has heard nothing yet.
     #[must_use]
     pub fn from_the_beginning() -> EventFollower {
-        EventFollower { heard: BTreeMap::new(), branch: None, begin: Position::default(), open: false }
+        EventFollower {
+            reported: BTreeMap::new(),
+            branch: None,
+            start: Position::default(),
+            knows_branches: false,
+        }
     }
 
-    /// Hears what is new in a run that goes on. To be called after whatever changes the run, but not while its past is
-    /// shown.
+    /// Reports the new events. Call it after each change of the run, but not while its past is shown.
     pub fn listen(
         &mut self,
         journal: &mut Journal,
         source: Source<'_>,
-        tell: &mut dyn FnMut(FollowedEvent<'_>),
+        report: &mut dyn FnMut(FollowedEvent<'_>),
     ) {
         let Source { history, branch, head } = source;
         journal.follow(source);
-        self.meet(history, branch);
-        let known = self.heard.get(&branch).copied();
-        let Position { mut number, violations } = known.unwrap_or_else(|| forked(history, branch, head));
-        self.heard.insert(branch, Position::all_of(head));
+        self.register_branches(history, branch);
+        let known = self.reported.get(&branch).copied();
+        let Position { mut number, violations } =
+            known.unwrap_or_else(|| fork_position(history, branch, head));
+        self.reported.insert(branch, Position::end_of(head));
         self.branch = Some(branch);
         let mut broken = head.violations().iter().skip(violations).peekable();
         while number < journal.last() {
             for happening in journal.since(number) {
                 while let Some(violation) = broken.next_if(|violation| violation.event < happening.event) {
-                    tell(FollowedEvent::Broken(violation));
+                    report(FollowedEvent::Broken(violation));
                 }
                 number = happening.number;
-                tell(FollowedEvent::Happened(happening));
+                report(FollowedEvent::Happened(happening));
             }
             if number < journal.last() && journal.read(source, number + 1, u64::MAX) == Progress::Lost {
-                // Nobody can know it any more.
+                // These events cannot be replayed: skip them.
                 number = number.max(journal.first() - 1);
             }
         }
-        broken.for_each(|violation| tell(FollowedEvent::Broken(violation)));
+        broken.for_each(|violation| report(FollowedEvent::Broken(violation)));
     }
 
-    /// The branches that were there before are known as far as they had come.
-    fn meet(&mut self, history: Option<&History>, branch: BranchId) {
+    /// When the history first appears, its other branches count as reported.
+    fn register_branches(&mut self, history: Option<&History>, branch: BranchId) {
         if self.branch.is_none() {
-            self.heard.insert(branch, self.begin);
+            self.reported.insert(branch, self.start);
         }
-        let Some(history) = history.filter(|_| !self.open) else { return };
-        self.open = true;
+        let Some(history) = history.filter(|_| !self.knows_branches) else { return };
+        self.knows_branches = true;
         if let Some(before) = self.branch.filter(|before| *before != branch) {
-            let heard = self.heard.remove(&before).unwrap_or_default();
-            self.heard.insert(branch, heard);
+            let reported = self.reported.remove(&before).unwrap_or_default();
+            self.reported.insert(branch, reported);
         }
         for other in history.branches().filter(|other| other.id() != branch) {
-            self.heard.insert(other.id(), Position::all_of(other.head()));
+            self.reported.insert(other.id(), Position::end_of(other.head()));
         }
     }
 }
 
 impl Position {
-    fn all_of(world: &World) -> Position {
+    fn end_of(world: &World) -> Position {
         Position { number: world.happened(), violations: world.violations().len() }
     }
 }
 
-/// What was heard of a branch when it began: all that it shares with the one that it has left.
-fn forked(history: Option<&History>, branch: BranchId, live: &World) -> Position {
+/// The end of what a branch shares with its parent.
+fn fork_position(history: Option<&History>, branch: BranchId, live: &World) -> Position {
     let shared = || {
         let history = history?;
         let (parent, leaves) = history.branch(branch)?.parent()?;
@@ -112,10 +113,10 @@ fn forked(history: Option<&History>, branch: BranchId, live: &World) -> Position
         let until = ReplayEnd::Steps { events: leaves.events, actions: number };
         let mut replay = history.seek(parent, until)?;
         while !replay.advance(u64::MAX).ok()? {}
-        Some(Position::all_of(replay.world()))
+        Some(Position::end_of(replay.world()))
     };
-    // Nobody knows where it comes from: what it does from now on is news.
-    shared().unwrap_or_else(|| Position::all_of(live))
+    // Without a known parent, only its future events are reported.
+    shared().unwrap_or_else(|| Position::end_of(live))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The introduction of a first visit: which moment of the run it tells of, and how fast time passes meanwhile.
+//! The introduction of a first visit: which step its card shows, and the playback speed meanwhile.
 
 use crate::raft::{Body, Decision, ServerId, ServerSet, Term};
 use crate::sim::{Action, HappeningKind, InFlight, Micros, World};
@@ -6,18 +6,16 @@ use crate::text::COMMAND_HINT;
 use crate::text::first_minute::Moment;
 use crate::ui::kit::views;
 
-/// How far the introduction has come.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct FirstMinute {
-    /// What is told now.
     moment: Moment,
-    /// For how long, in milliseconds of real time.
-    told: f64,
-    /// What has happened since, and is told next.
+    /// In milliseconds of real time.
+    shown_for: f64,
+    /// The next step, once it has happened in the run.
     next: Option<Moment>,
     /// Whether the sentence came without a press of *Next*.
     by_itself: bool,
-    /// Whether somebody wants to go on.
+    /// Whether the reader has pressed *Next*.
     read: bool,
 }
 
@@ -33,22 +31,22 @@ pub enum Pace {
 /// A message takes one to three seconds at this speed.
 pub const FOLLOWED_BY_EYE: u32 = 5_000;
 /// While timers run and disks write.
-const BETWEEN_MESSAGES: u32 = 40_000;
-/// While somebody still reads, and what is told next has happened already.
-const READING: u32 = 1_000;
+const SPEED_BETWEEN_MESSAGES: u32 = 40_000;
+/// While the sentence is still being read, and the next step has happened already.
+const SPEED_WHILE_READING: u32 = 1_000;
 /// How long after a decision it can be seen, and messages have left the server.
-const SEEN: Micros = Micros(1_500);
+const VISIBLE_AFTER: Micros = Micros(1_500);
 /// How long before the first election the introduction begins: two and a half seconds.
 pub const LEAD: Micros = Micros(100_000);
 
-/// How long somebody needs to find a sentence, in milliseconds.
-const FIND: f64 = 1_000.0;
-/// And to read a byte of it. A Chinese character has three.
-const READ: f64 = 50.0;
-/// And to answer a question.
-const THINK: f64 = 8_000.0;
-/// Who presses *Next* so soon after a sentence has come by itself has not seen it.
-const UNSEEN: f64 = 700.0;
+/// The time to notice a new sentence.
+const NOTICE_MS: f64 = 1_000.0;
+/// A Chinese character has three bytes.
+const READ_MS_PER_BYTE: f64 = 50.0;
+/// The time to answer a question.
+const THINK_MS: f64 = 8_000.0;
+/// A press of *Next* this soon after a sentence has come by itself was meant for the one before.
+const REACTION_MS: f64 = 700.0;
 
 impl Default for FirstMinute {
     fn default() -> FirstMinute {
@@ -57,13 +55,11 @@ impl Default for FirstMinute {
 }
 
 impl FirstMinute {
-    /// At a moment; whether it has come `by_itself`.
     #[must_use]
     pub fn at(moment: Moment, by_itself: bool) -> FirstMinute {
-        FirstMinute { moment, told: 0.0, next: None, by_itself, read: false }
+        FirstMinute { moment, shown_for: 0.0, next: None, by_itself, read: false }
     }
 
-    /// What is told now.
     #[must_use]
     pub fn moment(&self) -> Moment {
         self.moment
@@ -72,28 +68,29 @@ impl FirstMinute {
     /// Whether the sentence is too new for a press of a button to be about it.
     #[must_use]
     pub fn is_unseen(&self) -> bool {
-        self.told < UNSEEN && (self.by_itself || matches!(self.moment, Moment::Committed(..)))
+        self.shown_for < REACTION_MS && (self.by_itself || matches!(self.moment, Moment::Committed(..)))
     }
 
-    /// Somebody wants to go on; `false` if this was known.
+    /// The reader has pressed *Next*; `false` if not for the first time in this step.
     pub fn hurry(&mut self) -> bool {
         !std::mem::replace(&mut self.read, true)
     }
 
-    /// So many milliseconds of real time have passed. If it is `calm`, nothing moves while a sentence is read.
+    /// Counts `passed` milliseconds of real time. With `calm` (reduced motion), nothing moves while a sentence is read.
     pub fn pass(&mut self, passed: f64, world: &World, calm: bool) -> Pace {
-        self.told += passed;
-        let think = if matches!(self.moment, Moment::Committed(..)) { THINK } else { 0.0 };
-        let read = self.read || self.told >= FIND + READ * self.moment.says().len() as f64 + think;
+        self.shown_for += passed;
+        let think = if matches!(self.moment, Moment::Committed(..)) { THINK_MS } else { 0.0 };
+        let read = self.read
+            || self.shown_for >= NOTICE_MS + READ_MS_PER_BYTE * self.moment.says().len() as f64 + think;
         let ends = matches!(self.moment, Moment::Kept(_));
         if read && (self.next.is_some() || ends || self.action(world).is_some()) {
             return Pace::GoOn;
         }
         Pace::Pass(match (self.next, world.in_flight().next()) {
             (Some(_), _) if calm => 0,
-            (Some(_), _) => READING,
+            (Some(_), _) => SPEED_WHILE_READING,
             (None, Some(_)) => FOLLOWED_BY_EYE,
-            (None, None) => BETWEEN_MESSAGES,
+            (None, None) => SPEED_BETWEEN_MESSAGES,
         })
     }
 
@@ -111,19 +108,19 @@ impl FirstMinute {
         }
     }
 
-    /// Looks at the world after time has passed.
+    /// Checks whether the next step has happened.
     pub fn look(&mut self, world: &World) {
-        self.next = self.next.or_else(|| self.coming(world));
+        self.next = self.next.or_else(|| self.next_moment(world));
     }
 
-    /// Tells the next moment, `by_itself` or because *Next* was pressed; `false` if it has not come.
+    /// Goes to the next step, `by_itself` or because *Next* was pressed; `false` if it has not happened yet.
     pub fn tell(&mut self, by_itself: bool) -> bool {
         let next = self.next.map(|moment| FirstMinute::at(moment, by_itself));
         *self = next.unwrap_or(*self);
         next.is_some()
     }
 
-    fn coming(&self, world: &World) -> Option<Moment> {
+    fn next_moment(&self, world: &World) -> Option<Moment> {
         let leader = || elected(world).map(|(leader, votes)| Moment::Leader(leader, votes));
         match self.moment {
             Moment::NoLeader => leader().or_else(|| election(world, Term::ZERO)),
@@ -182,7 +179,7 @@ fn election(world: &World, after: Term) -> Option<Moment> {
 
 /// The latest decision of this kind.
 fn decided<T>(world: &World, kind: impl Fn(ServerId, &Decision) -> Option<T>) -> Option<T> {
-    let mut seen = world.notable().rev().filter(|happening| world.now().since(happening.at) >= SEEN);
+    let mut seen = world.notable().rev().filter(|happening| world.now().since(happening.at) >= VISIBLE_AFTER);
     seen.find_map(|happening| match &happening.what {
         HappeningKind::Decided { server, decision } => kind(*server, decision),
         _ => None,

@@ -1,4 +1,4 @@
-//! Presenter mode: where it stops.
+//! Presenter mode: its keys, and the events at which *Next* stops.
 
 pub use crate::ui::kit::presenter_keys::{Press, press};
 pub use crate::ui::stage::narration::is_worth_telling;
@@ -12,10 +12,10 @@ mod tests {
     fn it_stops_for_votes_elections_and_commits_and_for_no_heartbeat() {
         let script = Script::parse("raftglass servers=3\nelect S1").expect("a script");
         let mut world = run(&script).expect("a run");
-        let told = |world: &crate::sim::World| {
+        let notable = |world: &crate::sim::World| {
             world.recent().iter().filter(|happening| is_worth_telling(&happening.what)).count()
         };
-        let elected = told(&world);
+        let elected = notable(&world);
         assert!(elected >= 4, "campaign, votes, leader: {elected}");
         let newest = world.recent().iter().last().map(|last| last.number);
         for _ in 0..40 {

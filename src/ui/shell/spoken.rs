@@ -1,37 +1,36 @@
-//! What screen readers announce of a run: what has changed the cluster, gathered until there is time to
-//! say it. Nothing of that is left out: what comes faster than it can be said is counted.
+//! Throttles the announcements for screen readers. Events that change the cluster and come faster than they can be
+//! spoken are summed up, never dropped.
 
 use crate::raft::{Decision, Index, ServerId, ServerSet, Term};
 use crate::sim::{Happening, HappeningKind, Journal};
 use crate::ui::stage::narration::{LATELY, weightiest};
 use std::mem;
 
-/// How long something said stays the last, while the world runs, in milliseconds of real time: as long as it takes to
-/// hear it.
+/// The least time between announcements while the run plays, in milliseconds of real time: as long as it takes to
+/// hear one.
 pub const EVERY: f64 = 4_000.0;
 
-/// What has happened since something was said.
+/// A summary of the events since the last announcement.
 #[derive(Clone, Debug, Default)]
 pub struct Gathered {
     /// How many elections were won.
     pub elections: u32,
-    /// Who won the last one, and its term.
+    /// The winner of the last one, and its term.
     pub leader: Option<(ServerId, Term)>,
     /// How many servers have become candidates since then.
     pub candidates: u32,
     /// The term of the last of them.
     pub candidacy: Term,
-    /// Those that have crashed, or stopped by themselves.
+    /// Servers that have crashed, or stopped by themselves.
     pub stopped: ServerSet,
-    /// Those that were made anew from their disks.
+    /// Servers that have restarted from their disks.
     pub started: ServerSet,
-    /// Those that were cut off.
+    /// Servers that were disconnected.
     pub cut: ServerSet,
-    /// Those that were connected again.
     pub connected: ServerSet,
-    /// Up to where entries were committed.
+    /// The highest commit index.
     pub committed: Option<Index>,
-    /// The last of what was done to the network, to messages or to disks.
+    /// The last action on the network, a message or a disk.
     pub done: Option<Happening>,
 }
 
@@ -45,7 +44,7 @@ impl Gathered {
             && servers.into_iter().all(ServerSet::is_empty)
     }
 
-    fn take_in(&mut self, happening: &Happening) {
+    fn add(&mut self, happening: &Happening) {
         match &happening.what {
             HappeningKind::Decided { server, decision: Decision::BecomeLeader { term, .. } } => {
                 self.elections += 1;
@@ -79,65 +78,62 @@ impl Gathered {
     }
 }
 
-/// Something to be said.
 #[derive(Clone, Debug)]
 pub enum Utterance {
-    /// One thing: the world stands still.
+    /// A single event, while the run is paused.
     One(Happening),
-    /// What has gathered while it ran.
+    /// The events that came while it played.
     Several(Gathered),
 }
 
-/// Says what happens, no faster than it can be heard.
 #[derive(Clone, Debug)]
 pub struct Speaker {
-    /// The number of the last happening that was heard.
-    heard: u64,
-    /// How long ago something was said, in milliseconds of real time.
-    since: f64,
-    /// Whether the world has run since it was heard.
+    last_happening: u64,
+    /// In milliseconds of real time.
+    silent_for: f64,
+    /// Whether the run has played since the last `speak`.
     ran: bool,
     gathered: Gathered,
 }
 
 impl Default for Speaker {
     fn default() -> Speaker {
-        Speaker { heard: 0, since: EVERY, ran: false, gathered: Gathered::default() }
+        Speaker { last_happening: 0, silent_for: EVERY, ran: false, gathered: Gathered::default() }
     }
 }
 
 impl Speaker {
-    /// The world runs: so many milliseconds of real time pass.
+    /// The run has played for `passed` milliseconds of real time.
     pub fn pass(&mut self, passed: f64) {
-        self.since += passed;
+        self.silent_for += passed;
         self.ran = true;
     }
 
-    /// Hears what has happened up to the number `now`, and returns what is to be said, if it is time and there is anything.
-    /// Whoever stops the world hears what it has done by then. Of one that has gone back only what comes then is told.
+    /// Reads the happenings up to the number `now`, and returns an announcement if one is due.
+    /// A pause announces the summary at once. Going back in time discards it.
     pub fn speak(&mut self, running: bool, journal: &Journal, now: u64) -> Option<Utterance> {
-        let heard = mem::replace(&mut self.heard, now);
-        if now < heard {
+        let last_happening = mem::replace(&mut self.last_happening, now);
+        if now < last_happening {
             self.gathered = Gathered::default();
         }
-        let fresh = journal.before(now + 1).take_while(|happening| happening.number > heard);
+        let fresh = journal.before(now + 1).take_while(|happening| happening.number > last_happening);
         let fresh: Vec<&Happening> = fresh.filter(|happening| happening.is_notable()).collect();
         let mut one = None;
         if mem::take(&mut self.ran) || running || !self.gathered.is_empty() {
-            fresh.into_iter().rev().for_each(|happening| self.gathered.take_in(happening));
+            fresh.into_iter().rev().for_each(|happening| self.gathered.add(happening));
         } else {
             one = weightiest(fresh.into_iter(), LATELY);
         }
-        if running && self.since < EVERY {
+        if running && self.silent_for < EVERY {
             return None;
         }
-        let said = if self.gathered.is_empty() {
+        let utterance = if self.gathered.is_empty() {
             Utterance::One(one?.clone())
         } else {
             Utterance::Several(mem::take(&mut self.gathered))
         };
-        self.since = 0.0;
-        Some(said)
+        self.silent_for = 0.0;
+        Some(utterance)
     }
 }
 
@@ -181,8 +177,8 @@ mod tests {
         }
     }
 
-    fn several(said: Option<Utterance>) -> Gathered {
-        match said {
+    fn several(utterance: Option<Utterance>) -> Gathered {
+        match utterance {
             Some(Utterance::Several(gathered)) => gathered,
             other => panic!("{other:?}"),
         }
@@ -195,7 +191,7 @@ mod tests {
     #[test]
     fn what_comes_faster_than_it_can_be_said_is_counted() {
         let mut run = Run::new("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1");
-        let (mut said, mut elections) = (0, 0);
+        let (mut utterances, mut elections) = (0, 0);
         let before = run.world.happened();
         for _ in 0..20 {
             let leader = leader(&run.world).map(|(leader, _)| leader);
@@ -203,12 +199,12 @@ mod tests {
             run.act(Action::Timeout { server: follower.expect("three servers") });
             for _ in 0..25 {
                 if let Some(spoken) = run.frame(20) {
-                    said += 1;
+                    utterances += 1;
                     elections += several(Some(spoken)).elections;
                 }
             }
         }
-        assert!((2..=3).contains(&said), "{said} times in 10 s");
+        assert!((2..=3).contains(&utterances), "{utterances} times in 10 s");
         run.act(Action::Crash { server: server(3) });
         let left = several(run.speak(false));
         assert!(left.stopped.contains(server(3)), "{left:?}");
@@ -226,7 +222,7 @@ mod tests {
         let before = run.world.clone();
         let crash = Action::Crash { server: server(3) };
         run.act(crash.clone());
-        let is_crash = |said| matches!(said, Some(Utterance::One(one)) if matches!(one.what, HappeningKind::Crashed { .. }));
+        let is_crash = |utterance| matches!(utterance, Some(Utterance::One(one)) if matches!(one.what, HappeningKind::Crashed { .. }));
         assert!(is_crash(run.speak(false)));
         assert!(run.speak(false).is_none());
         // Back, and on again.

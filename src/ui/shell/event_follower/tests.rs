@@ -3,48 +3,47 @@ use crate::raft::ServerId;
 use crate::sim::{Action, Micros, Place, Setup};
 use crate::ui::kit::troubled::{setup, troubled};
 
-/// What somebody writes down who hears everything.
-fn note(sounds: &mut Vec<String>) -> impl FnMut(FollowedEvent<'_>) {
-    move |sound| match sound {
+fn record(events: &mut Vec<String>) -> impl FnMut(FollowedEvent<'_>) {
+    move |event| match event {
         FollowedEvent::Happened(happening) => {
-            sounds.push(format!("{} {} {:?}", happening.number, happening.at.0, happening.what));
+            events.push(format!("{} {} {:?}", happening.number, happening.at.0, happening.what));
         }
-        FollowedEvent::Broken(violation) => sounds.push(format!("{violation:?}")),
+        FollowedEvent::Broken(violation) => events.push(format!("{violation:?}")),
     }
 }
 
-/// Listens with a journal that knows nothing yet.
+/// Listens with an empty journal.
 fn listen(
-    ear: &mut EventFollower,
+    follower: &mut EventFollower,
     history: Option<&History>,
     branch: BranchId,
     head: &World,
-    tell: &mut dyn FnMut(FollowedEvent<'_>),
+    report: &mut dyn FnMut(FollowedEvent<'_>),
 ) {
-    ear.listen(&mut Journal::default(), Source { history, branch, head }, tell);
+    follower.listen(&mut Journal::default(), Source { history, branch, head }, report);
 }
 
-/// Hears each event of a world of its own.
-fn heard_closely(quarters: u32) -> (Vec<String>, World) {
-    let mut sounds = Vec::new();
+/// Records the events of a troubled run directly from its world.
+fn followed_closely(quarters: u32) -> (Vec<String>, World) {
+    let mut events = Vec::new();
     let mut number = 0;
     let world = troubled(quarters, |world| {
         let news = world.since(number).cloned().collect::<Vec<_>>();
         for happening in &news {
-            note(&mut sounds)(FollowedEvent::Happened(happening));
+            record(&mut events)(FollowedEvent::Happened(happening));
         }
         number = world.happened();
     });
-    (sounds, world)
+    (events, world)
 }
 
 #[test]
 fn whoever_listens_now_and_then_hears_what_one_hears_who_always_listens() {
-    let (all, world) = heard_closely(40);
-    assert!(all.len() > 5_000, "{} sounds", all.len());
+    let (all, world) = followed_closely(40);
+    assert!(all.len() > 5_000, "{} events", all.len());
     for every in [1, 7, 100, 2_000, 1_000_000] {
-        let mut sounds = Vec::new();
-        let mut ear = EventFollower::from_the_beginning();
+        let mut events = Vec::new();
+        let mut follower = EventFollower::from_the_beginning();
         let mut history: Option<History> = None;
         let mut seen = 0;
         let mut gaps = 0;
@@ -56,43 +55,43 @@ fn whoever_listens_now_and_then_hears_what_one_hears_who_always_listens() {
             if seen % every == 0 {
                 gaps += u32::from(world.since(heard).len() as u64 != world.happened() - heard);
                 heard = world.happened();
-                listen(&mut ear, Some(history), BranchId(1), world, &mut note(&mut sounds));
+                listen(&mut follower, Some(history), BranchId(1), world, &mut record(&mut events));
             }
         });
-        listen(&mut ear, history.as_ref(), BranchId(1), &end, &mut note(&mut sounds));
-        assert_eq!(sounds, all, "listening after every {every}th change");
+        listen(&mut follower, history.as_ref(), BranchId(1), &end, &mut record(&mut events));
+        assert_eq!(events, all, "listening after every {every}th change");
         assert!(gaps > 0 || every < 100 || every == 1_000_000, "the world has forgotten nothing");
     }
     // Without a history the way is gone from the beginning.
-    let mut sounds = Vec::new();
-    listen(&mut EventFollower::from_the_beginning(), None, BranchId(1), &world, &mut note(&mut sounds));
-    assert_eq!(sounds, all);
+    let mut events = Vec::new();
+    listen(&mut EventFollower::from_the_beginning(), None, BranchId(1), &world, &mut record(&mut events));
+    assert_eq!(events, all);
 }
 
 #[test]
 fn what_was_before_is_no_news_to_one_who_comes_later() {
-    let (_, world) = heard_closely(8);
-    let mut sounds = Vec::new();
-    let mut ear = EventFollower::from_now_on(&world);
-    listen(&mut ear, None, BranchId(1), &world, &mut note(&mut sounds));
-    assert_eq!(sounds, [""; 0]);
+    let (_, world) = followed_closely(8);
+    let mut events = Vec::new();
+    let mut follower = EventFollower::from_now_on(&world);
+    listen(&mut follower, None, BranchId(1), &world, &mut record(&mut events));
+    assert_eq!(events, [""; 0]);
     let mut on = world.clone();
     on.advance_to(world.now().plus(Micros::from_millis(100)));
-    listen(&mut ear, None, BranchId(1), &on, &mut note(&mut sounds));
-    assert_eq!(sounds.len() as u64, on.happened() - world.happened());
+    listen(&mut follower, None, BranchId(1), &on, &mut record(&mut events));
+    assert_eq!(events.len() as u64, on.happened() - world.happened());
 }
 
 #[test]
 fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_what_is_new() {
     let mut world = World::new(setup()).expect("a world");
     let mut history = History::new(&world);
-    let mut ear = EventFollower::from_the_beginning();
-    let mut sounds = Vec::new();
+    let mut follower = EventFollower::from_the_beginning();
+    let mut events = Vec::new();
     world.advance_to(Micros::from_millis(3_000));
     history.note(&world);
     history.set_head(&world);
-    listen(&mut ear, Some(&history), BranchId(1), &world, &mut note(&mut sounds));
-    let first = sounds.len();
+    listen(&mut follower, Some(&history), BranchId(1), &world, &mut record(&mut events));
+    let first = events.len();
 
     // Back to the middle, and a crash there: it is heard, and the second before it is not heard again.
     let seek = |history: &History, branch, until| {
@@ -105,18 +104,18 @@ fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_w
     let server = ServerId::new(1).expect("S1");
     other.act(Action::Crash { server }).expect("S1 runs");
     let branch = history.fork(&other);
-    sounds.clear();
-    listen(&mut ear, Some(&history), branch, &other, &mut note(&mut sounds));
-    assert_eq!(sounds.len() as u64, other.happened() - before);
-    assert!(sounds[0].contains("Crashed") || sounds[0].contains("Done"), "{sounds:?}");
+    events.clear();
+    listen(&mut follower, Some(&history), branch, &other, &mut record(&mut events));
+    assert_eq!(events.len() as u64, other.happened() - before);
+    assert!(events[0].contains("Crashed") || events[0].contains("Done"), "{events:?}");
 
     // It goes on far enough for the world to forget.
     other.advance_to(Micros::from_millis(4_000));
     history.note(&other);
     history.set_head(&other);
-    sounds.clear();
-    listen(&mut ear, Some(&history), branch, &other, &mut note(&mut sounds));
-    let numbers: Vec<u64> = sounds
+    events.clear();
+    listen(&mut follower, Some(&history), branch, &other, &mut record(&mut events));
+    let numbers: Vec<u64> = events
         .iter()
         .map(|line| line.split(' ').next().and_then(|n| n.parse().ok()).expect("a number"))
         .collect();
@@ -126,12 +125,12 @@ fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_w
     // The first branch goes on again.
     assert!(history.activate(BranchId(1)));
     let mut again = seek(&history, BranchId(1), ReplayEnd::Place(Place::of(&world)));
-    sounds.clear();
-    listen(&mut ear, Some(&history), BranchId(1), &again, &mut note(&mut sounds));
-    assert_eq!(sounds, [""; 0], "of {first}");
+    events.clear();
+    listen(&mut follower, Some(&history), BranchId(1), &again, &mut record(&mut events));
+    assert_eq!(events, [""; 0], "of {first}");
     again.step();
-    listen(&mut ear, Some(&history), BranchId(1), &again, &mut note(&mut sounds));
-    assert!(!sounds.is_empty());
+    listen(&mut follower, Some(&history), BranchId(1), &again, &mut record(&mut events));
+    assert!(!events.is_empty());
 }
 
 #[test]
@@ -140,8 +139,8 @@ fn a_broken_promise_is_heard_once_at_its_place() {
     let mut setup = Setup::new(7, 3);
     setup.rules.persist_vote_before_answer = false;
     let mut world = World::new(setup).expect("a world");
-    let mut ear = EventFollower::from_the_beginning();
-    let mut sounds = Vec::new();
+    let mut follower = EventFollower::from_the_beginning();
+    let mut events = Vec::new();
     for round in 0..40_u8 {
         world.advance_to(world.now().plus(Micros::from_millis(40)));
         let server = ServerId::new(round % 3 + 1).expect("a server");
@@ -149,15 +148,15 @@ fn a_broken_promise_is_heard_once_at_its_place() {
         let _ = world.act(Action::Timeout { server });
         world.advance_to(world.now().plus(Micros::from_millis(10)));
         let _ = world.act(Action::Reload { server });
-        listen(&mut ear, None, BranchId(1), &world, &mut |sound| {
-            sounds.push(match sound {
+        listen(&mut follower, None, BranchId(1), &world, &mut |event| {
+            events.push(match event {
                 FollowedEvent::Broken(violation) => (violation.event, Some(violation.invariant)),
                 FollowedEvent::Happened(happening) => (happening.event, None),
             });
         });
     }
-    assert!(sounds.is_sorted_by_key(|(event, _)| *event), "not in order");
-    let broken: Vec<_> = sounds.iter().filter_map(|(_, broken)| *broken).collect();
+    assert!(events.is_sorted_by_key(|(event, _)| *event), "not in order");
+    let broken: Vec<_> = events.iter().filter_map(|(_, broken)| *broken).collect();
     let expected: Vec<_> = world.violations().iter().map(|violation| violation.invariant).collect();
     assert!(!broken.is_empty(), "nothing was broken");
     assert_eq!(broken, expected);

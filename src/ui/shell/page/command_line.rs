@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _, html};
 
-/// What became of the last command.
+/// The status of the last command.
 #[derive(Clone, PartialEq)]
 pub struct Answer {
     pub standing: CommandState,
@@ -17,11 +17,9 @@ pub struct Answer {
 
 #[derive(PartialEq)]
 pub struct CommandLine {
-    /// How many servers there are to choose from.
     pub servers: u8,
-    /// Whom the command goes to; `None` for the leader.
+    /// The server that gets the command; `None` for the leader.
     pub target: Option<ServerId>,
-    /// What became of the last one.
     pub answer: Option<Answer>,
     pub field: NodeRef,
     pub on: Callback<Msg>,
@@ -31,7 +29,7 @@ impl Part for CommandLine {
     fn view(&self) -> Html {
         let CommandLine { servers, target, answer, field, on } = self;
         let propose = propose(field, on);
-        // What was sent is selected: the next command takes its place.
+        // Enter selects the text that was sent, so that the next command replaces it.
         let (typed, enter) = (field.clone(), propose.clone());
         let enter = Callback::from(move |()| {
             enter.emit(());
@@ -39,12 +37,17 @@ impl Part for CommandLine {
                 field.select();
             }
         });
+        let choose_target = on.reform(|event: Event| {
+            let number =
+                event.target_dyn_into::<HtmlSelectElement>().and_then(|list| list.value().parse().ok());
+            Msg::Target(number.and_then(ServerId::new))
+        });
         html! {
             <div class="command">
                 <label for="command">{ text::COMMAND }</label>
                 <input id="command" ref={field} type="text" placeholder={text::COMMAND_HINT} maxlength="200"
                     autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" onkeydown={on_enter(&enter)} />
-                <select aria-label={text::COMMAND_TARGET} onchange={choose(on)}>
+                <select aria-label={text::COMMAND_TARGET} onchange={choose_target}>
                     <option value="0" selected={target.is_none()}>{ text::THE_LEADER }</option>
                     { for (1..=*servers).filter_map(ServerId::new).map(|id| html! {
                         <option value={id.number().to_string()} selected={*target == Some(id)}>{ id.to_string() }</option>
@@ -60,7 +63,6 @@ impl Part for CommandLine {
     }
 }
 
-/// Gives the focus to its field.
 pub fn focus() {
     let document = web_sys::window().and_then(|window| window.document());
     let field = document.and_then(|document| document.get_element_by_id("command"));
@@ -73,17 +75,10 @@ fn propose(field: &NodeRef, on: &Callback<Msg>) -> Callback<()> {
     let (field, on) = (field.clone(), on.clone());
     Callback::from(move |()| {
         let Some(field) = field.cast::<HtmlInputElement>() else { return };
-        // An empty field proposes what it suggests.
+        // An empty field proposes its placeholder.
         let typed = field.value();
         let command = if typed.trim().is_empty() { text::COMMAND_HINT.say() } else { typed.trim() };
         on.emit(Msg::Propose(command.into()));
-    })
-}
-
-fn choose(on: &Callback<Msg>) -> Callback<Event> {
-    on.reform(|event: Event| {
-        let number = event.target_dyn_into::<HtmlSelectElement>().and_then(|list| list.value().parse().ok());
-        Msg::Target(ServerId::new(number.unwrap_or(0)))
     })
 }
 

@@ -1,4 +1,4 @@
-//! Play, pause, step, speed, and the clock.
+//! The playback controls: play, pause, step, the speed slider, and the clock.
 
 use crate::text;
 use crate::ui::kit::elements::buttons::picture_button;
@@ -9,10 +9,9 @@ use crate::ui::shell::dial;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
-/// The controls of time. The clock is moved by [`motion`](crate::ui::stage::page::motion).
+/// The clock's text is written by [`motion`](crate::ui::stage::stage_view::motion).
 #[derive(PartialEq)]
 pub struct Controls {
-    /// Whether and how fast time passes.
     pub playback: Playback,
     pub on: Callback<Msg>,
 }
@@ -21,6 +20,10 @@ impl Part for Controls {
     fn view(&self) -> Html {
         let Controls { playback, on } = self;
         let speed = playback.speed.to_string();
+        let oninput = tell_if(on, |event: InputEvent| {
+            let position = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+            Some(Msg::Speed(dial::speed_at(position)))
+        });
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
                 { time_button("play", playback.playing, on) }
@@ -28,7 +31,7 @@ impl Part for Controls {
                 { picture_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
                 <input class="dial" type="range" min="0" max={dial::LAST.to_string()} step="1"
                     value={dial::position_of(playback.speed).to_string()}
-                    aria-label={text::SPEED} aria-valuetext={speed.clone()} oninput={turned(on)} />
+                    aria-label={text::SPEED} aria-valuetext={speed.clone()} {oninput} />
                 <output class="speed" aria-hidden="true">{ speed }</output>
                 <div class="clock">
                     <span class="unseen">{ text::TIME }</span>
@@ -39,15 +42,8 @@ impl Part for Controls {
     }
 }
 
-/// The button that lets time pass, or stand still.
+/// The play/pause button.
 pub fn time_button(class: &'static str, playing: bool, on: &Callback<Msg>) -> Html {
     let (name, picture) = if playing { (text::PAUSE, icons::PAUSE) } else { (text::PLAY, icons::PLAY) };
     picture_button(class, name, picture, None, on, Msg::PlayPause)
-}
-
-fn turned(on: &Callback<Msg>) -> Callback<InputEvent> {
-    tell_if(on, |event: InputEvent| {
-        let position = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-        Some(Msg::Speed(dial::speed_at(position)))
-    })
 }

@@ -1,21 +1,18 @@
-//! How to debug a Raft of one's own: an example, the commands that record a trace, and the button that opens it.
+//! The dialog for debugging a user's own Raft: an example, the commands that record a trace, and a file picker.
 
 use super::arrivals::choose_file;
+use super::dialogs::dialog_header;
 use crate::text::{debugging as words, embedding as code};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::buttons::{Button, close_button};
+use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::copy_field::CopyField;
 use crate::ui::kit::elements::message::arrivals::ArrivalMsg;
 use yew::{Callback, Html, html};
 
-/// The inside of the dialog.
 pub fn view(on: &Callback<Msg>) -> Html {
     html! {
         <section class="debugging" aria-labelledby="dialog-title">
-            <header>
-                <h2 id="dialog-title">{ words::DEBUG }</h2>
-                { close_button(on, Msg::Dialog(None)) }
-            </header>
+            { dialog_header(words::DEBUG, on) }
             <p>{ words::DEBUG_ABOUT }</p>
             <div class="share-file">
                 { Button::new(words::OPEN_EXAMPLE, ArrivalMsg::Example.into()).main().view(on) }
@@ -29,7 +26,7 @@ pub fn view(on: &Callback<Msg>) -> Html {
     }
 }
 
-/// What records a trace of the lab. The hook lies beside the page.
+/// The shell commands that record a trace of the 6.5840 lab. The hook's files are served beside the page.
 fn commands() -> String {
     let page = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let page = page.split(['?', '#']).next().unwrap_or_default();

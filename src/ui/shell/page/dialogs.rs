@@ -1,13 +1,13 @@
-//! The dialogs of the page; those of the run are made by its tools.
+//! The contents of each dialog. Those that belong to a run are rendered by its tools.
 
 use super::arranging::Arranging;
 use super::debugging;
 use super::open_run::introduction;
-use super::runs::{Runs, Stored};
+use super::runs::{NewRunDialog, Stored};
 use super::write_raft::WriteRaft;
 use crate::embed::Layout;
-use crate::text;
 use crate::text::first_minute::AGAIN;
+use crate::text::{self, Label};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, close_button};
 use crate::ui::kit::elements::message::Dialog;
@@ -17,30 +17,27 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, NodeRef, TargetCast as _, html};
 
-/// What there is to choose from in the dialogs.
+/// What the app hands to the dialogs.
 pub struct Choices {
-    /// Whether keys react.
+    /// Whether single-key shortcuts are on.
     pub keys_on: bool,
     /// The number of servers of the run that is open.
     pub servers: u8,
-    /// A seed to begin with.
+    /// The seed that is suggested for a new run.
     pub seed: u64,
-    /// The runs that there are.
     pub stored: Rc<[Stored]>,
-    /// The list of numbers of servers, and the seed's field.
+    /// The new run's `select` for the number of servers, and its `input` for the seed.
     pub fields: (NodeRef, NodeRef),
-    /// Where the panels stand.
     pub layout: Layout,
-    /// The inside of a dialog that belongs to the run.
+    /// The contents of a dialog that belongs to the run.
     pub of_the_run: Html,
     pub on: Callback<Msg>,
 }
 
-/// The inside of a dialog.
 pub fn dialog(which: Dialog, choices: &Choices) -> Html {
     match which {
         Dialog::Help => help(choices),
-        Dialog::NewRun => part(Runs {
+        Dialog::NewRun => part(NewRunDialog {
             servers: choices.servers,
             seed: choices.seed,
             stored: choices.stored.clone(),
@@ -56,14 +53,24 @@ pub fn dialog(which: Dialog, choices: &Choices) -> Html {
     }
 }
 
-/// The list of keys. Single letters can be turned off, for those whose speech or hands press them by chance.
+/// A dialog's title and close button.
+pub fn dialog_header(title: Label, on: &Callback<Msg>) -> Html {
+    html! {
+        <header>
+            <h2 id="dialog-title">{ title }</h2>
+            { close_button(on, Msg::Dialog(None)) }
+        </header>
+    }
+}
+
+/// The list of keyboard shortcuts. Single letters can be turned off, for those whose speech or hands press them by chance.
 fn help(Choices { keys_on, on, .. }: &Choices) -> Html {
+    let onchange = on.reform(|event: Event| {
+        Msg::KeysOn(event.target_dyn_into::<HtmlInputElement>().is_none_or(|checkbox| checkbox.checked()))
+    });
     html! {
         <>
-            <header>
-                <h2 id="dialog-title">{ text::KEYS_TITLE }</h2>
-                { close_button(on, Msg::Dialog(None)) }
-            </header>
+            { dialog_header(text::KEYS_TITLE, on) }
             <table class="keys">
                 <tbody>
                     { for keys::LIST.iter().map(|(keys, does)| html! {
@@ -76,15 +83,8 @@ fn help(Choices { keys_on, on, .. }: &Choices) -> Html {
             </table>
             { Button { class: "introduce", ..Button::new(AGAIN, introduction()) }.view(on) }
             <label class="check">
-                <input type="checkbox" checked={*keys_on} onchange={switch(on)} />{ text::KEYS_ON }
+                <input type="checkbox" checked={*keys_on} {onchange} />{ text::KEYS_ON }
             </label>
         </>
     }
-}
-
-fn switch(on: &Callback<Msg>) -> Callback<Event> {
-    on.reform(|event: Event| {
-        let check = event.target_dyn_into::<HtmlInputElement>();
-        Msg::KeysOn(check.is_none_or(|check| check.checked()))
-    })
 }

@@ -1,4 +1,4 @@
-//! The two docks with their tabs: the panels beside and below the cluster, each with one of its panels in front.
+//! The tab bar of a dock. The two docks hold the panels beside and below the cluster.
 
 use crate::embed::{Dock, Layout, Panel};
 use crate::text;
@@ -8,10 +8,8 @@ use crate::ui::kit::elements::part::{Part, tell};
 use crate::ui::kit::elements::{Msg, icons};
 use yew::{Callback, Html, html};
 
-/// The tabs of a dock.
 #[derive(PartialEq)]
 pub struct Tabs {
-    /// Where all panels stand.
     pub layout: Layout,
     pub dock: Dock,
     pub on: Callback<Msg>,

@@ -1,25 +1,24 @@
-//! How large the docks are: as their usual sizes in the style sheet say, or as somebody has made them.
+//! Writes the docks' sizes into CSS custom properties.
 
 use crate::embed::{Dock, Layout};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 
-/// The sizes as they were handed to the style sheet the last time.
-#[derive(Default, PartialEq)]
+/// The sizes that were written last.
+#[derive(Default)]
 pub struct DockSizes(Option<[Option<u16>; Dock::ALL.len()]>);
 
 impl DockSizes {
-    /// Hands those of a layout to the page's style sheet, which keeps them within what the window lets them be.
+    /// Writes a layout's sizes if they have changed. The style sheet clamps them to the viewport.
     pub fn apply(&mut self, page: &Element, layout: &Layout) {
-        let sizes = DockSizes(Some(Dock::ALL.map(|dock| layout.size(dock))));
-        if *self != sizes {
-            *self = sizes;
+        let sizes = Dock::ALL.map(|dock| layout.size(dock));
+        if self.0.replace(sizes) != Some(sizes) {
             Dock::ALL.into_iter().for_each(|dock| set(page, dock, layout.size(dock)));
         }
     }
 }
 
-/// Makes a dock so large, in CSS pixels; `None` for its usual size.
+/// `size` is in CSS pixels; `None` for the style sheet's default.
 pub fn set(page: &Element, dock: Dock, size: Option<u16>) {
     let Some(page) = page.dyn_ref::<HtmlElement>() else { return };
     let (name, sized) = match dock {

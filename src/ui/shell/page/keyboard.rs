@@ -1,10 +1,10 @@
-//! Keyboard shortcuts that work wherever the focus is, except where somebody types or works a control.
+//! The global listener for keyboard shortcuts. It leaves a key to a focused field or control that needs it.
 
+use super::command_line;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::key_press::{self, KeyPress, is_field, is_in, is_worked_by_keys};
 use crate::ui::kit::elements::typed_ahead;
 use crate::ui::kit::keys::{Command, command, command_with_control, command_with_shift};
-use crate::ui::shell::page::command_line;
 use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -12,19 +12,19 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, Event, HtmlElement, HtmlInputElement, Window};
 use yew::Callback;
 
-/// Listens to the page's keys, and tells the command of each that has one; while `keys_on` is not set, only of those with
-/// Control and of the one that shows where it can be set.
+/// Emits the command of each shortcut. While `keys_on` is off, only those with Control work, and `?`, whose dialog turns
+/// it on again.
 pub fn listen(window: &Window, on: Callback<Msg>, keys_on: Rc<Cell<bool>>) -> [EventListener; 2] {
     let options = EventListenerOptions::enable_prevent_default();
-    let pressed = EventListener::new_with_options(window, "keydown", options, move |event| {
+    let key_down = EventListener::new_with_options(window, "keydown", options, move |event| {
         let Some(press) = KeyPress::of(event) else { return };
-        let Some(command) = heard(event, &press) else { return };
+        let Some(command) = command_of(event, &press) else { return };
         if keys_on.get() || press.control || command == Command::Help {
             event.prevent_default();
             if press.repeat && !command.steps() {
                 return;
             }
-            // The next letter is meant for the line, and a busy page may hear of the key only after it.
+            // The next letter belongs in the input, and a busy page may handle the message only after it.
             match command {
                 Command::CommandLine => command_line::focus(),
                 Command::Palette => typed_ahead::begin(),
@@ -33,15 +33,15 @@ pub fn listen(window: &Window, on: Callback<Msg>, keys_on: Rc<Cell<bool>>) -> [E
             on.emit(Msg::Key(command));
         }
     });
-    let pointed = EventListener::new(window, "pointerdown", |event| {
+    let pointer_down = EventListener::new(window, "pointerdown", |event| {
         typed_ahead::take();
         key_press::remember_pointed(key_press::target(event));
     });
-    [pressed, pointed]
+    [key_down, pointer_down]
 }
 
 /// The command of a key, if nothing else on the page has a use for it.
-fn heard(event: &Event, press: &KeyPress) -> Option<Command> {
+fn command_of(event: &Event, press: &KeyPress) -> Option<Command> {
     let target = key_press::target(event);
     let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
     if press.key == "Enter" && press.repeat && within("button:not(.step), summary") {
@@ -57,7 +57,7 @@ fn heard(event: &Event, press: &KeyPress) -> Option<Command> {
         typed_ahead::take();
         return None;
     }
-    // The search is open before its line is there.
+    // The palette takes letters before its input is rendered.
     if typed_ahead::keep(event, press) || dialog {
         return None;
     }
@@ -70,21 +70,21 @@ fn heard(event: &Event, press: &KeyPress) -> Option<Command> {
     let field = target.as_ref().filter(|target| is_field(target));
     if let Some(field) = field.filter(|_| command != Command::Palette) {
         if command == Command::Deselect {
-            leave(field);
+            blur(field);
         }
         return None;
     }
-    let kept = match press.key.as_str() {
+    let taken = match press.key.as_str() {
         " " => within("button, summary") && target.as_ref().is_some_and(is_worked_by_keys),
         "ArrowLeft" | "ArrowRight" => within("input, .log-scroller"),
         "Enter" => within("body *"),
         _ => false,
     };
-    (!kept).then_some(command)
+    (!taken).then_some(command)
 }
 
-/// Escape in a field leads out of it, to the page's keys. One for a search is emptied by the browser first.
-fn leave(field: &Element) {
+/// Escape leaves a field, so that shortcuts work again. The browser empties a search field first.
+fn blur(field: &Element) {
     let searching = field.dyn_ref::<HtmlInputElement>();
     if searching.is_some_and(|field| field.type_() == "search" && !field.value().is_empty()) {
         return;
@@ -94,7 +94,7 @@ fn leave(field: &Element) {
     }
 }
 
-/// Whether there is a dialog, which has all keys to itself, also where its focus is lost.
+/// An open dialog takes all keys, also when it has lost the focus.
 fn dialog_open() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     document.is_some_and(|document| matches!(document.query_selector("dialog[open]"), Ok(Some(_))))

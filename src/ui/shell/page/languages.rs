@@ -1,5 +1,5 @@
-//! The language of the page: the first that it knows of those that `boot.js` has found wanted, by the address, by what was
-//! chosen before, and by the browser. What another language than English needs is fetched when it is wanted.
+//! The page's language, and its menu. `boot.js` lists the preferred languages: from the URL, the stored choice and the
+//! browser. The first known one wins. Catalogues other than English are fetched on demand.
 
 use crate::browser;
 use crate::text::embedding::LANGUAGE;
@@ -9,16 +9,16 @@ use crate::ui::kit::elements::icons::{self, icon};
 use web_sys::{Element, HtmlSelectElement};
 use yew::{Callback, Event, Html, TargetCast as _, html};
 
-/// Under what the language is remembered; `boot.js` reads it.
-const REMEMBERED: &str = "language";
+/// `boot.js` reads it, too.
+const PREFERENCE_KEY: &str = "language";
 
-/// The language that the page is to begin with.
+/// The language to start with.
 pub fn wanted() -> Language {
-    let wishes = root().and_then(|root| root.get_attribute("data-languages")).unwrap_or_default();
-    wishes.split(' ').find_map(Language::of_tag).unwrap_or_default()
+    let tags = root().and_then(|root| root.get_attribute("data-languages")).unwrap_or_default();
+    tags.split(' ').find_map(Language::of_tag).unwrap_or_default()
 }
 
-/// Says everything in the language of this catalogue from now on; in English without one.
+/// Switches to the language of this catalogue; to English without one.
 pub fn say(catalogue: Option<Catalogue>) {
     text::speak(catalogue);
     if let Some(root) = root() {
@@ -26,9 +26,8 @@ pub fn say(catalogue: Option<Catalogue>) {
     }
 }
 
-/// Remembers that a language was chosen.
 pub fn remember(language: Language) {
-    browser::prefer(REMEMBERED, language.tag());
+    browser::prefer(PREFERENCE_KEY, language.tag());
 }
 
 fn root() -> Option<Element> {
@@ -42,7 +41,7 @@ pub fn menu(on: &Callback<Msg>) -> Html {
     let choose = move |event: Event| {
         let Some(menu) = event.target_dyn_into::<HtmlSelectElement>() else { return };
         let chosen = Language::of_tag(&menu.value());
-        // It may not be fetched.
+        // The fetch of its catalogue may fail.
         menu.set_value(now.tag());
         // The next key is meant for the cluster.
         menu.blur().ok();
@@ -50,7 +49,7 @@ pub fn menu(on: &Callback<Msg>) -> Html {
             on.emit(Msg::Speak(language));
         }
     };
-    // An option that somebody has chosen does not heed `selected` any more: another takes its place.
+    // An option that the user has picked ignores `selected`, so the key replaces it with a new element.
     let option = |language: Language| {
         let (tag, selected) = (language.tag(), language == now);
         html! { <option key={format!("{tag} {selected}")} value={tag} lang={tag} {selected}>{ language.own_name() }</option> }
@@ -63,14 +62,14 @@ pub fn menu(on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The catalogues of the other languages, each apart.
+/// Puts each language's catalogue into a wasm chunk of its own.
 macro_rules! fetched_apart {
     ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
         $(
             browser::fetched_with!($module, $module() -> Catalogue { text::$module::catalogue() });
         )+
 
-        /// What is needed to speak a language; `None` if it could not be fetched.
+        /// The argument for [`say`]; `None` if the fetch has failed.
         pub async fn fetch(language: Language) -> Option<Option<Catalogue>> {
             match language {
                 Language::English => Some(None),

@@ -1,4 +1,4 @@
-//! Notifications at the top of the page: problems of the address, of the storage. Each can be taken away.
+//! Dismissible notifications at the top of the page, such as problems with the URL or the storage.
 
 use crate::text;
 use crate::ui::kit::elements::buttons::{Button, picture_button};
@@ -7,7 +7,6 @@ use crate::ui::kit::elements::{Msg, icons};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
-/// The notices, above everything else. Without any there is nothing.
 #[derive(PartialEq)]
 pub struct Notices {
     pub notices: Rc<[AttrValue]>,

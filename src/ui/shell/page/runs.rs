@@ -1,4 +1,4 @@
-//! The runs that this browser keeps: the dialog in which one is begun, opened or deleted, and which of them need not be kept.
+//! The *New run* dialog with its list of saved runs, and the cleanup of runs that need not be kept.
 
 use crate::browser::{self, WebStorage};
 use crate::embed::{MAX_SEED, MAX_SERVERS};
@@ -15,21 +15,20 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, HtmlInputElement, HtmlSelectElement, NodeList};
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _, html};
 
-/// A run that this browser keeps.
+/// A row in the list of saved runs.
 #[derive(Clone, PartialEq)]
 pub struct Stored {
     id: RunId,
     name: AttrValue,
-    /// How far it has come, how large it is, and when it was open last.
+    /// Its length, its size, and when it was last open.
     about: AttrValue,
-    /// Whether it is the one that is open.
     open: bool,
 }
 
-/// The runs that this browser keeps, the one that was used last first; `open` is the one that is open.
+/// The saved runs, most recently used first.
 pub fn stored(open: Option<&RunId>) -> Rc<[Stored]> {
     let Ok(storage) = WebStorage::local() else { return Rc::default() };
     let mut runs: Vec<(Option<f64>, Stored)> = browser::runs()
@@ -64,7 +63,7 @@ fn header(storage: &WebStorage, run: &RunId) -> Option<Header> {
     Header::parse(&storage.get(&run.header_key())?).ok()
 }
 
-/// Whether nobody would look for a run again: an exam question, which its address brings back, or, where `untouched` ones count,
+/// Whether a run can be deleted unasked: an exam question, which its URL brings back, or, if `untouched` ones count,
 /// a cluster to which nothing was done. A run without a note of its last use was stored by an earlier version, and stays.
 fn is_leftover(run: &RunId, header: Option<&Header>, untouched: bool) -> bool {
     let nothing_done =
@@ -73,7 +72,7 @@ fn is_leftover(run: &RunId, header: Option<&Header>, untouched: bool) -> bool {
     browser::used_last(run).is_some() && (progress_storage::questions_in(run).is_some() || untouched())
 }
 
-/// Deletes what nobody would look for again, but for the run that is open.
+/// Deletes the leftover runs, except the open one.
 pub fn delete_leftovers(open: &RunId) {
     let Ok(storage) = WebStorage::local() else { return };
     // The end of a script leads back to the run before it.
@@ -86,24 +85,23 @@ pub fn delete_leftovers(open: &RunId) {
     }
 }
 
-/// The choice of a run: a new one, of so many servers and this seed, or one that this browser keeps. Drawn again only
-/// for another choice: what was typed would be lost.
+/// Starts a new run or opens a saved one. It renders again only when these values change, since that resets what was
+/// typed.
 #[derive(PartialEq)]
-pub struct Runs {
+pub struct NewRunDialog {
     /// The number of servers that is suggested.
     pub servers: u8,
     /// The seed that is suggested.
     pub seed: u64,
-    /// The runs that there are.
     pub stored: Rc<[Stored]>,
-    /// The list of numbers of servers, and the seed's field.
+    /// The `select` for the number of servers, and the `input` for the seed.
     pub fields: (NodeRef, NodeRef),
     pub on: Callback<Msg>,
 }
 
-impl Part for Runs {
+impl Part for NewRunDialog {
     fn view(&self) -> Html {
-        let Runs { servers, seed, stored, fields: (count, number), on } = self;
+        let NewRunDialog { servers, seed, stored, fields: (count, number), on } = self;
         let begin = begin(count, number, on);
         html! {
             <>
@@ -129,7 +127,7 @@ impl Part for Runs {
                     </footer>
                 </div>
                 if !stored.is_empty() {
-                    { saved(stored, on) }
+                    { saved_list(stored, on) }
                 }
             </>
         }
@@ -148,21 +146,20 @@ fn begin(count: &NodeRef, number: &NodeRef, on: &Callback<Msg>) -> Callback<()> 
     })
 }
 
-/// The saved runs; those that are chosen can be deleted together.
-fn saved(stored: &[Stored], on: &Callback<Msg>) -> Html {
+fn saved_list(stored: &[Stored], on: &Callback<Msg>) -> Html {
     let several = stored.iter().filter(|run| !run.open).count() > 1;
     html! {
         <section class="saved">
             <h3>{ text::SAVED_RUNS }</h3>
             <ul class="runs">{ for stored.iter().map(|run| stored_run(run, on)) }</ul>
-            // Others are left after something was deleted: they are not chosen.
+            // The key resets *Select all* after a deletion.
             <footer key={stored.len()}>
                 if several {
                     <label class="check">
-                        <input type="checkbox" onchange={Callback::from(choose_all)} />{ text::SELECT_ALL }
+                        <input type="checkbox" onchange={Callback::from(select_all)} />{ text::SELECT_ALL }
                     </label>
                 }
-                <button type="button" onclick={tell_if(on, delete_chosen)}>{ text::DELETE_SELECTED }</button>
+                <button type="button" onclick={tell_if(on, delete_selected)}>{ text::DELETE_SELECTED }</button>
             </footer>
         </section>
     }
@@ -188,22 +185,21 @@ fn stored_run(run: &Stored, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The boxes of the saved runs that fit, in the list to which an element belongs.
-fn boxes(element: &Element, which: &str) -> Vec<HtmlInputElement> {
+/// The checkboxes with the pseudo-class `which`, in the list of saved runs around `element`.
+fn checkboxes(element: &Element, which: &str) -> Vec<HtmlInputElement> {
     let list = element.closest(".saved").ok().flatten();
-    let found: Option<NodeList> =
-        list.and_then(|list| list.query_selector_all(&format!(".runs input{which}")).ok());
+    let found = list.and_then(|list| list.query_selector_all(&format!(".runs input{which}")).ok());
     let nodes = found.iter().flat_map(|found| (0..found.length()).filter_map(|place| found.get(place)));
     nodes.filter_map(|node| node.dyn_into().ok()).collect()
 }
 
-fn choose_all(event: Event) {
+fn select_all(event: Event) {
     let Some(all) = event.target_dyn_into::<HtmlInputElement>() else { return };
-    boxes(&all, ":enabled").iter().for_each(|one| one.set_checked(all.checked()));
+    checkboxes(&all, ":enabled").iter().for_each(|one| one.set_checked(all.checked()));
 }
 
-fn delete_chosen(event: MouseEvent) -> Option<Msg> {
-    let chosen = boxes(&event.target_dyn_into::<Element>()?, ":checked");
+fn delete_selected(event: MouseEvent) -> Option<Msg> {
+    let chosen = checkboxes(&event.target_dyn_into::<Element>()?, ":checked");
     let runs: Vec<RunId> = chosen.iter().filter_map(|one| RunId::new(&one.value())).collect();
     (!runs.is_empty()).then(|| Msg::DeleteRuns(runs))
 }

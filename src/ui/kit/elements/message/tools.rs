@@ -1,11 +1,10 @@
-//! What is done to the tools: dialogs, menus, presenter mode, the page around a frame.
+//! Messages to the tools: dialogs, context menus, presenter mode, the host page.
 
 use super::super::clipboard::CopyResult;
 use super::super::files::File;
 use super::super::take_once::TakeOnce;
+use super::Selection;
 use crate::browser::Shelf;
-use crate::raft::{Index, ServerId};
-use crate::sim::MessageId;
 use crate::store::StorageError;
 use crate::ui::kit::embedding::Embedding;
 use crate::ui::kit::first_things::FirstThing;
@@ -14,7 +13,7 @@ use crate::ui::kit::presenter_keys::Press;
 use std::rc::Rc;
 use web_sys::Element;
 
-/// Something else is chosen in the embed dialog.
+/// The embed dialog's options have changed to these.
 #[derive(Debug)]
 pub struct EmbedMsg(pub Rc<Embedding>);
 
@@ -22,96 +21,69 @@ pub struct EmbedMsg(pub Rc<Embedding>);
 #[derive(Debug)]
 pub struct FileMsg(pub Rc<File>);
 
-/// What is done to the first things to try.
 #[derive(Clone, Copy, Debug)]
 pub enum FirstMsg {
     Try(FirstThing),
-    /// It goes, and does not come again by itself.
+    /// Hides the list, also for later visits.
     Dismiss,
-    /// The introduction has ended: what is left to try is shown.
+    /// Shows what is left to try, when the introduction ends.
     Show,
 }
 
-/// What is done to the link to the page around this one.
+/// Messages for the connection to the host page, which has this one in a frame.
 #[derive(Clone, Copy, Debug)]
 pub enum HostMsg {
     /// The host page has called.
     Called,
-    /// There is time to go on with what takes its time.
+    /// The browser is idle: a long call can continue.
     Work,
-    /// It is time to look whether somebody sees how the host's lines are done.
+    /// A timer: checks whether the host's script lines run in a visible frame.
     Look,
 }
 
-/// What is done to context menus.
 #[derive(Clone, Debug)]
 pub enum MenuMsg {
-    Open(Opening),
-    /// The menu of what the inspector shows opens.
-    OpenChosen,
+    Open(MenuAnchor),
+    OpenAtSelection,
     Close,
 }
 
-/// A menu that is about to open.
+/// What a context menu is for, and where that is in the viewport.
 #[derive(Clone, Debug)]
-pub struct Opening {
-    /// What it is about.
-    pub about: MenuSubject,
+pub struct MenuAnchor {
+    pub subject: Selection,
     pub area: Area,
-    /// What has the focus again afterwards.
+    /// Gets the focus back when the menu closes.
     pub opener: Option<Element>,
 }
 
-/// What a menu is about.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub enum MenuSubject {
-    Server(ServerId),
-    /// A message on its way.
-    Message(MessageId),
-    /// A link, its end with the lower number first.
-    Link(ServerId, ServerId),
-    /// An entry of a server's log.
-    Entry(ServerId, Index),
-}
-
-/// What is done to the command palette.
 #[derive(Debug)]
 pub enum PaletteMsg {
-    /// A line is run.
     Run(String),
 }
 
-/// What is done to the dialog that saves a moving picture.
 #[derive(Debug)]
 pub enum PictureMsg {
-    /// These moments are chosen, in milliseconds.
-    Part(u64, u64),
-    /// The picture is to be saved.
+    /// The picture's start and end, in milliseconds of the run.
+    Range(u64, u64),
     Save,
 }
 
-/// What is done to presenter mode.
 #[derive(Clone, Copy, Debug)]
 pub enum PresenterMsg {
-    /// It begins, or ends.
     Toggle,
-    /// A key was pressed in it.
     Press(Press),
 }
 
-/// What is done to the share dialog.
 #[derive(Debug)]
 pub enum ShareMsg {
-    /// More of the run is to be made ready.
-    GoOn,
-    /// The link is to be copied.
+    /// Prepares the next slice of the run.
+    GatherMore,
     Copy,
-    /// It was copied, or not.
     Copied(CopyResult),
-    /// The file is to be saved.
     Save,
-    /// The run that has come is to be kept.
+    /// Keeps a run from a link or file in this browser's storage.
     Keep,
-    /// There is a place for it, or none.
+    /// The storage for `Keep` is ready, or has failed.
     Shelf(TakeOnce<Result<Shelf, StorageError>>),
 }

@@ -1,9 +1,9 @@
-//! The invitation to a first visit: things to try, one after the other, each a button that does it.
+//! The onboarding checklist of a first visit: things to try one after the other, each with a button that does it.
 
 use crate::browser;
 use crate::embed::Panel;
 use crate::sim::{Action, World};
-use crate::text::{self, Label, palette};
+use crate::text::{self, palette};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, close_button};
 use crate::ui::kit::elements::context::Reach;
@@ -17,27 +17,24 @@ use yew::{Callback, Html, html};
 pub struct FirstThings {
     shown: bool,
     tried: Tried,
-    /// What can be tried now.
+    /// Which buttons are enabled, in the order of [`FirstThing::ALL`].
     possible: [bool; FirstThing::ALL.len()],
 }
 
-/// Under what it is remembered that it was dismissed.
-const REMEMBERED: &str = "first-things";
+const PREFERENCE_KEY: &str = "first-things";
 const DISMISSED: &str = "dismissed";
 const WANTED: &str = "wanted";
 
-const TICK: &str = "M4 10.5l1.4-1.4 3 3L15 5.5l1.4 1.4-8 8z";
+const CHECK_MARK: &str = "M4 10.5l1.4-1.4 3 3L15 5.5l1.4 1.4-8 8z";
 
 impl FirstThings {
-    /// For a run that has just been opened.
     pub fn new(world: &World) -> FirstThings {
         let mut tried = Tried::default();
         tried.look(world);
-        let shown = browser::preference(REMEMBERED).as_deref() != Some(DISMISSED);
+        let shown = browser::preference(PREFERENCE_KEY).as_deref() != Some(DISMISSED);
         FirstThings { shown, tried, possible: [false; 3] }
     }
 
-    /// Reacts to what was done to it.
     pub fn react(&mut self, reach: &mut Reach, msg: FirstMsg) {
         match msg {
             FirstMsg::Try(thing) => {
@@ -50,19 +47,18 @@ impl FirstThings {
             }
             FirstMsg::Dismiss => {
                 self.shown = false;
-                browser::prefer(REMEMBERED, DISMISSED);
+                browser::prefer(PREFERENCE_KEY, DISMISSED);
             }
             FirstMsg::Show => {
                 self.shown = true;
                 self.tried.watched();
-                browser::prefer(REMEMBERED, WANTED);
+                browser::prefer(PREFERENCE_KEY, WANTED);
                 reach.on.emit(Msg::Select(Selection::Nothing));
                 reach.on.emit(Msg::Show(Panel::Details));
             }
         }
     }
 
-    /// Looks at the world.
     pub fn look(&mut self, reach: &Reach) {
         let world = reach.session.world();
         self.tried.look(world);
@@ -84,7 +80,7 @@ impl FirstThings {
                 <div role="list">
                     { for FirstThing::ALL.into_iter().zip(self.possible)
                         .filter(|(thing, _)| self.tried.to_watch().contains(&Some(*thing)))
-                        .map(|(thing, possible)| self.line(thing, possible, on)) }
+                        .map(|(thing, possible)| self.item(thing, possible, on)) }
                 </div>
                 <p class="firsts-own">
                     { Button { class: "quiet", ..Button::new(text::debugging::DEBUG, Msg::Dialog(Some(Dialog::Debug))) }.view(on) }
@@ -92,15 +88,19 @@ impl FirstThings {
                 if self.tried.all() {
                     <footer>
                         <p class="hint">{ palette::ALL_TRIED }</p>
-                        { Button { class: "main", ..Button::new(text::lessons::LEARN, Msg::Dialog(Some(Dialog::Learn))) }.view(on) }
+                        { Button::new(text::lessons::LEARN, Msg::Dialog(Some(Dialog::Learn))).main().view(on) }
                     </footer>
                 }
             </section>
         }
     }
 
-    fn line(&self, thing: FirstThing, possible: bool, on: &Callback<Msg>) -> Html {
-        let (word, watch) = words(thing);
+    fn item(&self, thing: FirstThing, possible: bool, on: &Callback<Msg>) -> Html {
+        let (word, hint) = match thing {
+            FirstThing::SendACommand => (palette::SEND_A_COMMAND, palette::WATCH_COMMAND),
+            FirstThing::CrashTheLeader => (palette::CRASH_THE_LEADER, palette::WATCH_CRASH),
+            FirstThing::CutTheNetwork => (palette::CUT_THE_NETWORK, palette::WATCH_CUT),
+        };
         let tried = self.tried.has(thing);
         let class = if tried { "" } else { "main" };
         let button = Button { enabled: possible, class, ..Button::new(word, FirstMsg::Try(thing).into()) };
@@ -108,19 +108,11 @@ impl FirstThings {
             <div role="listitem">
                 { button.view(on) }
                 if tried {
-                    <span class="firsts-mark">{ icon(TICK) }<span class="unseen">{ palette::TRIED }</span></span>
+                    <span class="firsts-mark">{ icon(CHECK_MARK) }<span class="unseen">{ palette::TRIED }</span></span>
                 }
-                <p class="hint">{ watch }</p>
+                <p class="hint">{ hint }</p>
             </div>
         }
-    }
-}
-
-fn words(thing: FirstThing) -> (Label, Label) {
-    match thing {
-        FirstThing::SendACommand => (palette::SEND_A_COMMAND, palette::WATCH_COMMAND),
-        FirstThing::CrashTheLeader => (palette::CRASH_THE_LEADER, palette::WATCH_CRASH),
-        FirstThing::CutTheNetwork => (palette::CUT_THE_NETWORK, palette::WATCH_CUT),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Presenter mode: large type, few controls, and steps at the speaker's pace.
 //!
-//! The page's root element says whether it is on, for the style sheets and for the next run.
+//! An attribute of the root element says whether it is on, for the style sheets and for the next run.
 
 use crate::run::Pace;
 use crate::sim::Micros;
@@ -12,7 +12,8 @@ use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::key_press::{KeyPress, is_field, is_in, is_worked_by_keys, target};
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::message::tools::PresenterMsg;
-use crate::ui::shell::presenter::{Press, is_worth_telling, press};
+use crate::ui::kit::presenter_keys::{Press, press};
+use crate::ui::stage::narration::is_worth_telling;
 use crate::ui::timeline::timeline_view::Timeline;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use std::cell::Cell;
@@ -24,7 +25,7 @@ use yew::{Callback, Html, html};
 pub struct Presenter {
     on: bool,
     blank: bool,
-    /// On the way to the next thing worth telling.
+    /// Set while time passes up to the next notable event.
     seeking: Option<Seeking>,
     seed: u64,
     _keys: Option<EventListener>,
@@ -32,32 +33,27 @@ pub struct Presenter {
 
 struct Seeking {
     pace: Pace,
-    /// The number of the last happening before.
-    heard: u64,
-    /// When it gives up.
+    last_happening: u64,
     end: Micros,
 }
 
-/// For how long nothing may come that is worth telling.
-const PATIENCE: Micros = Micros::from_millis(1_500);
+/// A seek gives up after this much of the run without a notable event.
+const SEEK_LIMIT: Micros = Micros::from_millis(1_500);
 
-/// The attribute of the page's root element.
 const PRESENTING: &str = "data-presenting";
 
 thread_local! {
-    /// Whether what the address asks for was done.
-    static BEGUN: Cell<bool> = const { Cell::new(false) };
+    /// The URL's `present` counts only for the first run that the page opens.
+    static URL_OPTION_APPLIED: Cell<bool> = const { Cell::new(false) };
 }
 
 impl Presenter {
-    /// For a run that has just been opened.
     pub fn new(reach: &Reach) -> Presenter {
-        if !BEGUN.replace(true) && asked_for() {
-            present(true);
+        if !URL_OPTION_APPLIED.replace(true) && address::options().present {
+            set_presenting(true);
         }
-        let on = root().is_some_and(|root| root.has_attribute(PRESENTING));
         Presenter {
-            on,
+            on: is_presenting(),
             blank: false,
             seeking: None,
             seed: reach.session.world().setup().seed,
@@ -65,14 +61,11 @@ impl Presenter {
         }
     }
 
-    /// Reacts to what was done to it. A script that is under way has its own steps: up to what it says next.
+    /// If a script is running (`scripted`), *Next* plays up to its next note.
     pub fn react(&mut self, reach: &mut Reach, timeline: &mut Timeline, scripted: bool, msg: PresenterMsg) {
         match msg {
-            PresenterMsg::Toggle if !self.on => self.set(true),
-            PresenterMsg::Toggle | PresenterMsg::Press(Press::Leave) => {
-                self.set(false);
-                leave_full_screen();
-            }
+            PresenterMsg::Toggle => self.set(!self.on),
+            PresenterMsg::Press(Press::Leave) => self.set(false),
             // Any press brings the picture back.
             PresenterMsg::Press(_) if self.blank => self.blank = false,
             PresenterMsg::Press(Press::Blank) => self.blank = true,
@@ -89,7 +82,10 @@ impl Presenter {
 
     fn set(&mut self, on: bool) {
         (self.on, self.blank, self.seeking) = (on, false, None);
-        present(on);
+        set_presenting(on);
+        if !on {
+            exit_full_screen();
+        }
     }
 
     fn stop(&mut self, reach: &mut Reach) {
@@ -99,29 +95,25 @@ impl Presenter {
     }
 
     fn seek(&mut self, reach: &mut Reach) {
-        let world = reach.session.world();
-        let heard = world.recent().iter().last().map_or(0, |last| last.number);
+        let last_happening = reach.session.world().happened();
         reach.session.condone();
-        let end = reach.session.now().plus(PATIENCE);
-        self.seeking = Some(Seeking { pace: Pace::default(), heard, end });
+        let end = reach.session.now().plus(SEEK_LIMIT);
+        self.seeking = Some(Seeking { pace: Pace::default(), last_happening, end });
         reach.playback.playing = true;
     }
 
-    /// Lets the time of a frame pass up to the next thing worth telling; `false` if it is not on its way to one.
+    /// Advances by a frame, but not past the next notable event; `false` if it is not seeking one.
     pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> bool {
         let Some(seeking) = &mut self.seeking else { return false };
         let time = seeking.pace.pass(passed, reach.playback.speed.millionths());
         let moment = reach.session.now().plus(time);
-        loop {
-            let next = reach.session.world().next_event_at();
-            if next.is_none_or(|at| at > moment) {
-                break;
-            }
+        while reach.session.world().next_event_at().is_some_and(|at| at <= moment) {
             timeline.pass_event(reach);
             let world = reach.session.world();
-            let told = world.since(seeking.heard).any(|happening| is_worth_telling(&happening.what));
-            seeking.heard = world.recent().iter().last().map_or(seeking.heard, |last| last.number);
-            if told || reach.session.broken() {
+            let notable =
+                world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
+            seeking.last_happening = world.happened();
+            if notable || reach.session.broken() {
                 self.stop(reach);
                 return true;
             }
@@ -134,28 +126,26 @@ impl Presenter {
         true
     }
 
-    /// Whether it is on.
     pub fn is_on(&self) -> bool {
         self.on
     }
 
-    /// Leaves it; `false` if it is not on.
+    /// Leaves presenter mode; `false` if it was not on.
     pub fn leave(&mut self) -> bool {
         let was = self.on;
         if was {
             self.set(false);
-            leave_full_screen();
         }
         was
     }
 
-    /// Its controls, and what covers everything while it is blank.
+    /// The toolbar, and the cover of the blank screen.
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         if !self.on {
             return Html::default();
         }
-        let button = |word, key, does| {
-            Button { tooltip: key, ..Button::new(word, PresenterMsg::Press(does).into()) }.view(on)
+        let button = |word, key, command| {
+            Button { tooltip: key, ..Button::new(word, PresenterMsg::Press(command).into()) }.view(on)
         };
         let next = if self.seeking.is_some() { text::PRESENT_STOP } else { text::PRESENT_NEXT };
         html! {
@@ -176,11 +166,6 @@ impl Presenter {
     }
 }
 
-/// Whether the address asks for it.
-fn asked_for() -> bool {
-    address::options().present
-}
-
 fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
@@ -193,66 +178,61 @@ fn is_presenting() -> bool {
     root().is_some_and(|root| root.has_attribute(PRESENTING))
 }
 
-fn present(on: bool) {
-    let Some(root) = root() else { return };
-    if on {
-        root.set_attribute(PRESENTING, "").ok();
-    } else {
-        root.remove_attribute(PRESENTING).ok();
+fn set_presenting(on: bool) {
+    if let Some(root) = root() {
+        root.toggle_attribute_with_force(PRESENTING, on).ok();
     }
 }
 
 fn toggle_full_screen() {
-    let Some(document) = document() else { return };
-    if document.fullscreen_element().is_some() {
-        document.exit_fullscreen();
-    } else if let Some(promise) = root().and_then(|root| ask_for_full_screen(&root)) {
-        // Where it is not allowed, the page stays as large as it is.
-        spawn_local(async move {
-            JsFuture::from(promise).await.ok();
-        });
+    if !exit_full_screen() {
+        request_full_screen();
     }
 }
 
-/// Asks the browser, if it has such a thing.
-fn ask_for_full_screen(root: &Element) -> Option<js_sys::Promise> {
-    let ask = js_sys::Reflect::get(root, &"requestFullscreen".into()).ok()?;
-    let ask = ask.dyn_into::<js_sys::Function>().ok()?;
-    ask.call0(root).ok()?.dyn_into().ok()
+/// Where the browser lacks or forbids it, the page stays as large as it is.
+fn request_full_screen() -> Option<()> {
+    let root = root()?;
+    let request = js_sys::Reflect::get(&root, &"requestFullscreen".into()).ok()?;
+    let promise: js_sys::Promise =
+        request.dyn_ref::<js_sys::Function>()?.call0(&root).ok()?.dyn_into().ok()?;
+    spawn_local(async move { drop(JsFuture::from(promise).await) });
+    Some(())
 }
 
-fn leave_full_screen() {
-    if let Some(document) = document().filter(|document| document.fullscreen_element().is_some()) {
-        document.exit_fullscreen();
-    }
+/// `false` if the page was not in full screen.
+fn exit_full_screen() -> bool {
+    let document = document().filter(|document| document.fullscreen_element().is_some());
+    document.inspect(Document::exit_fullscreen).is_some()
 }
 
-/// Listens to the keys of presenter mode, before all others.
+/// Listens in the capture phase, before the page's other shortcuts.
 fn listen(on: &Callback<Msg>) -> Option<EventListener> {
     let (window, on) = (web_sys::window()?, on.clone());
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
         let Some(pressed) = KeyPress::plain(event) else { return };
-        if let Some(does) = heard(event, &pressed) {
+        if let Some(command) = press_of(event, &pressed) {
             event.prevent_default();
             event.stop_propagation();
             if !pressed.repeat {
-                on.emit(PresenterMsg::Press(does).into());
+                on.emit(PresenterMsg::Press(command).into());
             }
         }
     }))
 }
 
-fn heard(event: &Event, pressed: &KeyPress) -> Option<Press> {
-    let does = press(&pressed.key).filter(|_| is_presenting())?;
+/// What a key does in presenter mode, unless the focused control needs it.
+fn press_of(event: &Event, pressed: &KeyPress) -> Option<Press> {
+    let command = press(&pressed.key).filter(|_| is_presenting())?;
     let target = target(event);
     let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
     // Enter presses a button, arrows turn the dial and move along the timeline.
-    let used = match pressed.key.as_str() {
+    let taken = match pressed.key.as_str() {
         "Enter" => within("button, a, [role=button]") && target.as_ref().is_some_and(is_worked_by_keys),
         key if key.starts_with("Arrow") => within("input, [role=slider]"),
         _ => false,
     };
     let field = target.as_ref().is_some_and(is_field);
-    (!used && !field && !within("dialog[open], .menu")).then_some(does)
+    (!taken && !field && !within("dialog[open], .menu")).then_some(command)
 }

@@ -1,16 +1,13 @@
-//! Links and files that hold the run; and the label of a run that has come as one.
+//! Sharing a run as a link or a file, and the banner of a run that was opened from one.
 
-mod address;
 mod dialog;
-mod preparing;
 
-use crate::browser::{PageSession, Shelf};
+use crate::browser::{PageSession, Shelf, pause};
 use crate::embed::{Layout, Panel, Speed};
 use crate::run::share::{Gathering, Selected, SharedRun, View, to_file, to_fragment_with, with_script};
 use crate::run::{Arrival, OpenResult};
 use crate::script::Script;
 use crate::sim::{Place, ReplayError, World};
-use crate::store::StorageError;
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::clipboard::{self, CopyResult};
@@ -18,8 +15,10 @@ use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::files::{self, Content, File};
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::tools::ShareMsg;
-use address::AddressLink;
-use dialog::SharedRunLabel;
+use crate::ui::kit::elements::take_once::TakeOnce;
+use crate::ui::shell::page::arrivals;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::window;
 use yew::{AttrValue, Callback, Html, NodeRef};
 
 #[derive(Default)]
@@ -28,15 +27,12 @@ pub struct Share {
     /// The script that has made the run, for its notes and questions.
     script: Option<Script>,
     field: NodeRef,
-    /// Whether the link was copied, since it was made.
     copied: Option<CopyResult>,
-    /// What the page says of a run that has come, as long as it is not kept.
-    label: Option<SharedRunLabel>,
-    /// The link that has led to the run, in the page's address.
-    _shown: Option<AddressLink>,
+    /// Shown until the run is kept.
+    banner: Option<BannerText>,
+    _link_in_url: Option<LinkInUrl>,
 }
 
-/// What is to be shared.
 #[derive(Default)]
 enum State {
     #[default]
@@ -45,34 +41,59 @@ enum State {
     Ready(Box<Ready>),
 }
 
-/// What is ready to be shared.
 struct Ready {
     run: SharedRun,
     link: AttrValue,
     /// The text of the file.
     file: AttrValue,
-    /// Whether nobody can open it.
+    /// Whether the page would refuse to open the file.
     too_large: bool,
 }
 
-/// The events of a slice: some ten milliseconds' worth.
+/// The banner of a run from a link or file.
+struct BannerText {
+    sentence: AttrValue,
+    /// Whether its replay matched the original.
+    replay: AttrValue,
+}
+
+/// The link in the page's URL that opened the run. Dropping it takes it out of the URL, so that a reload opens the run that is
+/// open then.
+struct LinkInUrl(String);
+
+impl Drop for LinkInUrl {
+    fn drop(&mut self) {
+        let Some(window) = window().filter(|_| arrivals::link().as_ref() == Some(&self.0)) else { return };
+        let location = window.location();
+        if let (Ok(path), Ok(query), Ok(history)) = (location.pathname(), location.search(), window.history())
+        {
+            let url = format!("{path}{query}");
+            // Where that is not allowed, the link stays in the URL.
+            history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url)).ok();
+        }
+    }
+}
+
+/// Events that are replayed before the browser gets a turn: some ten milliseconds' worth.
 const SLICE: u64 = 10_000;
 
 impl Share {
-    /// For a run that has just been opened.
     pub fn new(reach: &Reach) -> Share {
-        let label = label(reach.session);
-        Share { _shown: label.as_ref().and_then(|_| AddressLink::now()), label, ..Share::default() }
-    }
-
-    /// Says what it keeps in words in another language.
-    pub fn retell(&mut self, reach: &Reach) {
-        if self.label.is_some() {
-            self.label = label(reach.session);
+        let banner = banner_text(reach.session);
+        Share {
+            _link_in_url: banner.as_ref().and_then(|_| arrivals::link()).map(LinkInUrl),
+            banner,
+            ..Share::default()
         }
     }
 
-    /// Begins to make ready what is to be shared: these branches as they are now, of which the first is looked at.
+    pub fn retell(&mut self, reach: &Reach) {
+        if self.banner.is_some() {
+            self.banner = banner_text(reach.session);
+        }
+    }
+
+    /// Starts to prepare the link and the file for these branches. The first is the one that is viewed.
     pub fn begin(&mut self, reach: &Reach, branches: &[(&str, &World)], script: Option<Script>) {
         self.copied = None;
         self.script = script;
@@ -86,12 +107,16 @@ impl Share {
     fn gather(&mut self, mut gathering: Gathering, on: &Callback<Msg>) {
         self.state = match gathering.advance(SLICE) {
             Ok(false) => {
-                preparing::soon(on, ShareMsg::GoOn);
+                let on = on.clone();
+                spawn_local(async move {
+                    pause().await;
+                    on.emit(ShareMsg::GatherMore.into());
+                });
                 State::Gathering(Box::new(gathering))
             }
             Ok(true) => {
                 let run = gathering.into_run();
-                let link = address::with(&to_fragment_with(&run, self.script.as_ref())).into();
+                let link = url_with_fragment(&to_fragment_with(&run, self.script.as_ref())).into();
                 let file = with_script(to_file(&run), self.script.as_ref());
                 let too_large = run.is_too_large(&file);
                 State::Ready(Box::new(Ready { run, link, file: file.into(), too_large }))
@@ -103,10 +128,9 @@ impl Share {
         };
     }
 
-    /// Reacts to what was done to it.
     pub fn react(&mut self, reach: &mut Reach, msg: &ShareMsg) {
         match (msg, &self.state) {
-            (ShareMsg::GoOn, _) => {
+            (ShareMsg::GatherMore, _) => {
                 if let State::Gathering(gathering) = std::mem::take(&mut self.state) {
                     self.gather(*gathering, reach.on);
                 }
@@ -121,72 +145,69 @@ impl Share {
                 files::save(File { name, content }, reach.on);
             }
             (ShareMsg::Copied(copied), _) => self.copied = Some(*copied),
-            (ShareMsg::Keep, _) => preparing::find_shelf(reach.on),
-            (ShareMsg::Shelf(shelf), _) => self.keep(reach, shelf.take()),
+            (ShareMsg::Keep, _) => {
+                let on = reach.on.clone();
+                spawn_local(async move {
+                    let shelf = Shelf::new().await;
+                    on.emit(ShareMsg::Shelf(TakeOnce::new(shelf)).into());
+                });
+            }
+            (ShareMsg::Shelf(shelf), _) => {
+                let Some(shelf) = shelf.take() else { return };
+                match shelf.map_or_else(Some, |shelf| shelf.keep(reach.session)) {
+                    Some(error) => reach.notice(text::not_kept(&error)),
+                    None => self._link_in_url = None,
+                }
+            }
             (ShareMsg::Copy | ShareMsg::Save, _) => {}
         }
     }
 
-    fn keep(&mut self, reach: &mut Reach, shelf: Option<Result<Shelf, StorageError>>) {
-        match shelf {
-            Some(Ok(shelf)) => {
-                if let Some(error) = shelf.keep(reach.session) {
-                    reach.notice(text::not_kept(&error));
-                } else {
-                    self._shown = None;
-                }
-            }
-            Some(Err(error)) => reach.notice(text::not_kept(&error)),
-            None => {}
-        }
-    }
-
-    /// Looks at the run.
     pub fn look(&mut self, reach: &Reach) {
-        self.label = label(reach.session);
+        self.banner = banner_text(reach.session);
     }
 
-    /// What the page says of a run that has come.
     pub fn banner(&self, on: &Callback<Msg>) -> Html {
-        let Some(label) = &self.label else { return Html::default() };
-        dialog::banner(label, on)
+        self.banner.as_ref().map_or_else(Html::default, |banner| dialog::banner(banner, on))
     }
 
-    /// The inside of the dialog.
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         match &self.state {
             State::Nothing => Html::default(),
             State::Gathering(gathering) => dialog::gathering(gathering.progress(), on),
-            State::Ready(ready) => {
-                dialog::ready((&ready.run, ready.too_large), &ready.link, &self.field, self.copied, on)
-            }
+            State::Ready(ready) => dialog::ready(ready, &self.field, self.copied, on),
         }
     }
+}
+
+/// The page's URL with this fragment and no query.
+fn url_with_fragment(fragment: &str) -> String {
+    let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    format!("{}#{fragment}", href.split(['?', '#']).next().unwrap_or_default())
 }
 
 fn gathering(reach: &Reach, branches: &[(&str, &World)]) -> Option<Result<Gathering, ReplayError>> {
     let shown = reach.session.is_past().then(|| Place::of(reach.session.world()));
     let (active, others) = branches.split_first()?;
-    Some(Gathering::new(*active, others.iter().copied(), shown, view(reach)))
+    Some(Gathering::new(*active, others.iter().copied(), shown, current_view(reach)))
 }
 
-/// A link that holds these branches, of which the first is looked at, made at once.
+/// The fragment of a link to these branches, made in one go. The first is the one that is viewed.
 pub fn link(reach: &Reach, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
     let mut gathering = gathering(reach, branches)?.ok()?;
     while !gathering.advance(u64::MAX).ok()? {}
     Some(to_fragment_with(&gathering.into_run(), script))
 }
 
-fn label(session: &PageSession) -> Option<SharedRunLabel> {
+fn banner_text(session: &PageSession) -> Option<BannerText> {
     let OpenResult::Shared(agreement) = session.how() else { return None };
-    session.can_be_kept().then(|| SharedRunLabel {
+    session.can_be_kept().then(|| BannerText {
         sentence: text::arrived(agreement).into(),
         replay: text::share_agreement(agreement).into(),
     })
 }
 
-/// How the run is looked at.
-fn view(reach: &Reach) -> View {
+fn current_view(reach: &Reach) -> View {
     let selected = match *reach.selection {
         Selection::Nothing | Selection::Link(..) => None,
         Selection::Server(server) | Selection::Entry(server, _) => Some(Selected::Server(server)),
@@ -204,7 +225,7 @@ fn view(reach: &Reach) -> View {
     }
 }
 
-/// Looks at a run that has come as somebody else has. Where that is not its end, time waits until it is shown.
+/// Restores the sender's selection, speed and layout. A run that was shared in its past stays paused until that is shown.
 pub fn look_as(Arrival { view, shown, .. }: &Arrival, reach: &mut Reach) {
     *reach.selection = match view.selected {
         None => Selection::Nothing,

@@ -1,4 +1,4 @@
-//! Announces what happens to screen readers: a live region that nobody sees. A promise that is broken is said by its banner, at once.
+//! The ARIA live region that announces events to screen readers. A violated safety property has its own alert.
 
 use crate::raft::ServerSet;
 use crate::sim::Journal;
@@ -7,66 +7,46 @@ use crate::ui::kit::elements::context::Reach;
 use crate::ui::shell::spoken::{Gathered, Speaker, Utterance};
 use yew::{AttrValue, Html, html};
 
-/// What is said aloud.
 #[derive(Default)]
 pub struct Spoken {
     speaker: Speaker,
-    said: AttrValue,
+    announcement: AttrValue,
 }
 
 impl Spoken {
-    /// The world runs: so many milliseconds have passed.
+    /// The run has played for `passed` milliseconds of real time.
     pub fn pass(&mut self, passed: f64) {
         self.speaker.pass(passed);
     }
 
-    /// Says what it is time to say.
     pub fn look(&mut self, reach: &Reach, journal: &Journal) {
-        let said = self.speaker.speak(reach.playback.playing, journal, reach.session.world().happened());
-        if let Some(said) = &said {
-            self.said = words(said).into();
+        match self.speaker.speak(reach.playback.playing, journal, reach.session.world().happened()) {
+            Some(Utterance::One(happening)) => {
+                self.announcement = text::happening(&happening.what).sentence.into()
+            }
+            Some(Utterance::Several(news)) => self.announcement = summary(&news).into(),
+            None => {}
         }
     }
 
     pub fn view(&self) -> Html {
-        html! { <p class="unseen" role="log" aria-live="polite" aria-atomic="true" aria-label={text::NARRATION}>{ self.said.clone() }</p> }
+        html! { <p class="unseen" role="log" aria-live="polite" aria-atomic="true" aria-label={text::NARRATION}>{ self.announcement.clone() }</p> }
     }
 }
 
-fn words(said: &Utterance) -> String {
-    match said {
-        Utterance::One(happening) => text::happening(&happening.what).sentence,
-        Utterance::Several(gathered) => several(gathered).join(" "),
-    }
-}
-
-/// What weighs most comes first.
-fn several(gathered: &Gathered) -> Vec<String> {
-    let Gathered {
-        elections,
-        leader,
-        candidates,
-        candidacy,
-        stopped,
-        started,
-        cut,
-        connected,
-        committed,
-        done,
-    } = gathered;
-    let some =
-        |servers: &ServerSet, say: fn(ServerSet) -> String| (!servers.is_empty()).then(|| say(*servers));
-    [
-        leader.map(|(leader, term)| spoken::elections(*elections, leader, term)),
-        (*candidates > 0).then(|| spoken::candidacies(*candidates, *candidacy)),
-        some(stopped, spoken::stopped),
-        some(started, spoken::started),
-        some(cut, spoken::cut),
-        some(connected, spoken::connected),
-        committed.map(spoken::committed),
-        done.as_ref().map(|done| text::happening(&done.what).sentence),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+/// The most important sentence comes first.
+fn summary(news: &Gathered) -> String {
+    let if_any =
+        |servers: ServerSet, say: fn(ServerSet) -> String| (!servers.is_empty()).then(|| say(servers));
+    let sentences = [
+        news.leader.map(|(leader, term)| spoken::elections(news.elections, leader, term)),
+        (news.candidates > 0).then(|| spoken::candidacies(news.candidates, news.candidacy)),
+        if_any(news.stopped, spoken::stopped),
+        if_any(news.started, spoken::started),
+        if_any(news.cut, spoken::cut),
+        if_any(news.connected, spoken::connected),
+        news.committed.map(spoken::committed),
+        news.done.as_ref().map(|done| text::happening(&done.what).sentence),
+    ];
+    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }

@@ -1,36 +1,35 @@
-//! The frame as a course page would show it, scaled down to the dialog.
+//! The embed dialog's preview: the iframe as a course page would show it, scaled down.
 
 use crate::text::{Language, embedding as words};
 use web_sys::HtmlElement;
 use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, html};
 
-/// As wide as a course page is likely to be, where it has all of it.
-const USUAL: u32 = 800;
+/// The likely width of a course page, in CSS pixels.
+const DEFAULT_WIDTH: u32 = 800;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub address: AttrValue,
-    /// Pixels of width; `None` for as much as there is.
+    /// In CSS pixels; `None` for the full width.
     pub width: Option<u32>,
     pub height: u32,
-    /// In which it is told.
+    /// Another language renders it again.
     pub language: Language,
 }
 
 pub struct Preview {
-    outside: NodeRef,
+    container: NodeRef,
     frame: NodeRef,
-    /// Whether the browser has refused to show it.
     blocked: bool,
 }
 
 impl Component for Preview {
-    /// A frame has come: whether it is empty.
+    /// The iframe has loaded: whether the browser has blocked it.
     type Message = bool;
     type Properties = Props;
 
     fn create(_: &Context<Preview>) -> Preview {
-        Preview { outside: NodeRef::default(), frame: NodeRef::default(), blocked: false }
+        Preview { container: NodeRef::default(), frame: NodeRef::default(), blocked: false }
     }
 
     fn update(&mut self, ctx: &Context<Preview>, blocked: bool) -> bool {
@@ -40,13 +39,13 @@ impl Component for Preview {
     }
 
     fn view(&self, ctx: &Context<Preview>) -> Html {
-        let Props { address, .. } = ctx.props();
+        let address = &ctx.props().address;
         let frame = self.frame.clone();
-        let come = ctx.link().callback(move |_| is_empty(&frame));
+        let onload = ctx.link().callback(move |_| is_blocked(&frame));
         html! {
-            <section class="embedding-preview" aria-label={words::PREVIEW} ref={self.outside.clone()}>
+            <section class="embedding-preview" aria-label={words::PREVIEW} ref={self.container.clone()}>
                 // Another address is another frame: going back in the history does not lead through all of them.
-                <iframe key={address.to_string()} ref={self.frame.clone()} src={address} title={words::PREVIEW} onload={come} />
+                <iframe key={address.to_string()} ref={self.frame.clone()} src={address} title={words::PREVIEW} {onload} />
                 if self.blocked {
                     <p class="hint" role="status">{ words::NO_PREVIEW }</p>
                 }
@@ -60,26 +59,26 @@ impl Component for Preview {
 }
 
 impl Preview {
-    /// Gives the frame its size, and the room that is left of it when it is scaled.
+    /// Sizes and scales the iframe, and gives the container the scaled height.
     fn fit(&self, props: &Props) -> Option<()> {
-        let (outside, frame) = (self.outside.cast::<HtmlElement>()?, self.frame.cast::<HtmlElement>()?);
-        let (width, height) = (f64::from(props.width.unwrap_or(USUAL)), f64::from(props.height));
-        if outside.client_width() == 0 {
+        let (container, frame) = (self.container.cast::<HtmlElement>()?, self.frame.cast::<HtmlElement>()?);
+        let (width, height) = (f64::from(props.width.unwrap_or(DEFAULT_WIDTH)), f64::from(props.height));
+        if container.client_width() == 0 {
             return None;
         }
-        let scale = (f64::from(outside.client_width()) / width).min(1.0);
+        let scale = (f64::from(container.client_width()) / width).min(1.0);
         let set = |element: &HtmlElement, name: &str, value: String| {
             element.style().set_property(name, &value).ok()
         };
-        set(&outside, "height", format!("{:.0}px", height * scale))?;
+        set(&container, "height", format!("{:.0}px", height * scale))?;
         set(&frame, "width", format!("{width}px"))?;
         set(&frame, "height", format!("{height}px"))?;
         set(&frame, "transform", format!("scale({scale:.4})"))
     }
 }
 
-/// What the policy of this page's host forbids to show is a document that the page cannot look into.
-fn is_empty(frame: &NodeRef) -> bool {
+/// A frame that the host's content security policy forbids has no document that the page can read.
+fn is_blocked(frame: &NodeRef) -> bool {
     let frame = frame.cast::<web_sys::HtmlIFrameElement>();
     frame.is_some_and(|frame| frame.content_document().is_none())
 }

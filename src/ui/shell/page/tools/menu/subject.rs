@@ -1,4 +1,4 @@
-//! What a context menu is about, and what can be done to it.
+//! The subject of a context menu (a server, message, link or log entry): its element, title and buttons.
 
 use super::Group;
 use crate::kv;
@@ -9,7 +9,6 @@ use crate::ui::kit::actions;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::message::tools::MenuSubject;
 use crate::ui::kit::views::{LinkView, MessageDetail, ServerView};
 use crate::ui::panels::details::faults::{buttons, main_buttons};
 use crate::ui::panels::details::inspector::message_buttons;
@@ -17,94 +16,73 @@ use crate::ui::panels::details::link::{direction_buttons, link_buttons};
 use crate::ui::stage::stage_view::motion::MESSAGE_ID;
 use web_sys::Element;
 
-impl MenuSubject {
-    /// What an element of the page shows, and the element that shows it.
-    pub fn of(element: &Element) -> Option<(MenuSubject, Element)> {
-        let around = |selector: &str| element.closest(selector).ok().flatten();
-        let named = |element: &Element, name: &str| element.get_attribute(name);
-        if let Some(server) = around("[data-server]") {
-            return Some((MenuSubject::Server(self::server(&named(&server, "data-server")?)?), server));
-        }
-        if let Some(message) = around(&format!("[{MESSAGE_ID}]")) {
-            let id = named(&message, MESSAGE_ID)?.parse().ok()?;
-            return Some((MenuSubject::Message(MessageId(id)), message));
-        }
-        if let Some(link) = around("[data-link]") {
-            let name = named(&link, "data-link")?;
-            let (one, other) = name.split_once('-')?;
-            return Some((MenuSubject::Link(server(one)?, server(other)?), link));
-        }
-        let (entry, row) = (around("[data-index]")?, around("[data-log]")?);
-        let index = named(&entry, "data-index")?.parse().ok()?;
-        Some((MenuSubject::Entry(server(&named(&row, "data-log")?)?, Index(index)), entry))
+/// The server, message, link or log entry that `target` belongs to, and the element that draws it.
+pub fn at(target: &Element) -> Option<(Selection, Element)> {
+    let closest = |attribute: &str| {
+        let element = target.closest(&format!("[{attribute}]")).ok()??;
+        Some((element.get_attribute(attribute)?, element))
+    };
+    if let Some((name, element)) = closest("data-server") {
+        return Some((Selection::Server(parse_server(&name)?), element));
     }
-
-    /// What the inspector shows, and how its element is found.
-    pub fn chosen(selection: Selection) -> Option<(MenuSubject, String)> {
-        match selection {
-            Selection::Server(server) => {
-                Some((MenuSubject::Server(server), format!("[data-server={server}]")))
-            }
-            Selection::Message(MessageId(id)) => {
-                Some((MenuSubject::Message(MessageId(id)), format!("[{MESSAGE_ID}=\"{id}\"]")))
-            }
-            Selection::Link(one, other) => {
-                Some((MenuSubject::Link(one, other), format!("[data-link={one}-{other}]")))
-            }
-            _ => None,
-        }
+    if let Some((id, element)) = closest(MESSAGE_ID) {
+        return Some((Selection::Message(MessageId(id.parse().ok()?)), element));
     }
-
-    /// What the inspector shows of it.
-    pub fn selection(self) -> Option<Selection> {
-        match self {
-            MenuSubject::Server(server) => Some(Selection::Server(server)),
-            MenuSubject::Message(message) => Some(Selection::Message(message)),
-            MenuSubject::Link(one, other) => Some(Selection::Link(one, other)),
-            MenuSubject::Entry(server, index) => Some(Selection::Entry(server, index)),
-        }
+    if let Some((ends, element)) = closest("data-link") {
+        let (one, other) = ends.split_once('-')?;
+        return Some((Selection::Link(parse_server(one)?, parse_server(other)?), element));
     }
+    let ((index, element), (name, _)) = (closest("data-index")?, closest("data-log")?);
+    Some((Selection::Entry(parse_server(&name)?, Index(index.parse().ok()?)), element))
+}
 
-    /// What it is called, and what can be done to it; `None` if it is not there any more.
-    pub fn buttons(self, world: &World) -> Option<(String, Vec<Group>)> {
-        match self {
-            MenuSubject::Server(id) => {
-                let server = world.server(id)?;
-                let cut = world.disconnected().contains(id);
-                let view = ServerView::new(server, world.members(), !cut);
-                let all = actions::server_buttons(server, world);
-                let groups = [
-                    main_buttons(id, server.running().is_some(), &all),
-                    buttons(id, &all, &[actions::Group::More]),
-                    buttons(id, &all, &[actions::Group::DiskFault, actions::Group::DiskRepair]),
-                ]
-                .map(plain);
-                Some((palette::in_role(id, &text::role_in_term(view.role(), view.term)), groups.into()))
-            }
-            MenuSubject::Message(id) => {
-                let flight = world.in_flight().find(|flight| flight.id == id)?;
-                let detail = MessageDetail::new(flight, world);
-                let (from, to) = &detail.ends;
-                let title = palette::message(detail.title, from, to);
-                Some((title, vec![plain(message_buttons(&detail))]))
-            }
-            MenuSubject::Link(one, other) => {
-                let view = LinkView::between(world, one, other);
-                let ways = [
-                    Group {
-                        heading: Some(text::from_to(&one.to_string(), &other.to_string())),
-                        buttons: direction_buttons(one, other, view.there),
-                    },
-                    Group {
-                        heading: Some(text::from_to(&other.to_string(), &one.to_string())),
-                        buttons: direction_buttons(other, one, view.back),
-                    },
-                    Group { heading: Some(ways::BOTH.to_string()), buttons: link_buttons(&view) },
-                ];
-                Some((text::link_title(one, other), ways.into()))
-            }
-            MenuSubject::Entry(server, index) => entry(world, server, index),
+/// The CSS selector of the element that draws a subject on the stage.
+pub fn selector(subject: Selection) -> Option<String> {
+    match subject {
+        Selection::Server(server) => Some(format!("[data-server={server}]")),
+        Selection::Message(MessageId(id)) => Some(format!("[{MESSAGE_ID}=\"{id}\"]")),
+        Selection::Link(one, other) => Some(format!("[data-link={one}-{other}]")),
+        Selection::Entry(..) | Selection::Nothing => None,
+    }
+}
+
+/// `None` if the subject no longer exists.
+pub fn title_and_buttons(subject: Selection, world: &World) -> Option<(String, Vec<Group>)> {
+    match subject {
+        Selection::Nothing => None,
+        Selection::Server(id) => {
+            let server = world.server(id)?;
+            let view = ServerView::new(server, world.members(), !world.disconnected().contains(id));
+            let all = actions::server_buttons(server, world);
+            let groups = [
+                main_buttons(id, server.running().is_some(), &all),
+                buttons(id, &all, &[actions::Group::More]),
+                buttons(id, &all, &[actions::Group::DiskFault, actions::Group::DiskRepair]),
+            ]
+            .map(without_heading);
+            Some((palette::in_role(id, &text::role_in_term(view.role(), view.term)), groups.into()))
         }
+        Selection::Message(id) => {
+            let flight = world.in_flight().find(|flight| flight.id == id)?;
+            let detail = MessageDetail::new(flight, world);
+            let (from, to) = &detail.ends;
+            let title = palette::message(detail.title, from, to);
+            Some((title, vec![without_heading(message_buttons(&detail))]))
+        }
+        Selection::Link(one, other) => {
+            let view = LinkView::between(world, one, other);
+            let direction = |from: ServerId, to: ServerId, state| Group {
+                heading: Some(text::from_to(&from.to_string(), &to.to_string())),
+                buttons: direction_buttons(from, to, state),
+            };
+            let groups = vec![
+                direction(one, other, view.there),
+                direction(other, one, view.back),
+                Group { heading: Some(ways::BOTH.to_string()), buttons: link_buttons(&view) },
+            ];
+            Some((text::link_title(one, other), groups))
+        }
+        Selection::Entry(server, index) => entry(world, server, index),
     }
 }
 
@@ -120,13 +98,13 @@ fn entry(world: &World, id: ServerId, index: Index) -> Option<(String, Vec<Group
             buttons.push(Button::new(palette::PROPOSE_AGAIN, Msg::Propose(proposal.command.to_string())));
         }
     }
-    Some((palette::entry_of(id, index.0, entry.term.0), vec![plain(buttons)]))
+    Some((palette::entry_of(id, index.0, entry.term.0), vec![without_heading(buttons)]))
 }
 
-fn plain(buttons: Vec<Button>) -> Group {
+fn without_heading(buttons: Vec<Button>) -> Group {
     Group { heading: None, buttons }
 }
 
-fn server(name: &str) -> Option<ServerId> {
+fn parse_server(name: &str) -> Option<ServerId> {
     ServerId::new(name.strip_prefix('S')?.parse().ok()?)
 }

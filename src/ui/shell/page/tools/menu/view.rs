@@ -1,4 +1,4 @@
-//! A context menu as it looks: its buttons with their keys, beside what it is about.
+//! The component of an open context menu: its items, its position and its keys.
 
 use super::{Group, Menu};
 use crate::ui::kit::elements::Msg;
@@ -23,124 +23,97 @@ impl PartialEq for Props {
     }
 }
 
-/// A menu while it is open.
 pub struct MenuView {
     root: NodeRef,
 }
 
-/// What is done to it.
-pub enum Change {
-    /// The button with this key is done.
-    Key(String),
-    /// This button is done.
-    Do(usize),
-    Leave,
-}
-
 impl Component for MenuView {
-    type Message = Change;
+    /// Closes the menu, and then emits the message of the item that was chosen, if any.
+    type Message = Option<Msg>;
     type Properties = Props;
 
     fn create(_: &Context<MenuView>) -> MenuView {
         MenuView { root: NodeRef::default() }
     }
 
-    fn update(&mut self, ctx: &Context<MenuView>, change: Change) -> bool {
-        match change {
-            Change::Key(key) => {
-                let buttons = buttons(&ctx.props().menu);
-                let number = buttons.iter().position(|button| button.key.eq_ignore_ascii_case(&key));
-                if let Some(number) = number {
-                    self.act(ctx, number);
-                }
-            }
-            Change::Do(number) => self.act(ctx, number),
-            Change::Leave => self.leave(ctx),
+    fn update(&mut self, ctx: &Context<MenuView>, chosen: Option<Msg>) -> bool {
+        let Props { menu, on } = ctx.props();
+        if let Some(opener) = &menu.anchor.opener {
+            focus(opener);
+        }
+        on.emit(MenuMsg::Close.into());
+        if let Some(msg) = chosen {
+            on.emit(msg);
         }
         false
     }
 
     fn rendered(&mut self, ctx: &Context<MenuView>, _: bool) {
-        self.put(ctx.props().menu.opening.area);
+        self.position(ctx.props().menu.anchor.area);
         let inside = self.root.cast::<Element>().zip(focused());
         if !inside.is_some_and(|(root, focused)| root.contains(Some(&focused))) {
-            Step::First.take(&self.root);
+            move_focus(&self.root, "Home");
         }
     }
 
     fn view(&self, ctx: &Context<MenuView>) -> Html {
         let menu = &ctx.props().menu;
-        let mut number = 0;
-        let groups = menu.groups.iter().map(|group| {
-            let first = number;
-            number += group.buttons.len();
-            self::group(ctx, group, first)
-        });
         html! {
             <div class="menu" role="menu" tabindex="-1" aria-label={menu.title.clone()} ref={self.root.clone()}
-                onkeydown={self.keyed(ctx)}>
+                onkeydown={self.on_key_down(ctx)}>
                 <p class="menu-title" aria-hidden="true">{ &menu.title }</p>
-                { for groups }
+                { for menu.groups.iter().map(|group| group_view(ctx, group)) }
             </div>
         }
     }
 }
 
 impl MenuView {
-    /// The focus moves at once, not with the next drawing: what Enter presses is what has the focus when it comes.
-    fn keyed(&self, ctx: &Context<MenuView>) -> Callback<KeyboardEvent> {
-        let (root, link) = (self.root.clone(), ctx.link().clone());
+    /// Moves the focus at once, not with the next render: Enter presses the item that has the focus when the key comes.
+    fn on_key_down(&self, ctx: &Context<MenuView>) -> Callback<KeyboardEvent> {
+        let (root, link, menu) = (self.root.clone(), ctx.link().clone(), ctx.props().menu.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let Some(key) = pressed(&event) else { return };
-            // No key reaches what lies behind the menu.
-            event.prevent_default();
-            match key {
-                MenuKey::Step(step) => step.take(&root),
-                MenuKey::Change(change) => link.send_message(change),
+            let Some(press) = KeyPress::plain(&event) else { return };
+            match press.key.as_str() {
+                // The browser presses the focused item.
+                "Enter" | " " => return,
+                "ArrowDown" | "ArrowUp" | "Home" | "End" => move_focus(&root, &press.key),
+                "Escape" | "Tab" | "ContextMenu" => link.send_message(None),
+                key if key.chars().count() == 1 && !press.repeat => {
+                    if let Some(button) = menu.buttons().find(|button| button.key.eq_ignore_ascii_case(key)) {
+                        link.send_message(Some(button.msg.clone()));
+                    }
+                }
+                _ => return,
             }
+            // No key reaches the page behind the menu.
+            event.prevent_default();
         })
     }
 
-    /// Puts it beside what it is about.
-    fn put(&self, area: Area) {
-        let (Some(root), Some(window)) = (self.root.cast::<HtmlElement>(), web_sys::window()) else { return };
-        let number = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|value| value.as_f64());
-        let all = (number(window.inner_width()), number(window.inner_height()));
-        let (Some(width), Some(height)) = all else { return };
+    fn position(&self, anchor: Area) -> Option<()> {
+        let (root, window) = (self.root.cast::<HtmlElement>()?, web_sys::window()?);
+        let viewport = (window.inner_width().ok()?.as_f64()?, window.inner_height().ok()?.as_f64()?);
         let style = root.style();
         style.set_property("max-height", "none").ok();
         let size = (f64::from(root.offset_width()), f64::from(root.offset_height()));
-        let place = place(area, size, (width, height));
+        let place = place(anchor, size, viewport);
         for (name, length) in [("left", place.x), ("top", place.y), ("max-height", place.height)] {
             style.set_property(name, &format!("{length}px")).ok();
         }
-    }
-
-    fn act(&self, ctx: &Context<MenuView>, number: usize) {
-        let msg = buttons(&ctx.props().menu).get(number).map(|button| button.msg.clone());
-        self.leave(ctx);
-        if let Some(msg) = msg {
-            ctx.props().on.emit(msg);
-        }
-    }
-
-    fn leave(&self, ctx: &Context<MenuView>) {
-        if let Some(opener) = &ctx.props().menu.opening.opener {
-            focus(opener);
-        }
-        ctx.props().on.emit(MenuMsg::Close.into());
+        Some(())
     }
 }
 
-fn group(ctx: &Context<MenuView>, group: &Group, first: usize) -> Html {
-    let item = |(place, button): (usize, &Button)| {
-        let number = first + place;
-        // The key is drawn by the style sheet: it is no part of the name.
+fn group_view(ctx: &Context<MenuView>, group: &Group) -> Html {
+    let item = |button: &Button| {
+        let msg = button.msg.clone();
+        // The style sheet draws the key: it is no part of the accessible name.
         let key = Some(button.key).filter(|key| !key.is_empty());
         html! {
             <button type="button" role="menuitem" tabindex="-1" aria-label={button.name.clone()} title={button.tooltip}
                 data-key={key} aria-keyshortcuts={key}
-                onclick={ctx.link().callback(move |_: MouseEvent| Change::Do(number))}>
+                onclick={ctx.link().callback(move |_: MouseEvent| Some(msg.clone()))}>
                 <span>{ &button.word }</span>
             </button>
         }
@@ -150,58 +123,23 @@ fn group(ctx: &Context<MenuView>, group: &Group, first: usize) -> Html {
             if let Some(heading) = &group.heading {
                 <p class="menu-heading" aria-hidden="true">{ heading }</p>
             }
-            { for group.buttons.iter().enumerate().map(item) }
+            { for group.buttons.iter().map(item) }
         </div>
     }
 }
 
-fn buttons(menu: &Menu) -> Vec<&Button> {
-    menu.groups.iter().flat_map(|group| &group.buttons).collect()
-}
-
-/// What a key means to a menu.
-enum MenuKey {
-    Step(Step),
-    Change(Change),
-}
-
-fn pressed(event: &KeyboardEvent) -> Option<MenuKey> {
-    let press = KeyPress::plain(event)?;
-    Some(match press.key.as_str() {
-        // The button under the focus is pressed by these.
-        "Enter" | " " => return None,
-        "ArrowDown" => MenuKey::Step(Step::Down),
-        "ArrowUp" => MenuKey::Step(Step::Up),
-        "Home" => MenuKey::Step(Step::First),
-        "End" => MenuKey::Step(Step::Last),
-        "Escape" | "Tab" | "ContextMenu" => MenuKey::Change(Change::Leave),
-        key if key.chars().count() == 1 && !press.repeat => MenuKey::Change(Change::Key(key.to_owned())),
-        _ => return None,
-    })
-}
-
-/// A step of the focus from one button to another, around the ends.
-#[derive(Clone, Copy)]
-enum Step {
-    Down,
-    Up,
-    First,
-    Last,
-}
-
-impl Step {
-    fn take(self, root: &NodeRef) {
-        let items = items(root);
-        let Some(last) = items.len().checked_sub(1) else { return };
-        let here = items.iter().position(|item| Some(&**item) == focused().as_ref());
-        let to = match (self, here) {
-            (Step::Down, Some(here)) if here < last => here + 1,
-            (Step::Up, Some(here)) if here > 0 => here - 1,
-            (Step::Down | Step::First, _) => 0,
-            (Step::Up | Step::Last, _) => last,
-        };
-        items.get(to).map(|item| item.focus());
-    }
+/// Moves the focus among the items as an arrow key, Home or End does. The arrows wrap around.
+fn move_focus(root: &NodeRef, key: &str) {
+    let items = items(root);
+    let Some(last) = items.len().checked_sub(1) else { return };
+    let here = items.iter().position(|item| Some(&**item) == focused().as_ref());
+    let to = match (key, here) {
+        ("ArrowDown", Some(here)) if here < last => here + 1,
+        ("ArrowUp", Some(here)) if here > 0 => here - 1,
+        ("ArrowDown" | "Home", _) => 0,
+        _ => last,
+    };
+    items.get(to).map(|item| item.focus());
 }
 
 fn items(root: &NodeRef) -> Vec<HtmlElement> {
@@ -210,7 +148,7 @@ fn items(root: &NodeRef) -> Vec<HtmlElement> {
     (0..list.length()).filter_map(|place| list.item(place)?.dyn_into().ok()).collect()
 }
 
-fn focused() -> Option<Element> {
+pub fn focused() -> Option<Element> {
     web_sys::window()?.document()?.active_element()
 }
 

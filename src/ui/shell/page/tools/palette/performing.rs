@@ -1,4 +1,4 @@
-//! A line that is done in the run that is open, wherever it is looked at.
+//! Runs script lines from the palette or the host page in the open run, at the timeline's cursor.
 
 use crate::run::{Pace, Refused};
 use crate::script::{Failure, Performance, PerformanceState, Script, Stage, WhyFailed};
@@ -6,25 +6,22 @@ use crate::sim::{Action, Micros, Place, World};
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::timeline::timeline_view::Timeline;
 
-/// A line under way.
 pub struct Performing {
     performance: Performance,
     pace: Pace,
-    /// Whether time passed before.
     played: bool,
-    /// Where it has left the run.
+    /// Where its last step left the run.
     place: Place,
 }
 
-/// What came of it so far.
 pub enum LineState {
     Going,
     Done,
-    /// It could not be done, or did not hold.
+    /// An action was refused, or an expectation failed.
     Failed(Failure),
 }
 
-/// The run, with its past: what is done in it begins a branch there.
+/// The open run as a script's [`Stage`]. An action in the past starts a branch.
 struct OnTimeline<'a, 'b> {
     reach: &'a mut Reach<'b>,
     timeline: &'a mut Timeline,
@@ -56,7 +53,6 @@ impl Stage for OnTimeline<'_, '_> {
 }
 
 impl Performing {
-    /// A line that is about to be done.
     pub fn new(line: &Script, reach: &Reach) -> Performing {
         Performing {
             performance: Performance::new(line),
@@ -66,31 +62,30 @@ impl Performing {
         }
     }
 
-    /// Whether time passed before it.
+    /// Whether the run was playing before the line began.
     pub fn played(&self) -> bool {
         self.played
     }
 
-    /// The line, or lines, as far as they have come.
     pub fn performance(&self) -> &Performance {
         &self.performance
     }
 
-    /// What there was to read has been, or what was broken has been seen; `false` if nothing more will come.
+    /// Continues after a note or a violation; `false` if the script has ended.
     pub fn go_on(&mut self) -> bool {
         self.performance.go_on();
         !self.performance.is_over()
     }
 
-    /// Does what takes no time.
+    /// Runs the steps that need no simulated time.
     pub fn begin(&mut self, reach: &mut Reach, timeline: &mut Timeline) -> LineState {
-        // What is broken already has been seen.
+        // Earlier violations do not stop it.
         reach.session.condone();
         let now = reach.session.now();
         self.watch(now, reach, timeline)
     }
 
-    /// Lets the time of a frame pass; `None` if the run is not where it was left.
+    /// Advances by a frame; `None` if something else has moved the run.
     pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> Option<LineState> {
         if Place::of(reach.session.world()) != self.place {
             return None;

@@ -1,4 +1,4 @@
-//! The palette's line and the list under it: a combobox.
+//! The component of the command palette: a combobox with a status line.
 
 use super::LineResult;
 use super::commands::PageCommand;
@@ -6,12 +6,10 @@ use crate::script::{Offer, Sort, Surroundings};
 use crate::text::{palette as text, scripts as words};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::close_button;
+use crate::ui::kit::elements::icons::{self, icon};
 use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::tools::PaletteMsg;
-use crate::ui::kit::elements::{
-    icons::{self, icon},
-    typed_ahead,
-};
+use crate::ui::kit::elements::typed_ahead;
 use crate::ui::shell::palette::{KeyResult, Palette, Row, byte_at};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -22,99 +20,88 @@ use yew::{
 };
 
 thread_local! {
-    /// The lines that were run, as long as the page is there.
+    /// The lines that were run since the page was loaded.
     static HISTORY: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
 }
 
-/// What it is given.
 #[derive(Properties)]
 pub struct Props {
-    /// What the line is written for.
+    /// The servers and messages that completion offers.
     pub around: Rc<Surroundings>,
-    /// The page's own commands.
     pub commands: Rc<[PageCommand]>,
-    /// The line with which it opens.
+    /// The initial text of the input.
     pub line: AttrValue,
-    /// What came of the last line.
-    pub said: LineResult,
+    pub result: LineResult,
     pub on: Callback<Msg>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.around == other.around && Rc::ptr_eq(&self.commands, &other.commands) && self.said == other.said
+        self.around == other.around
+            && Rc::ptr_eq(&self.commands, &other.commands)
+            && self.result == other.result
     }
 }
 
-/// The line, while the palette is open.
-pub struct Field {
+pub struct PaletteView {
     palette: Palette,
-    /// The number of the line of which something is said.
-    answered: u64,
+    /// Results up to this number are about earlier input, and are not shown.
+    stale_result: u64,
     field: NodeRef,
     list: NodeRef,
 }
 
-/// What is done to it.
 pub enum Change {
-    /// It was typed into, or its cursor moved.
+    /// The new line, and the cursor in UTF-16 units.
     Typed(String, usize),
-    /// A key was pressed in it.
-    Key(Key),
-    /// A row was pressed.
-    Take(usize),
+    /// A key was pressed: the method that handles it.
+    Key(fn(&mut Palette, &Surroundings) -> KeyResult),
+    RowClicked(usize),
 }
 
-/// The keys of the line.
-#[derive(Clone, Copy)]
-pub enum Key {
-    Up,
-    Down,
-    Enter,
-    Tab,
-}
-
-impl Component for Field {
+impl Component for PaletteView {
     type Message = Change;
     type Properties = Props;
 
-    fn create(ctx: &Context<Field>) -> Field {
-        let Props { around, commands, line, said, .. } = ctx.props();
-        let history = HISTORY.with(|history| history.borrow().clone());
-        let mut palette = Palette::new(&super::named(commands), history, around);
+    fn create(ctx: &Context<PaletteView>) -> PaletteView {
+        let Props { around, commands, line, result, .. } = ctx.props();
+        let history = HISTORY.with_borrow(Vec::clone);
+        let mut palette = Palette::new(&super::names(commands), history, around);
         let line = line.to_string() + &typed_ahead::take();
         let end = line.len();
         palette.typed(line, end, around);
-        Field { palette, answered: said.number, field: NodeRef::default(), list: NodeRef::default() }
+        PaletteView {
+            palette,
+            stale_result: result.number,
+            field: NodeRef::default(),
+            list: NodeRef::default(),
+        }
     }
 
-    fn changed(&mut self, ctx: &Context<Field>, _: &Props) -> bool {
+    fn changed(&mut self, ctx: &Context<PaletteView>, _: &Props) -> bool {
         self.palette.look(&ctx.props().around);
         true
     }
 
-    fn update(&mut self, ctx: &Context<Field>, change: Change) -> bool {
-        let Props { around, commands, said, on, .. } = ctx.props();
+    fn update(&mut self, ctx: &Context<PaletteView>, change: Change) -> bool {
+        let Props { around, commands, result, on, .. } = ctx.props();
         let done = match change {
             Change::Typed(line, _) if line == self.palette.line().0 => return false,
             Change::Typed(line, units) => {
                 let cursor = byte_at(&line, units);
                 self.palette.typed(line, cursor, around);
-                self.answered = said.number;
+                self.stale_result = result.number;
                 KeyResult::Nothing
             }
-            Change::Key(Key::Up) => self.palette.up(around),
-            Change::Key(Key::Down) => self.palette.down(around),
-            Change::Key(Key::Enter) => self.palette.enter(around),
-            Change::Key(Key::Tab) => self.palette.tab(around),
-            Change::Take(row) => self.palette.take(row, around),
+            Change::Key(handle) => handle(&mut self.palette, around),
+            Change::RowClicked(row) => self.palette.take(row, around),
         };
         match done {
             KeyResult::Nothing => {}
-            KeyResult::Changed => self.put(),
+            KeyResult::Changed => self.write_input(),
             KeyResult::Run(line) => {
-                HISTORY.with(|history| *history.borrow_mut() = self.palette.history().to_vec());
-                self.answered = said.number;
+                HISTORY.set(self.palette.history().to_vec());
+                self.stale_result = result.number;
                 on.emit(PaletteMsg::Run(line).into());
             }
             KeyResult::Page(number) => {
@@ -127,9 +114,9 @@ impl Component for Field {
         true
     }
 
-    fn rendered(&mut self, _: &Context<Field>, first: bool) {
+    fn rendered(&mut self, _: &Context<PaletteView>, first: bool) {
         if first {
-            self.put();
+            self.write_input();
         }
         let list = self.list.cast::<Element>();
         let active = list.and_then(|list| list.query_selector("[aria-selected=true]").ok().flatten());
@@ -140,7 +127,7 @@ impl Component for Field {
         }
     }
 
-    fn view(&self, ctx: &Context<Field>) -> Html {
+    fn view(&self, ctx: &Context<PaletteView>) -> Html {
         let active = self.palette.active().map(|row| format!("pal-{row}"));
         html! {
             <div class="pal">
@@ -151,10 +138,10 @@ impl Component for Field {
                         aria-autocomplete="list" aria-expanded="true" aria-controls="pal-list"
                         aria-activedescendant={active} aria-describedby="pal-said" placeholder={text::PALETTE_HINT}
                         maxlength="400" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
-                        oninput={ctx.link().callback(typed)} onkeydown={ctx.link().batch_callback(pressed)} />
+                        oninput={ctx.link().callback(on_input)} onkeydown={ctx.link().batch_callback(on_key_down)} />
                     { close_button(&ctx.props().on, Msg::Dialog(None)) }
                 </div>
-                { self.said(ctx) }
+                { self.status(ctx) }
                 <ul id="pal-list" role="listbox" aria-label={text::PALETTE_LIST} ref={self.list.clone()}>
                     { for self.palette.rows().iter().enumerate().map(|(place, row)| self.row(ctx, place, row)) }
                 </ul>
@@ -168,9 +155,8 @@ impl Component for Field {
     }
 }
 
-impl Field {
-    /// Puts the line into its field.
-    fn put(&self) {
+impl PaletteView {
+    fn write_input(&self) {
         let Some(field) = self.field.cast::<HtmlInputElement>() else { return };
         let (line, cursor) = self.palette.line();
         field.set_value(line);
@@ -180,14 +166,13 @@ impl Field {
         field.focus().ok();
     }
 
-    /// What there is to say of the line: what came of it, what is wrong with it, what Enter does.
-    fn said(&self, ctx: &Context<Field>) -> Html {
-        let said = &ctx.props().said;
+    /// The status line: the line's result, its mistake, or what Enter does.
+    fn status(&self, ctx: &Context<PaletteView>) -> Html {
+        let result = &ctx.props().result;
+        let fresh = result.number > self.stale_result;
         let (class, sentence) = match self.palette.error() {
-            _ if said.number > self.answered && said.failed => ("pal-said failed", said.sentence.to_string()),
-            _ if said.number > self.answered && !said.sentence.is_empty() => {
-                ("pal-said holds", said.sentence.to_string())
-            }
+            _ if fresh && result.failed => ("pal-said failed", result.sentence.to_string()),
+            _ if fresh && !result.sentence.is_empty() => ("pal-said holds", result.sentence.to_string()),
             Some(_) if self.palette.is_no_line() => {
                 ("pal-said failed", text::nothing_found(self.palette.line().0.trim()))
             }
@@ -198,14 +183,13 @@ impl Field {
         };
         html! {
             <>
-                { self.marked() }
+                { self.marked_mistake() }
                 <p id="pal-said" {class} role="status">{ sentence }</p>
             </>
         }
     }
 
-    /// The line with its mistake marked.
-    fn marked(&self) -> Html {
+    fn marked_mistake(&self) -> Html {
         let error = self.palette.error().filter(|_| !self.palette.is_no_line());
         let Some(error) = error else { return Html::default() };
         let (line, column) = (self.palette.line().0, error.error.column);
@@ -217,20 +201,19 @@ impl Field {
         html! { <p class="pal-marked" aria-hidden="true">{ before }<mark>{ wrong }</mark>{ after }</p> }
     }
 
-    fn row(&self, ctx: &Context<Field>, place: usize, row: &Row) -> Html {
+    fn row(&self, ctx: &Context<PaletteView>, place: usize, row: &Row) -> Html {
         let (class, name, about, key) = match row {
-            Row::Offer(offer) => ("pal-word", &*offer.text, explained(offer), ""),
+            Row::Offer(offer) => ("pal-word", &*offer.text, description(offer), ""),
             Row::Page(number) => match ctx.props().commands.get(*number) {
                 Some(PageCommand { named, key, .. }) => ("pal-page", &*named.name, &*named.about, *key),
                 None => return Html::default(),
             },
         };
         let chosen = self.palette.active() == Some(place);
-        // The focus stays in the line.
-        let kept = Callback::from(|event: PointerEvent| event.prevent_default());
+        let keep_focus = Callback::from(|event: PointerEvent| event.prevent_default());
         html! {
             <li id={format!("pal-{place}")} role="option" aria-selected={if chosen { "true" } else { "false" }}
-                onpointerdown={kept} onclick={ctx.link().callback(move |_: MouseEvent| Change::Take(place))}>
+                onpointerdown={keep_focus} onclick={ctx.link().callback(move |_: MouseEvent| Change::RowClicked(place))}>
                 <span {class}>{ name }</span>
                 if !key.is_empty() {
                     <kbd>{ key }</kbd>
@@ -243,7 +226,7 @@ impl Field {
     }
 }
 
-fn explained(offer: &Offer) -> &'static str {
+fn description(offer: &Offer) -> &'static str {
     match offer.sort {
         Sort::Command(word) => text::command_explained(word),
         Sort::Word(word) => text::word_explained(word),
@@ -254,7 +237,7 @@ fn explained(offer: &Offer) -> &'static str {
     }
 }
 
-fn typed(event: InputEvent) -> Change {
+fn on_input(event: InputEvent) -> Change {
     let field = event.target_dyn_into::<HtmlInputElement>();
     let line = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
     let cursor = field.and_then(|field| field.selection_start().ok().flatten());
@@ -262,13 +245,13 @@ fn typed(event: InputEvent) -> Change {
     Change::Typed(line, cursor.map_or(end, |cursor| cursor as usize))
 }
 
-fn pressed(event: KeyboardEvent) -> Option<Change> {
+fn on_key_down(event: KeyboardEvent) -> Option<Change> {
     let press = KeyPress::plain(&event)?;
     let key = match press.key.as_str() {
-        "ArrowUp" => Key::Up,
-        "ArrowDown" => Key::Down,
-        "Enter" if !press.repeat => Key::Enter,
-        "Tab" if !press.shift => Key::Tab,
+        "ArrowUp" => Palette::up,
+        "ArrowDown" => Palette::down,
+        "Enter" if !press.repeat => Palette::enter,
+        "Tab" if !press.shift => Palette::tab,
         _ => return None,
     };
     event.prevent_default();

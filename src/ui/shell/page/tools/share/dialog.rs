@@ -1,58 +1,62 @@
-//! The share dialog, and the label of a run that has come.
+//! The views of sharing: the share dialog, and the banner of a run from a link or file.
 
-use super::CopyResult;
-use crate::run::share::{ShareError, SharedRun};
-use crate::text::{self, Label};
+use super::{BannerText, CopyResult, Ready};
+use crate::run::share::ShareError;
+use crate::text;
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::buttons::{Button, close_button};
+use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::Dialog;
 use crate::ui::kit::elements::message::tools::ShareMsg;
 use crate::ui::shell::page::arrivals::choose_file;
+use crate::ui::shell::page::dialogs::dialog_header;
 use web_sys::HtmlInputElement;
-use yew::{AttrValue, Callback, FocusEvent, Html, NodeRef, TargetCast as _, html};
+use yew::{Callback, FocusEvent, Html, NodeRef, TargetCast as _, html};
 
-/// Longer links are cut by programs through which people send them.
-const LONG: usize = 8_000;
+/// Mail and chat programs cut links with more characters.
+const LONG_LINK: usize = 8_000;
 
-/// While the run is made ready.
+/// The progress bar, while the run is prepared.
 pub fn gathering((done, all): (u64, u64), on: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
-            { head(on) }
+            { dialog_header(text::SHARE_TITLE, on) }
             <p role="status">{ text::GATHERING }</p>
             <progress max={all.to_string()} value={done.to_string()} aria-label={text::GATHERING}></progress>
         </div>
     }
 }
 
-/// The link and the file.
-pub fn ready(
-    (run, too_large): (&SharedRun, bool),
-    link: &AttrValue,
-    field: &NodeRef,
-    copied: Option<CopyResult>,
-    on: &Callback<Msg>,
-) -> Html {
+pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Callback<Msg>) -> Html {
+    let Ready { run, link, too_large, .. } = ready;
     let length = link.chars().count();
-    let long = length > LONG;
+    let long = length > LONG_LINK;
     let end = run.branches.first().map_or(0, |branch| branch.end.at.0);
     let (copy, save) = if long { ("", "main") } else { ("main", "") };
     let word = if copied == Some(CopyResult::Yes) { text::COPIED_LINK } else { text::COPY_LINK };
+    let status = copied.map(|copied| match copied {
+        CopyResult::Yes => text::LINK_IS_COPIED,
+        CopyResult::ByHand => text::COPY_BY_HAND,
+    });
+    let select_all = |event: FocusEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            field.select();
+        }
+    };
     html! {
         <div class="share">
-            { head(on) }
+            { dialog_header(text::SHARE_TITLE, on) }
             <p>{ text::shares(end) }</p>
-            if too_large {
+            if *too_large {
                 <p class="hint long">{ text::share_error(&ShareError::TooLarge) }{ " " }{ text::DELETE_BRANCHES }</p>
             }
             <h3>{ text::LINK }</h3>
             <div class="share-link">
                 <input ref={field} type="text" readonly=true value={link} aria-label={text::LINK}
-                    aria-describedby="link-length" onfocus={select_all()} />
+                    aria-describedby="link-length" onfocus={select_all} />
                 { Button { class: copy, ..Button::new(word, ShareMsg::Copy.into()) }.view(on) }
             </div>
             <p id="link-length" class={if long { "hint long" } else { "hint" }}>{ text::link_length(length, long) }</p>
-            <p class="hint said" role="status">{ copied.map(said) }</p>
+            <p class="hint said" role="status">{ status }</p>
             <h3>{ text::FILE }</h3>
             <p class="hint">{ text::FILE_ABOUT }</p>
             <div class="share-file">
@@ -74,39 +78,7 @@ pub fn ready(
     }
 }
 
-fn head(on: &Callback<Msg>) -> Html {
-    html! {
-        <header>
-            <h2 id="dialog-title">{ text::SHARE_TITLE }</h2>
-            { close_button(on, Msg::Dialog(None)) }
-        </header>
-    }
-}
-
-fn said(copied: CopyResult) -> Label {
-    match copied {
-        CopyResult::Yes => text::LINK_IS_COPIED,
-        CopyResult::ByHand => text::COPY_BY_HAND,
-    }
-}
-
-fn select_all() -> Callback<FocusEvent> {
-    Callback::from(|event: FocusEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            field.select();
-        }
-    })
-}
-
-/// What is said of a run that has come.
-pub struct SharedRunLabel {
-    pub sentence: AttrValue,
-    /// Whether its replay gave what it gave before, for those who want to know.
-    pub replay: AttrValue,
-}
-
-/// The label of a run that has come.
-pub fn banner(label: &SharedRunLabel, on: &Callback<Msg>) -> Html {
+pub fn banner(label: &BannerText, on: &Callback<Msg>) -> Html {
     let keep = Button { tooltip: text::KEEP_ABOUT.say(), ..Button::new(text::KEEP, ShareMsg::Keep.into()) };
     html! {
         <div class="notice arrived" role="status">

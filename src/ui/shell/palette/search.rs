@@ -1,12 +1,11 @@
-//! Which commands, lessons and answers a line leads to: by how their names begin, or by the words that both have.
+//! The palette's fuzzy search of commands, lessons and answers: by prefix, by stemmed words, and by letters in order.
 
 use super::CommandName;
 
-/// So many letters are enough to mean a command of the page rather than a line.
-pub(super) const MEANT: usize = 3;
+/// From this many letters on, a prefix matches a command of the page before a script line.
+pub(super) const MIN_PREFIX: usize = 3;
 
-/// Words that say nothing of what is asked, so that neither they nor their order matter.
-const SMALL: &[&str] = &[
+const STOP_WORDS: &[&str] = &[
     "a", "about", "an", "and", "are", "at", "be", "been", "between", "but", "by", "can", "could", "did",
     "do", "does", "each", "for", "from", "get", "gets", "give", "happen", "happens", "has", "have", "how",
     "i", "if", "in", "is", "it", "its", "just", "may", "me", "mean", "means", "might", "must", "my", "need",
@@ -15,50 +14,13 @@ const SMALL: &[&str] = &[
     "where", "which", "while", "who", "whom", "why", "will", "with", "work", "works", "would", "you", "your",
 ];
 
-/// The same in Chinese, which has no spaces between its words; the longer ones first.
-const SMALL_CHINESE: &[&str] = &[
-    "为什么",
-    "是什么",
-    "什么样",
-    "怎么样",
-    "什么",
-    "怎么",
-    "怎样",
-    "如何",
-    "为何",
-    "哪些",
-    "哪个",
-    "多少",
-    "可以",
-    "应该",
-    "需要",
-    "一个",
-    "一台",
-    "时候",
-    "会不会",
-    "能不能",
-    "是否",
-    "的",
-    "了",
-    "吗",
-    "呢",
-    "是",
-    "有",
-    "会",
-    "能",
-    "要",
-    "和",
-    "与",
-    "在",
-    "把",
-    "被",
-    "个",
-];
+/// Cut out in this order, the longer ones first: Chinese has no spaces between its words.
+const CHINESE_STOP_WORDS: &str = "为什么 是什么 什么样 怎么样 什么 怎么 怎样 如何 为何 哪些 哪个 多少 可以 应该 需要 \
+    一个 一台 时候 会不会 能不能 是否 的 了 吗 呢 是 有 会 能 要 和 与 在 把 被 个";
 
-/// With these words a question begins, although they are near to words of the script language.
-pub(super) const ASKING: [&str; 8] = ["what", "when", "why", "how", "who", "which", "can", "does"];
+/// These begin a question, although they look like typos of script verbs.
+pub(super) const QUESTION_WORDS: [&str; 8] = ["what", "when", "why", "how", "who", "which", "can", "does"];
 
-/// What the names of the page are found by.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Index {
     entries: Vec<Entry>,
@@ -67,45 +29,44 @@ pub(super) struct Index {
 #[derive(Clone, PartialEq, Debug)]
 struct Entry {
     name: String,
-    /// The words of its name, its other words, and those of the sentences about it.
+    /// The tokens of its name, its synonyms and its description.
     words: [Vec<String>; 3],
 }
 
-/// How much a word counts where it is found: in a name, in its other words, in the sentences about it.
+/// The weight of a match in the name, the synonyms and the description.
 const WEIGHTS: [f64; 3] = [1.0, 1.0, 0.4];
-/// How much it counts if all of a name is asked for.
-const WHOLE_NAME: f64 = 0.2;
-/// Answers come before other things that have the same words.
-const ANSWER: f64 = 0.1;
-/// So much of a question has to be found.
-const ENOUGH: f64 = 0.4;
-/// What is found is left out if it fits so much less than the best.
-const NEAR_BEST: f64 = 0.6;
-/// A line leads to so many places at most.
-const MOST: usize = 8;
+/// Added to the score if the query has all words of the name; a part of it for a part of them.
+const WHOLE_NAME_BONUS: f64 = 0.2;
+/// Answers rank above other entries with the same words.
+const ANSWER_BONUS: f64 = 0.1;
+/// A related entry needs this score; a query that is found entirely scores 1.
+const MIN_SCORE: f64 = 0.4;
+/// It also needs this share of the best score.
+const MIN_SHARE_OF_BEST: f64 = 0.6;
+const MAX_RELATED: usize = 8;
 
-/// What a line leads to, by the numbers of the names.
+/// Search results, as indexes of the names.
 #[derive(Default)]
 pub(super) struct Matches {
-    /// Names that begin like the line.
+    /// Names that begin with the query.
     pub(super) begins: Vec<usize>,
-    /// What has all of its words, the best first; then names that have its letters in this order.
+    /// Entries with all words of the query, best first; then names that have its letters in order.
     pub(super) fits: Vec<usize>,
-    /// What has some of its words, the best first.
+    /// Entries with some of its words, best first.
     pub(super) related: Vec<usize>,
 }
 
 impl Index {
     pub(super) fn new(names: &[CommandName]) -> Index {
-        Index { entries: names.iter().map(Entry::new).collect() }
+        Index { entries: names.iter().map(|it| Entry::new([&it.name, it.synonyms, &it.about])).collect() }
     }
 
     pub(super) fn find(&self, query: &str) -> Matches {
         let query = query.to_lowercase();
-        let entries = || self.entries.iter().enumerate();
         let (begins, others): (Vec<_>, Vec<_>) =
-            entries().partition(|(_, entry)| entry.name.starts_with(&query));
-        let mut found = Matches { begins: numbers(&begins), ..Matches::default() };
+            self.entries.iter().enumerate().partition(|(_, entry)| entry.name.starts_with(&query));
+        let mut found =
+            Matches { begins: begins.iter().map(|(number, _)| *number).collect(), ..Matches::default() };
         if query.is_empty() {
             return found;
         }
@@ -119,51 +80,39 @@ impl Index {
         found.fits = scored.iter().filter(|(_, all, _)| *all).map(|(.., number)| *number).collect();
         let letters = others
             .iter()
-            .filter(|(number, entry)| !found.fits.contains(number) && has_letters(&query, &entry.name));
+            .filter(|(number, entry)| !found.fits.contains(number) && is_subsequence(&query, &entry.name));
         let letters = letters.map(|(number, _)| *number).collect::<Vec<_>>();
         found.fits.extend(letters);
-        let least = scored.first().map_or(ENOUGH, |(best, ..)| ENOUGH.max(best * NEAR_BEST));
-        found.related = scored
-            .iter()
-            .filter(|(score, ..)| *score >= least)
-            .map(|(.., number)| *number)
-            .take(MOST)
-            .collect();
+        let least = scored.first().map_or(MIN_SCORE, |(best, ..)| MIN_SCORE.max(best * MIN_SHARE_OF_BEST));
+        let related = scored.iter().filter(|(score, ..)| *score >= least);
+        found.related = related.map(|(.., number)| *number).take(MAX_RELATED).collect();
         found
     }
 }
 
-fn numbers(entries: &[(usize, &Entry)]) -> Vec<usize> {
-    entries.iter().map(|(number, _)| *number).collect()
-}
-
 impl Entry {
-    fn new(CommandName { name, about, also }: &CommandName) -> Entry {
-        Entry {
-            name: name.to_lowercase(),
-            words: [name, *also, about].map(|text| words(&text.to_lowercase())),
-        }
+    fn new(texts: [&str; 3]) -> Entry {
+        Entry { name: texts[0].to_lowercase(), words: texts.map(|text| tokenize(&text.to_lowercase())) }
     }
 
-    /// How much a word counts here; 0 if it is not there.
+    /// 0 if the entry lacks the word.
     fn weight(&self, word: &str) -> f64 {
-        let has = |words: &[String]| words.iter().any(|own| fits(word, own));
+        let has = |words: &[String]| words.iter().any(|own| word_matches(word, own));
         self.words.iter().zip(WEIGHTS).find(|(words, _)| has(words)).map_or(0.0, |(_, weight)| weight)
     }
 }
 
-/// Whether each word of a query is in what a name is found by.
-pub(super) fn leads_to(query: &str, named: &CommandName) -> bool {
-    let entry = Entry::new(named);
-    let asked = words(&query.to_lowercase());
+/// Whether each word of the query is in one of the texts.
+pub(super) fn matches_all_words(query: &str, texts: [&str; 3]) -> bool {
+    let entry = Entry::new(texts);
+    let asked = tokenize(&query.to_lowercase());
     !asked.is_empty() && asked.iter().all(|word| entry.weight(word) > 0.0)
 }
 
-/// The words of a line that matter.
 struct Query {
-    /// Each with how rare it is.
+    /// Each token with its rarity (inverse document frequency).
     words: Vec<(String, f64)>,
-    /// How rare all of them are together.
+    /// The sum of the rarities.
     all: f64,
 }
 
@@ -173,7 +122,7 @@ impl Query {
             let having = entries.iter().filter(|entry| entry.weight(&word) > 0.0).count();
             (word, ((entries.len() + 1) as f64 / (having + 1) as f64).ln() + 0.1)
         };
-        let words: Vec<(String, f64)> = words(query).into_iter().map(with_rarity).collect();
+        let words: Vec<(String, f64)> = tokenize(query).into_iter().map(with_rarity).collect();
         let all = words.iter().map(|(_, rarity)| rarity).sum();
         Query { words, all }
     }
@@ -182,34 +131,35 @@ impl Query {
         !self.words.is_empty() && self.words.iter().all(|(word, _)| entry.weight(word) > 0.0)
     }
 
-    /// How well an entry answers, from 0 on.
+    /// 0 if the entry has none of the words.
     fn score(&self, entry: &Entry) -> f64 {
         let found: f64 = self.words.iter().map(|(word, rarity)| rarity * entry.weight(word)).sum();
         let named = &entry.words[0];
-        let asked_for = named.iter().filter(|own| self.words.iter().any(|(word, _)| fits(word, own))).count();
+        let asked_for =
+            named.iter().filter(|own| self.words.iter().any(|(word, _)| word_matches(word, own))).count();
         if found == 0.0 {
             return 0.0;
         }
-        let answer = if entry.words.iter().all(|words| !words.is_empty()) { ANSWER } else { 0.0 };
-        found / self.all + WHOLE_NAME * asked_for as f64 / named.len().max(1) as f64 + answer
+        let answer = if entry.words.iter().all(|words| !words.is_empty()) { ANSWER_BONUS } else { 0.0 };
+        found / self.all + WHOLE_NAME_BONUS * asked_for as f64 / named.len().max(1) as f64 + answer
     }
 }
 
-/// Whether a word that is typed is this one, or its beginning; a single Chinese character may stand anywhere.
-fn fits(typed: &str, word: &str) -> bool {
+/// Whether `typed` is `word` or a prefix of it; Chinese characters match anywhere.
+fn word_matches(typed: &str, word: &str) -> bool {
     if typed.is_ascii() {
-        word == typed || typed.len() >= MEANT && word.starts_with(typed)
+        word == typed || typed.len() >= MIN_PREFIX && word.starts_with(typed)
     } else {
         word.contains(typed)
     }
 }
 
-/// The words of a text that matter, without their endings. Of Chinese, each two characters that stand together.
-fn words(text: &str) -> Vec<String> {
+/// The stems of a text's words, without stop words. Chinese is cut into bigrams.
+fn tokenize(text: &str) -> Vec<String> {
     let mut text = text.to_owned();
     if !text.is_ascii() {
-        for small in SMALL_CHINESE {
-            text = text.replace(small, " ");
+        for stop_word in CHINESE_STOP_WORDS.split(' ') {
+            text = text.replace(stop_word, " ");
         }
     }
     let mut words = Vec::new();
@@ -218,7 +168,7 @@ fn words(text: &str) -> Vec<String> {
         for same in parts.chunk_by(|one, next| one.is_ascii() == next.is_ascii()) {
             if same[0].is_ascii() {
                 let word: String = same.iter().collect();
-                if !SMALL.contains(&&*word) {
+                if !STOP_WORDS.contains(&&*word) {
                     words.push(stem(&word));
                 }
             } else {
@@ -246,12 +196,12 @@ fn stem(word: &str) -> String {
     if twice { word[..word.len() - 1].to_owned() } else { word }
 }
 
-/// Whether a name begins with the first of these letters, and has the others in this order.
-fn has_letters(query: &str, name: &str) -> bool {
+/// Whether a name begins with the query's first letter and has its other letters in order.
+fn is_subsequence(query: &str, name: &str) -> bool {
     let mut letters = name.chars();
     let all = query.chars().all(|wanted| letters.any(|letter| letter == wanted));
     let begins = query.chars().next() == name.chars().next();
-    all && begins && query.chars().count() >= MEANT && !query.contains(' ')
+    all && begins && query.chars().count() >= MIN_PREFIX && !query.contains(' ')
 }
 
 #[cfg(test)]

@@ -6,13 +6,10 @@ use crate::text::lessons::LESSONS;
 use crate::text::questions::QUESTIONS;
 use crate::text::{self, Language, finding, palette_synonyms};
 
-/// The answers, and what else could be taken for them.
+/// The name of the first hit, among the answers and what could be mistaken for them.
 fn first(asked: &str) -> String {
-    let command = |name: text::Label, also: &'static str| CommandName {
-        name: name.to_string(),
-        about: String::new(),
-        also,
-    };
+    let command =
+        |name: text::Label, synonyms| CommandName { synonyms, ..CommandName::new(name.to_string()) };
     let commands = [
         command(finding::SETTINGS, palette_synonyms::SETTINGS.say()),
         command(text::NEW_RUN, palette_synonyms::NEW_RUN.say()),
