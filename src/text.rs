@@ -1,11 +1,11 @@
-//! Every sentence that a user reads, as functions of data, in English and each other language of the page.
+//! Every text that a user reads, in English and in each translation (i18n).
 //!
-//! Nothing below this room makes sentences, and nothing above it contains any: a decision, an error or a state is
+//! No other module makes or contains sentences: a decision, an error or a state is
 //! data until it comes here.
 //!
 //! # A new sentence
 //!
-//! The English stands where the sentence is made, and is its key in the catalogue of every other language:
+//! The English is written where the sentence is made, and is its key in the catalogue of every other language:
 //!
 //! * `pub const CLUSTER: Label = label!("Cluster");` for what never varies;
 //! * `t!("{server} stops", server)` for what does: a `String`. The names after the sentence are those in its braces, in
@@ -22,13 +22,13 @@
 //!
 //! # Which language
 //!
-//! One is in force at a time, chosen with [`speak`]; [`Label`]s are looked up when they are read, sentences when they are
-//! made. Where a sentence stands in the catalogue is found out by the compiler, so that saying it in another language
-//! costs an access to an array. The English is in the program, each sentence beside the code that says it; the Chinese
-//! is reached only through [`chinese::catalogue`], so that the page can fetch it apart.
+//! One is current at a time, chosen with [`speak`]; [`Label`]s are looked up when they are read, sentences when they are
+//! made. A sentence's index in the catalogue is computed at compile time, so a translation costs one array access.
+//! The English is compiled in where it is used; the Chinese is reached only through [`chinese::catalogue`], so that the
+//! page can load it lazily.
 //!
-//! Who keeps a sentence, rather than the data that it is made from, has to make it anew when the language changes: on the
-//! page, parts are drawn again by themselves, components take the [`Language`] as a property, tools are told to retell.
+//! Code that stores a sentence, rather than its data, has to make it again when the language changes: on the page, parts
+//! are redrawn automatically, components take the [`Language`] as a property, and tools get a message.
 
 #[macro_use]
 mod label;

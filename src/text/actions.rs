@@ -1,4 +1,4 @@
-//! What can be done to a run: its buttons, and the sentence once it is done.
+//! Actions on a run: the label, tooltip and accessible name of each button, and the sentence once it is done.
 
 use super::servers::server_list;
 use super::units::milliseconds;
@@ -7,13 +7,12 @@ use crate::script;
 use crate::sim::{Action, Span};
 use crate::text::Label;
 
-/// The words of an action's button.
+/// The texts of an action's button.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ActionText {
-    /// The word on the button.
     pub label: Label,
     pub tooltip: Label,
-    /// With `{server}`; without one, the server follows the label.
+    /// The accessible name, with `{server}` in it. If `None`, the server follows the label.
     name: Option<Label>,
 }
 
@@ -27,7 +26,6 @@ impl ActionText {
     }
 
     /// The accessible name of the button: `Crash S1`.
-    #[must_use]
     pub fn name(self, server: ServerId) -> String {
         self.name.map_or_else(|| format!("{} {server}", self.label), |name| name.fill(&[&server]))
     }
@@ -116,8 +114,7 @@ pub const READ: ActionText = ActionText::new(
 )
 .named(label!("Read from {server}"));
 
-/// What somebody has done to network, disks and timers.
-#[must_use]
+/// The sentence for an action on the network, a disk or a timer.
 pub fn done(action: &Action) -> String {
     match action {
         Action::Cut { from, to } => t!("The link from {from} to {to} is cut.", from, to),
@@ -157,7 +154,7 @@ pub fn done(action: &Action) -> String {
         Action::SlowDisk { server, extra } => {
             t!("Writes to {server}'s disk take {time} longer.", server, time = longer(*extra))
         }
-        // What these do is told by what happens then.
+        // These cause events that have their own sentences.
         Action::Propose { .. }
         | Action::Ask { .. }
         | Action::Timeout { .. }

@@ -5,10 +5,8 @@ use super::units::milliseconds;
 use crate::kv::{Answer, Argument, BadTag, ParseError};
 use crate::sim::{ActionError, Request, RequestOutcome, WhyLost, WhyUnknown};
 
-/// The state of a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CommandState {
-    /// There is no reply yet.
     Waiting,
     Done,
     /// It was not accepted, or will never be applied.
@@ -18,7 +16,6 @@ pub enum CommandState {
 }
 
 /// What a client knows about its request.
-#[must_use]
 pub fn request(request: &Request) -> (CommandState, String) {
     let Request { command, server, entry, at, .. } = request;
     match &request.outcome {
@@ -68,7 +65,7 @@ pub fn request(request: &Request) -> (CommandState, String) {
     }
 }
 
-/// What the service answered.
+/// The reply of the key-value store.
 pub fn reply(answer: &Answer) -> String {
     match answer {
         Answer::Ok => t!("ok").to_string(),
@@ -115,8 +112,6 @@ fn command_error(error: &ParseError) -> String {
     }
 }
 
-/// There is no leader to propose to.
-#[must_use]
 pub fn no_leader(command: &str) -> (CommandState, String) {
     (
         CommandState::Failed,
@@ -124,8 +119,6 @@ pub fn no_leader(command: &str) -> (CommandState, String) {
     )
 }
 
-/// A server did not accept a command.
-#[must_use]
 pub fn not_taken(command: &str, error: &ActionError) -> (CommandState, String) {
     let why = match error {
         ActionError::NotLeader { server, leader: Some(leader) } => {
@@ -139,8 +132,6 @@ pub fn not_taken(command: &str, error: &ActionError) -> (CommandState, String) {
     (CommandState::Failed, t!("{command}: not accepted. {why}", command, why))
 }
 
-/// The text is not a client command.
-#[must_use]
 pub fn no_command(error: &ParseError) -> (CommandState, String) {
     (
         CommandState::Failed,
@@ -151,8 +142,6 @@ pub fn no_command(error: &ParseError) -> (CommandState, String) {
     )
 }
 
-/// Why an action is not possible now.
-#[must_use]
 pub fn refused(error: &ActionError) -> String {
     match error {
         ActionError::NoSuchServer { server } => t!("There is no {server}.", server),

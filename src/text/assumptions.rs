@@ -1,4 +1,4 @@
-//! What is assumed in an exam question.
+//! The assumptions of an exam question.
 
 use super::practice::{cluster_size, sentences};
 use super::servers::server_list;
@@ -7,8 +7,7 @@ use crate::practice::{
 };
 use crate::raft::{Backtracking, ServerId, ServerSet};
 
-/// What is assumed: who runs, what is on its way, what may happen next, and how to read the logs.
-#[must_use]
+/// Who runs, what is in flight, what may happen next, and how to read the logs.
 pub fn assumed(question: &Question) -> String {
     if question.name.kind == Kind::Study {
         return super::study::CREDIT.to_string();
@@ -105,7 +104,7 @@ fn situation(question: &Question) -> String {
     }
 }
 
-/// What a leader has heard of the others, whose logs show that some were cut off.
+/// Also explains why some servers' logs are behind the leader's.
 fn all_replies_received(scene: &Scene, leader: ServerId) -> String {
     let behind = scene.server(leader).map(|seen| scene.behind(seen)).filter(|behind| !behind.is_empty());
     let cut_off = behind.map(|servers| {
@@ -119,7 +118,7 @@ fn all_replies_received(scene: &Scene, leader: ServerId) -> String {
     sentences(cut_off.into_iter().chain([replies]))
 }
 
-/// How many servers there are, where no table shows them all.
+/// Empty if the question has no setup line.
 fn server_count(question: &Question) -> String {
     cluster_size(question).map_or_else(String::new, |servers| t!("There are {servers} servers.", servers))
 }
@@ -130,7 +129,6 @@ fn story_assumptions() -> &'static str {
     )
 }
 
-/// A rule that is not as in the paper.
 fn changed_rule(change: Change) -> &'static str {
     match change {
         Change::VoteForAnyLog => {
@@ -155,7 +153,6 @@ fn changed_rule(change: Change) -> &'static str {
     }
 }
 
-/// When timers run out, and how long messages take.
 fn timers_and_delays(timing: &Timing) -> String {
     let crashed = t!(
         "The leader, {crashed}, has just crashed. All logs are equal, disks take no time, and no other election timer is near its end.",

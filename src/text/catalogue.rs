@@ -1,4 +1,4 @@
-//! Catalogues: where a sentence stands in them, and what must hold for one, found out while the program is compiled.
+//! Translation catalogues: the index of each sentence, and the checks of a translation, at compile time.
 
 use super::language::{Language, translations};
 use super::placeholders::same_names;
@@ -9,7 +9,7 @@ macro_rules! first {
         const FIRST: &str = stringify!($language);
     };
 }
-// A sentence stands in every catalogue where it stands in the first one.
+// The first catalogue gives each sentence its index (its place) in all catalogues.
 translations!(first);
 
 /// A sentence in English and in another language.
@@ -23,12 +23,11 @@ pub struct Catalogue {
 }
 
 impl Catalogue {
-    /// The sentences of a language, each at its place.
+    /// `sentences` is ordered by [`place`].
     pub(super) const fn new(language: Language, sentences: &'static [&'static str]) -> Catalogue {
         Catalogue { language, sentences }
     }
 
-    #[must_use]
     pub fn language(self) -> Language {
         self.language
     }
@@ -48,7 +47,7 @@ pub(super) const fn count(tables: &[&[Pair]]) -> usize {
     count
 }
 
-/// The pairs of some tables, one table after the other.
+/// Concatenates the tables.
 pub(super) const fn joined<const COUNT: usize>(tables: &[&[Pair]]) -> [Pair; COUNT] {
     let mut joined = [("", ""); COUNT];
     let (mut place, mut table) = (0, 0);
@@ -64,7 +63,7 @@ pub(super) const fn joined<const COUNT: usize>(tables: &[&[Pair]]) -> [Pair; COU
     joined
 }
 
-/// The sentences of a language, each at its place. Stops the compiler unless there is each once.
+/// Orders the translations by their index. A missing or duplicate one is a compile error.
 pub(super) const fn placed<const COUNT: usize>(
     language: &str,
     pairs: &[Pair; COUNT],
@@ -90,7 +89,6 @@ pub(super) const fn placed<const COUNT: usize>(
     placed
 }
 
-/// How many sentences there are.
 pub(super) const SENTENCES: usize = PAIRS.len();
 
 /// The places of all pairs, by the hash of their English: `hash << 16 | place`, ascending.
@@ -150,7 +148,7 @@ const fn same(one: &str, other: &str) -> bool {
     true
 }
 
-/// Where a sentence stands in every catalogue.
+/// The index of a sentence in every catalogue, by binary search.
 pub(super) const fn place(english: &'static str) -> u16 {
     let wanted = hash(english) << 16;
     let (mut from, mut to) = (0, SORTED.len());
@@ -172,7 +170,7 @@ pub(super) const fn place(english: &'static str) -> u16 {
     stop(&["there is no ", FIRST, " for: ", english])
 }
 
-/// Stops the compiler if a pair is not one: empty, the same twice without being listed, or with other names in braces.
+/// A compile error if a translation is empty, equals the English without being listed, or has other placeholders.
 pub(super) const fn assert_translated(language: &str, pairs: &[Pair], same_in_both: &[&str]) {
     let mut at = 0;
     while at < pairs.len() {
@@ -227,7 +225,7 @@ const fn stop(parts: &[&str]) -> ! {
     }
 }
 
-/// Makes the module that it stands in the catalogue of a language: of files with pairs, and of what is the same in English.
+/// Defines a language's catalogue from its files with pairs, and from the list of texts that equal the English.
 macro_rules! catalogue {
     ($language:ident: $($file:ident)+; same: $($same:literal)*) => {
         use $crate::text::catalogue::Pair;
@@ -238,14 +236,13 @@ macro_rules! catalogue {
         pub(super) const PAIRS: &[Pair; $crate::text::catalogue::count(TABLES)] =
             &$crate::text::catalogue::joined(TABLES);
         const SAME: &[&str] = &[$($same),*];
-        // File by file: the compiler complains of what takes it long.
+        // File by file: the compiler rejects a constant that takes long to evaluate.
         $(const _: () = $crate::text::catalogue::assert_translated(stringify!($language), $file::PAIRS, SAME);)+
 
         static SENTENCES: [&str; $crate::text::catalogue::SENTENCES] =
             $crate::text::catalogue::placed(stringify!($language), PAIRS);
 
         /// All sentences in this language.
-        #[must_use]
         pub fn catalogue() -> $crate::text::Catalogue {
             $crate::text::Catalogue::new($crate::text::Language::$language, &SENTENCES)
         }

@@ -1,4 +1,4 @@
-//! The challenges: what each is called, and what is said beside somebody who tries one.
+//! The list of challenges, and the texts of a challenge's card.
 
 use super::Label;
 use super::lessons::{ENDING, Part, name_in, names_of, translated};
@@ -9,18 +9,16 @@ use crate::sim::{Action, Micros};
 /// A challenge in the list. Its script is `www/challenges/NAME.raft`, in Chinese `www/challenges/zh/NAME.raft`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ChallengeCard {
-    /// In files and addresses.
+    /// In file names and URLs.
     pub name: &'static str,
     pub part: Part,
-    /// What it is called.
     pub title: Label,
-    /// How hard it is, from 1 to 3.
+    /// The difficulty, from 1 to 3.
     pub level: u8,
 }
 
 const FOLDER: &str = "challenges/";
 
-/// All challenges: in each part the easiest first.
 pub const CHALLENGES: &[ChallengeCard] = &[
     card(Part::Elections, 1, "elect-s3", label!("Elect S3")),
     card(Part::Elections, 1, "lonely-candidate", label!("A lonely candidate in term 5")),
@@ -48,46 +46,36 @@ const fn card(part: Part, level: u8, name: &'static str, title: Label) -> Challe
     ChallengeCard { name, part, title, level }
 }
 
-/// Where the English script of a challenge is that has this name.
-#[must_use]
+/// The path of a challenge's English script.
 pub fn address_of(name: &str) -> String {
     format!("{FOLDER}{name}{ENDING}")
 }
 
-/// The name of the challenge whose English script is there.
-#[must_use]
+/// The inverse of [`address_of`].
 pub fn name_at(address: &str) -> Option<&str> {
     name_in(FOLDER, address)
 }
 
 impl ChallengeCard {
-    /// The challenge of this name.
-    #[must_use]
     pub fn named(name: &str) -> Option<&'static ChallengeCard> {
         CHALLENGES.iter().find(|card| card.name == name)
     }
 
-    /// The challenge whose script this is.
-    #[must_use]
+    /// The challenge whose English script has this path.
     pub fn at(path: &str) -> Option<&'static ChallengeCard> {
         ChallengeCard::named(name_at(path)?)
     }
 
-    /// Where its script is, in the language that is in force.
-    #[must_use]
+    /// The path of its script in the current language.
     pub fn path(&self) -> String {
         translated(FOLDER, self.name)
     }
 
-    /// The one after it.
-    #[must_use]
     pub fn next(&self) -> Option<&'static ChallengeCard> {
         let place = CHALLENGES.iter().position(|card| card == self)?;
         CHALLENGES.get(place + 1)
     }
 
-    /// How hard it is.
-    #[must_use]
     pub fn difficulty(&self) -> Label {
         match self.level {
             1 => label!("Easy"),
@@ -97,11 +85,9 @@ impl ChallengeCard {
     }
 }
 
-/// The part of the list.
 pub const TITLE: Label = label!("Challenges");
 
-/// The names that addresses have for them.
-#[must_use]
+/// The title and all names, as in [`lessons::names`](super::lessons::names).
 pub fn names() -> String {
     names_of(TITLE, CHALLENGES.iter().map(|card| card.name))
 }
@@ -109,25 +95,18 @@ pub fn names() -> String {
 pub const ABOUT: Label = label!(
     "Each challenge has a goal. Time is paused until you press Play. You may use everything on the page. Going back and undoing are free."
 );
-/// What is to be reached.
 pub const GOALS: Label = label!("Goals");
-#[must_use]
 pub fn hint(next: usize, all: usize) -> String {
     t!("Hint {next} of {all}", next, all)
 }
-/// Shows how it is done.
 pub const WATCH_SOLUTION: Label = label!("Watch the solution");
-/// The actions that solve it.
 pub const SOLUTION: Label = label!("Solution");
-/// From the solution to the run in which somebody has tried.
 pub const BACK_TO_ATTEMPT: Label = label!("Back to your attempt");
 pub const START_AGAIN: Label = label!("Start again");
 pub const ALL_CHALLENGES: Label = label!("All challenges");
-/// A run that does not begin as the challenge does.
 pub const BEGINS_OTHERWISE: Label =
     label!("This moment is before the beginning of the challenge. Go forward, or start again.");
 
-#[must_use]
 pub fn next_challenge(card: &ChallengeCard) -> String {
     t!("Next challenge: {title}", title = card.title)
 }
@@ -136,8 +115,7 @@ fn actions(count: usize) -> String {
     if count == 1 { t!("1 action").to_string() } else { t!("{count} actions", count) }
 }
 
-/// How somebody is getting on.
-#[must_use]
+/// The status line: the actions so far, or the result beside the best known one.
 pub fn standing(judgement: &Judgement, best: usize) -> String {
     let (actions, best) = (actions(judgement.actions), best);
     if judgement.solved.is_some() && judgement.actions < best {
@@ -149,17 +127,14 @@ pub fn standing(judgement: &Judgement, best: usize) -> String {
     }
 }
 
-/// An action that the challenge does not allow.
-#[must_use]
 pub fn forbidden(action: &Action) -> String {
     t!("“{action}” is not allowed in this challenge. Undo it to go on.", action = print_action(action))
 }
 
-/// To the last place at which nothing stood in the way.
+/// Seeks to the last moment at which the goal could still be reached.
 pub const GO_BACK: Label = label!("Go back to just before");
 
-/// What stands in the way of the next goal.
-#[must_use]
+/// Why the next goal can no longer be reached.
 pub fn hindrance(hindrance: &Hindrance) -> String {
     match hindrance {
         Hindrance::LaterTerm { server, term } => t!(
@@ -199,8 +174,6 @@ fn kind(messages: &Pattern) -> &'static str {
     messages.kind.map_or_else(|| t!("Messages"), Kind::name)
 }
 
-/// Nobody should wait for the next heartbeat.
-#[must_use]
 pub fn heartbeats_are_rare(leader: ServerId, apart: Micros) -> String {
     t!(
         "Nothing happens by itself for a while: heartbeats are {time} apart here. Time out {leader}, and it sends one now.",
@@ -209,8 +182,6 @@ pub fn heartbeats_are_rare(leader: ServerId, apart: Micros) -> String {
     )
 }
 
-/// Nobody should wait for the next election.
-#[must_use]
 pub fn timers_are_long(timeout: Micros) -> String {
     t!(
         "Nothing happens by itself for a while: election timers take {time} here. Time out a server, and it asks for votes now.",
@@ -222,8 +193,6 @@ fn whole_seconds(length: Micros) -> String {
     format!("{} s", length.0 / 1_000_000)
 }
 
-/// With how many actions it was solved.
-#[must_use]
 pub fn solved_with(count: usize) -> String {
     t!("solved with {actions}", actions = actions(count))
 }

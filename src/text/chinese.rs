@@ -1,4 +1,4 @@
-//! Simplified Chinese: what each sentence of this room is in it, in files that are named as those that say it.
+//! Simplified Chinese: the translation of each sentence, in files that are named like the English ones.
 //!
 //! The words are those of the Chinese translations of the paper and of textbooks: 领导者 for leader, 跟随者 for follower,
 //! 候选人 for candidate, 任期 for term. What the paper names stays as it is: messages and fields of Figure 2, servers,

@@ -1,9 +1,8 @@
-//! What the program `raftglass` says in a terminal.
+//! The command line: help, error messages and results of the program `raftglass`.
 
 use super::Label;
 use super::units::grouped;
 
-/// What it can do.
 pub const HELP: Label = label!(
     "Raftglass: a real Raft on virtual time.
 
@@ -83,43 +82,33 @@ pub const NO_CODE: Label = label!(
 pub const NO_UNIT: Label = label!(
     "Name a lesson, a challenge or your own script: raftglass scorm figure-8, or raftglass scorm FILE.raft -o FILE.zip."
 );
-/// In a package, until a learning platform answers.
+/// In a SCORM package, until a learning platform answers.
 pub const UNREPORTED: Label = label!("No learning platform was found. Your result is not reported.");
-/// The platform shows a finished attempt again.
 pub const REVIEWED: Label =
     label!("This is a finished attempt: what you do here is not saved. To try again, start a new attempt.");
-/// The platform has not taken a result; its code follows.
+/// The result code follows.
 pub const UNSAVED: Label =
     label!("The learning platform did not save your result. Send this code to your teacher:");
-/// A file that is not there.
+/// Follows a file's name, like the other texts in lower case.
 pub const MISSING: Label = label!("this file does not exist");
 pub const FOLDER: Label = label!("this is a folder; name the scripts in it");
-/// A file that is somebody else's.
 pub const FORBIDDEN: Label = label!("you are not allowed to read it");
-/// A file without a line that does something.
 pub const EMPTY: Label = label!("there is no script in it: every line is empty or a comment");
-/// A file of another kind, such as the trace of a Raft or its prints.
 pub const FOREIGN: Label = label!(
     "there is neither a script nor a saved run in it. If your own Raft has written it, try raftglass check FILE"
 );
 
-/// One of several files, after its mistakes.
+/// After the errors of one of several files.
 pub const NOT_CHECKED: Label = label!("could not be checked");
 
-/// Output that a full disk, say, does not take.
-#[must_use]
 pub fn output_lost(why: &str) -> String {
     t!("Some of the output could not be written, so the result is incomplete: {why}", why)
 }
 
-/// A script that has not come to its end after so many events.
-#[must_use]
 pub fn endless(events: u64) -> String {
     t!("This script is still running after {events} events. Wait for less.", events = grouped(events))
 }
 
-/// A word that is no command.
-#[must_use]
 pub fn no_command(word: &str) -> String {
     t!(
         "There is no command “{word}”. To run a script: raftglass run FILE. To see the page: raftglass serve. For more: raftglass --help.",
@@ -127,8 +116,6 @@ pub fn no_command(word: &str) -> String {
     )
 }
 
-/// An option that there is not.
-#[must_use]
 pub fn no_option(word: &str) -> String {
     t!(
         "There is no option “{word}”. raftglass --help lists the options; put -- before a file with such a name.",
@@ -136,32 +123,23 @@ pub fn no_option(word: &str) -> String {
     )
 }
 
-/// A word too many.
-#[must_use]
 pub fn too_much(word: &str) -> String {
     t!("serve takes only a port, not “{word}” as well: raftglass serve [PORT].", word)
 }
 
-/// A port that is none.
-#[must_use]
 pub fn no_port(word: &str) -> String {
     t!("“{word}” is not a port. Name a number up to 65535, or 0 for any free port.", word)
 }
 
-/// A file that is longer than any script.
-#[must_use]
 pub fn too_long(bytes: usize) -> String {
     t!("it is larger than {megabytes} MB, the limit for a script", megabytes = bytes >> 20)
 }
 
-/// A file that the system did not let the program read.
-#[must_use]
 pub fn refused(why: &str) -> String {
     t!("it cannot be read: {why}", why)
 }
 
-/// What came of a script: whether Raft holds, at which line it stopped, and how many expectations of all are met.
-#[must_use]
+/// The result of a script. `holds`: no safety property is violated; `stopped`: the line that failed.
 pub fn verdict(holds: bool, stopped: Option<usize>, (met, all): (usize, usize)) -> String {
     match stopped {
         Some(line) => t!("stopped at line {line}; {met} of {all} expectations met", line, met, all),
@@ -171,26 +149,19 @@ pub fn verdict(holds: bool, stopped: Option<usize>, (met, all): (usize, usize)) 
     }
 }
 
-/// What came of several scripts: how many passed, failed, and have mistakes.
-#[must_use]
 pub fn summary(all: usize, [passed, failed, mistaken]: [usize; 3]) -> String {
     t!("{all} scripts: {passed} ok, {failed} failed, {mistaken} with errors", all, passed, failed, mistaken)
 }
 
-/// The page can be opened.
-#[must_use]
 pub fn served(address: &str) -> String {
     t!("Raftglass is running at {address} - press Ctrl-C to stop it.", address)
 }
 
-/// What is said when the page shows a trace.
-#[must_use]
 pub fn opened(file: &str, address: &str) -> String {
     t!("The page shows {file} at {address} - press Ctrl-C to stop it.", file, address)
 }
 
-/// Why it cannot be: something else is at the port, or what the system says.
-#[must_use]
+/// `taken`: the port is in use; otherwise `why` is the system's error.
 pub fn not_served(port: u16, taken: bool, why: &str) -> String {
     if taken {
         t!("Port {port} is in use. Name another one, or none to take the next free port.", port)
@@ -199,26 +170,18 @@ pub fn not_served(port: u16, taken: bool, why: &str) -> String {
     }
 }
 
-/// A package for a learning platform is there.
-#[must_use]
 pub fn packed(file: &str, title: &str) -> String {
     t!("{file}: a SCORM 1.2 package of “{title}”. Upload it to your learning platform.", file, title)
 }
 
-/// Why it is not.
-#[must_use]
 pub fn not_written(file: &str, why: &str) -> String {
     t!("{file}: it cannot be written: {why}", file, why)
 }
 
-/// What a code says: how many goals of a challenge were reached.
-#[must_use]
 pub fn goals_reached(points: usize, of: usize) -> String {
     t!("{points} of {of} goals reached", points, of)
 }
 
-/// What a code says: a challenge was solved.
-#[must_use]
 pub fn solved_with(actions: usize) -> String {
     if actions == 1 {
         t!("solved with 1 action").to_owned()
@@ -227,46 +190,33 @@ pub fn solved_with(actions: usize) -> String {
     }
 }
 
-/// A file that cannot be packed.
 pub const NOT_A_SCRIPT: Label = label!("it is not a script, or has errors. raftglass run lists them");
-/// A script that gives no mark.
 pub const NO_MARK: Label =
     label!("there is nothing to mark in it: it has neither questions with answers nor goals");
-/// A name that no lesson and no challenge has.
 pub const NO_SUCH_NAME: Label = label!("there is no lesson, challenge or file with this name");
-/// Something else than a code.
 pub const NEITHER_CODE_NOR_FILE: Label =
     label!("this is neither a code nor a file. Codes begin with answers=, run= or practice=");
-/// A workbook, or a picture.
 pub const NO_TABLE: Label = label!("this is not a text file. In the spreadsheet, save it as CSV");
-/// A table in which nobody has handed in a code.
 pub const NO_CODES: Label = label!("there is no code in it. Codes begin with answers=, run= or practice=");
-/// A table whose letters could say one thing or another.
+/// A CSV file whose encoding is ambiguous.
 pub const LEGACY_TABLE: Label = label!(
     "it is not in Unicode, so its names could be misspelled here. With -o FILE.csv they stay as they are"
 );
-/// The columns that are added to a table.
+/// This and the next two head the columns that `raftglass result` adds to a CSV file.
 pub const POINTS: Label = label!("points");
 pub const OF: Label = label!("of");
 pub const REMARK: Label = label!("remark");
-/// In the last of them.
+/// In the column [`REMARK`].
 pub const WITHOUT_CODE: Label = label!("no code");
 
-/// The table is in a file.
-#[must_use]
 pub fn marks_written(file: &str, marked: usize, all: usize) -> String {
     t!("{file}: marks for {marked} of {all} students", file, marked, all)
 }
 
-/// A code that was not copied as a whole.
 pub const DAMAGED_CODE: Label =
     label!("the code is incomplete or has been changed. Ask the student to copy all of it again");
-/// A code that was given for something else.
 pub const OTHER_SCRIPT: Label = label!("this code belongs to another lesson or challenge");
-/// A code that says for what.
-#[must_use]
 pub fn other_lesson(name: &str) -> String {
     t!("this code belongs to the lesson {name}", name)
 }
-/// A code that a later release has written.
 pub const NEWER_CODE: Label = label!("this code comes from a newer version of Raftglass. Update this one");

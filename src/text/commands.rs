@@ -1,12 +1,10 @@
-//! Commands in the log, whole and in short.
+//! The commands of log entries, in full and abbreviated.
 
 use super::inspector::EMPTY;
 use super::labels::NOOP;
 use crate::kv::RequestTag;
 use crate::raft::Payload;
 
-/// What an entry carries, whole.
-#[must_use]
 pub fn command(payload: &Payload) -> String {
     match payload {
         Payload::Noop => NOOP.to_string(),
@@ -14,10 +12,9 @@ pub fn command(payload: &Payload) -> String {
     }
 }
 
-/// What an entry carries, for a narrow column: `set x 5` is `x=5`, `get x` is `x?`, `del x` is `−x`, `incr x` is
-/// `x+1`, `cas x 5 6` is `x:5→6`, a client's tag goes without saying; what is wider than `most` letters is cut, and nothing
-/// is left of it if not even one letter fits.
-#[must_use]
+/// An entry's command for a narrow column: `set x 5` is `x=5`, `get x` is `x?`, `del x` is `−x`, `incr x` is
+/// `x+1`, `cas x 5 6` is `x:5→6`. A client's tag is left out. The text is truncated to `most` [`letters`],
+/// and is empty if not even one letter fits.
 pub fn command_in_short(payload: &Payload, most: usize) -> String {
     let whole = command(payload);
     let tagged = whole.split_once(' ').filter(|(tag, _)| tag.parse::<RequestTag>().is_ok());
@@ -41,13 +38,12 @@ pub fn command_in_short(payload: &Payload, most: usize) -> String {
         .map_or_else(String::new, |start| format!("{start}…"))
 }
 
-/// How wide a text is, in letters of a face in which all are equally wide: Chinese ones take 5/3 of that.
-#[must_use]
+/// The width of a text in characters of a monospace font. A Chinese character counts 5/3.
 pub fn letters(text: &str) -> usize {
     text.chars().map(|letter| if letter < '\u{2e80}' { 3 } else { 5 }).sum::<usize>().div_ceil(3)
 }
 
-/// A state in a line: `x=5 y=7`.
+/// A key-value state in one line: `x=5 y=7`.
 pub fn pairs_in_short<'a>(pairs: impl Iterator<Item = &'a (String, String)>) -> String {
     let pairs: Vec<String> = pairs.map(|(key, value)| format!("{key}={value}")).collect();
     if pairs.is_empty() { EMPTY.to_string() } else { pairs.join("  ") }

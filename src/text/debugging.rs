@@ -1,4 +1,4 @@
-//! How to debug a Raft of one's own: where its trace comes from, and how it is opened.
+//! The dialog “Debug your own Raft”: how to record a trace, and how to open it.
 
 use super::Label;
 
@@ -7,7 +7,6 @@ pub const DEBUG_ABOUT: Label = label!(
     "Does a test of your Raft lab (MIT 6.5840 or similar) fail? This page reads the messages between your servers and shows the \
      first one that breaks Figure 2 of the paper."
 );
-/// In a list of other things.
 pub const DEBUG_IN_SHORT: Label = label!("Shows the first error in the messages of a failing lab test.");
 pub const OPEN_EXAMPLE: Label = label!("Open an example");
 pub const OPEN_TRACE: Label = label!("Open a trace…");

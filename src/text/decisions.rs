@@ -4,25 +4,21 @@ use super::servers::server_list;
 use super::votes::{log_comparison, refusal, refusal_reason};
 use crate::raft::{Decision, EntryId, Ignored, Index, ServerId, Term, VoteRefusal};
 
-/// A sentence and where the paper says so.
+/// A sentence with the section of the paper that it rests on.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sentence {
-    /// What happened, as one sentence.
     pub sentence: String,
     /// The section or rule, such as `§5.4.1`; empty when the paper has nothing on it.
     pub section: &'static str,
 }
 
 impl Sentence {
-    /// A sentence with its section.
-    #[must_use]
     pub fn new(section: &'static str, sentence: String) -> Sentence {
         Sentence { sentence, section }
     }
 }
 
 /// What `server` decided, and on which numbers the decision rests.
-#[must_use]
 pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
     match *decision {
         Decision::Campaign { term, majority, told_by: Some(leader) } => Sentence::new(
@@ -307,7 +303,7 @@ fn ignore(server: ServerId, from: ServerId, because: Ignored) -> String {
     }
 }
 
-/// Why a server has to reply as it did, by itself; `None` where only the whole sentence says it.
+/// The reason of a reply alone, as a clause; `None` where only the whole sentence says it.
 pub fn reason(server: ServerId, decision: &Decision) -> Option<String> {
     Some(match *decision {
         Decision::GrantVote { candidate, mine, theirs, .. } => {

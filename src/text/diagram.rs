@@ -10,63 +10,56 @@ use crate::sim::{Gist, HappeningKind, LossReason, Micros, Trip, Violation};
 
 pub use super::timeline::term;
 
-/// The drawing, by name.
+/// The accessible name of the drawing.
 pub const DIAGRAM: Label = label!("Space-time diagram");
-/// Its buttons, as a group.
+/// The accessible name of its toolbar.
 pub const CONTROLS: Label = label!("View of the diagram");
 pub const ZOOM_IN: Label = label!("Zoom in");
-/// Looks from further away.
 pub const ZOOM_OUT: Label = label!("Zoom out");
 pub const FIT: Label = label!("Whole run");
-/// The present stays in sight.
+/// A switch: scrolls with the run.
 pub const FOLLOW: Label = label!("Follow");
 pub const FOLLOW_ABOUT: Label = label!("Keep the newest events in view");
-/// Heartbeats and their answers are left out.
 pub const FOLD: Label = label!("Hide heartbeats");
 pub const FOLD_ABOUT: Label =
     label!("Hide heartbeats and their replies; a notch in the leader's bar marks each round");
-/// A picture for print.
 pub const SAVE_SVG: Label = label!("Save as SVG");
-/// A picture of pixels.
 pub const SAVE_PNG: Label = label!("Save as PNG");
-/// The picture could not be made.
 pub const NOT_SAVED: Label = label!("The PNG could not be made. Save it as SVG instead.");
-/// What was not seen is being made again.
 pub const GATHERING: Label = label!("Replaying earlier events…");
-/// What is told while nothing is pointed at.
+/// Shown while the pointer is over nothing.
 pub const HINT: Label =
     label!("Point at an arrow or a symbol to see what it is. Click it to go to that moment.");
-/// What is told while nothing is pointed at, from afar.
+/// Replaces [`HINT`] when zoomed out too far for single messages.
 pub const FAR_HINT: Label =
     label!("The shading of a lane shows how many messages its server sent. Zoom in to see single messages.");
-/// The list for those who do not see the drawing.
+/// Names the list for screen readers.
 pub const LATEST: Label = label!("Latest events in view");
-/// Which keys do what, for those who do not see the drawing.
+/// For screen readers.
 pub const KEYS: Label = label!(
     "Left and right: move through time. Up and down: previous or next event. Enter: go to that moment. \
      Plus and minus: zoom. 0: whole run. End: now."
 );
 
-/// What the exported picture's legend explains.
+/// An item of the exported picture's legend.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Key {
     Vote,
     Entries,
     Heartbeat,
-    /// Answers of any kind.
+    /// A reply of any kind.
     Answer,
-    /// Messages that are lost.
+    /// The arrow of a lost message.
     Lost,
-    /// How many messages there are.
+    /// The number of messages, when zoomed out.
     Traffic,
-    /// How many of them are lost.
+    /// The number of lost messages, when zoomed out.
     Losses,
     Elected,
     Crash,
     Leader,
     Candidate,
     Follower,
-    /// The line of one that does not run.
     Stopped,
     Timeout,
     /// A write that became durable.
@@ -74,8 +67,6 @@ pub enum Key {
     Commit,
 }
 
-/// A word of the legend.
-#[must_use]
 pub fn key(key: Key) -> &'static str {
     match key {
         Key::Vote => t!("vote"),
@@ -96,8 +87,7 @@ pub fn key(key: Key) -> &'static str {
     }
 }
 
-/// A moment on the axis.
-#[must_use]
+/// A label of the time axis.
 pub fn tick(at: Micros) -> String {
     match at.0 % 1_000 {
         0 => format!("{} ms", grouped(at.0 / 1_000)),
@@ -105,16 +95,14 @@ pub fn tick(at: Micros) -> String {
     }
 }
 
-/// The drawing in a sentence.
-#[must_use]
+/// The drawing's description for screen readers.
 pub fn summary(from: Micros, to: Micros, messages: usize, lost: usize) -> String {
     let (from, to) = (seconds(from.0), seconds(to.0));
     let messages = grouped(messages as u64);
     t!("Space-time diagram from {from} to {to}: messages {messages}, lost {lost}.", from, to, messages, lost)
 }
 
-/// The drawing of a long stretch in a sentence.
-#[must_use]
+/// Replaces [`summary`] when zoomed out too far for single messages.
 pub fn summary_from_afar(from: Micros, to: Micros, elections: u64, crashes: u64, commits: u64) -> String {
     t!(
         "Space-time diagram from {from} to {to}, overview: elections {elections}, crashes {crashes}, \
@@ -127,8 +115,7 @@ pub fn summary_from_afar(from: Micros, to: Micros, elections: u64, crashes: u64,
     )
 }
 
-/// What a server was from one moment to another.
-#[must_use]
+/// The tooltip of a stretch of a server's lane.
 pub fn lane(server: ServerId, role: Key, term: Term, from: Micros, to: Micros) -> String {
     t!(
         "{server}: {role}, term {term}, from {from} to {to}.",
@@ -140,20 +127,16 @@ pub fn lane(server: ServerId, role: Key, term: Term, from: Micros, to: Micros) -
     )
 }
 
-/// How a message ended.
+/// The outcome of a message. Durations count from when it was sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ended {
-    /// It is on its way.
     Flying,
     Held,
-    /// It was received so long after it was sent.
     Received(Micros),
-    /// It was lost so long after it was sent.
     Lost(Micros, LossReason),
 }
 
-/// A message in a sentence.
-#[must_use]
+/// The tooltip of a message's arrow.
 pub fn message(trip: &Trip, sent: Micros, ended: Ended) -> Sentence {
     let Trip { from, to, term, .. } = *trip;
     let (what, sent) = (message_kind(trip), seconds(sent.0));
@@ -214,28 +197,24 @@ fn loss_reason(why: LossReason) -> &'static str {
     }
 }
 
-/// Something that happened, and when.
-#[must_use]
+/// The tooltip of an event's symbol.
 pub fn mark(what: &HappeningKind, at: Micros) -> Sentence {
     let Sentence { section, sentence } = happening(what);
     Sentence::new(section, format!("{}: {sentence}", seconds(at.0)))
 }
 
-/// Something that was broken, and when.
-#[must_use]
+/// The tooltip of a violation.
 pub fn broken(found: &Violation) -> Sentence {
     let Sentence { section, sentence } = violation(found);
     Sentence::new(section, format!("{}: {sentence}", seconds(found.at.0)))
 }
 
 /// The exported picture's title.
-#[must_use]
 pub fn title(from: Micros, to: Micros) -> String {
     t!("Raft from {from} to {to}", from = seconds(from.0), to = seconds(to.0))
 }
 
-/// Which run the exported picture is of.
-#[must_use]
+/// Says in the exported picture which run it shows.
 pub fn origin(seed: u64, servers: u8, engine: u32, actions: usize) -> String {
     t!(
         "Raftglass · seed {seed} · servers {servers} · actions {actions} · engine {engine}",

@@ -1,10 +1,9 @@
-//! Why a server refuses its disk.
+//! Why a server refuses a corrupted disk.
 
 use super::servers::entry_id;
 use crate::store::{Corruption, Expected, FoundContent};
 
-/// Which key, which line, what is there and what would fit.
-#[must_use]
+/// The key, the line, what was found and what was expected.
 pub fn corruption(corruption: &Corruption) -> String {
     let Corruption { cell, line, found, expected } = corruption;
     let place =

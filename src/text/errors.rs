@@ -1,11 +1,9 @@
-//! What is wrong with a line, a setup or a record, and what would fit.
+//! Error messages for a script's lines, a setup and a replay: what was found, and what was expected.
 
 use super::answers::refused;
 use crate::script::{Expected, FoundText, LineError, ScriptError};
 use crate::sim::{ClientSettings, Dial, ENGINE, Place, ReplayError, Setup, SetupError};
 
-/// A mistake in a line.
-#[must_use]
 pub(super) fn line_error(error: &LineError) -> String {
     let LineError { column, found, expected } = error;
     t!(
@@ -16,8 +14,6 @@ pub(super) fn line_error(error: &LineError) -> String {
     )
 }
 
-/// A mistake in a text of several lines.
-#[must_use]
 pub(super) fn script_error(error: &ScriptError) -> String {
     t!("line {line}, {error}", line = error.line, error = line_error(&error.error))
 }
@@ -29,7 +25,6 @@ fn found_text(found: &FoundText) -> String {
     }
 }
 
-#[must_use]
 pub(super) fn fits(expected: Expected) -> String {
     let fixed = match expected {
         Expected::OneOf(words) => return words.join(super::servers::LISTED.say()),
@@ -68,8 +63,6 @@ pub(super) fn fits(expected: Expected) -> String {
     fixed.to_owned()
 }
 
-/// Why no world can be made from a setup.
-#[must_use]
 pub(super) fn setup_error(error: &SetupError) -> String {
     match error {
         SetupError::Engine { found } => {
@@ -107,8 +100,6 @@ fn dial_name(dial: Dial) -> &'static str {
     }
 }
 
-/// Why a record cannot have happened.
-#[must_use]
 pub(super) fn replay_error(error: &ReplayError) -> String {
     match error {
         ReplayError::Setup(error) => setup_error(error),

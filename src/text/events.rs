@@ -1,10 +1,10 @@
-//! The list of events, and why a server decided as it did.
+//! The panel “Events”: the list, its filter, and the controls of the card “Why”.
 
 use super::units::{grouped, seconds};
 use crate::raft::ServerId;
 use crate::text::Label;
 
-/// The types of events.
+/// A category of the filter.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Kind {
     Elections,
@@ -19,7 +19,6 @@ pub enum Kind {
     Network,
     /// Faults and repairs: crashes, cut links and the like.
     Faults,
-    /// Violations of safety properties.
     Violations,
 }
 
@@ -36,8 +35,6 @@ impl Kind {
     ];
 }
 
-/// The name of a kind.
-#[must_use]
 pub fn kind(kind: Kind) -> &'static str {
     match kind {
         Kind::Elections => t!("Elections"),
@@ -52,40 +49,29 @@ pub fn kind(kind: Kind) -> &'static str {
 }
 
 pub const LIST: Label = label!("What happened");
-/// The field for words.
 pub const SEARCH: Label = label!("Search events");
-/// The placeholder of that field.
+/// The placeholder of the field [`SEARCH`].
 pub const SEARCH_HINT: Label = label!("Search");
-/// The choice of a server.
 pub const SERVER: Label = label!("Show only this server");
-/// Shows the events of all servers.
+/// The filter's option for all servers.
 pub const ALL_SERVERS: Label = label!("All");
 pub const KINDS: Label = label!("Types of events");
-/// Turns the list round.
 pub const NEWEST_FIRST: Label = label!("Newest first");
-/// Turns the list round.
 pub const OLDEST_FIRST: Label = label!("Oldest first");
-/// Takes the filter away.
 pub const CLEAR: Label = label!("Clear the filter");
-/// Scrolls back to the current row.
 pub const TO_PRESENT: Label = label!("Scroll to the current moment");
-/// Stands at the start of the run.
 pub const BEGINNING: Label = label!("Start of the run.");
 
-/// How many kinds are listed.
-#[must_use]
+/// How many categories the filter lets through.
 pub fn kinds_listed(listed: usize) -> String {
     t!("{listed} types", listed = kinds_in_short(listed))
 }
 
-/// The same in a few characters.
-#[must_use]
 pub fn kinds_in_short(listed: usize) -> String {
     format!("{listed}/{}", Kind::ALL.len())
 }
 
-/// The list is empty.
-#[must_use]
+/// The empty list's message, which names the filter.
 pub fn nothing(words: &str, server: Option<ServerId>, kinds: usize) -> String {
     let mut of: Vec<String> = Vec::new();
     if !words.is_empty() {
@@ -104,32 +90,23 @@ pub fn nothing(words: &str, server: Option<ServerId>, kinds: usize) -> String {
     }
 }
 
-/// The run is being searched.
-#[must_use]
 pub fn reading(event: u64) -> String {
     t!("Searching the run, at event {event}…", event = grouped(event))
 }
 
-/// What a row leads to.
-#[must_use]
 pub fn go_there(at: u64) -> String {
     t!("Go to {time}", time = seconds(at))
 }
 
-/// Why it was decided so.
 pub const WHY: Label = label!("Why");
-/// Goes to the previous decision.
 pub const DECISION_BEFORE: Label = label!("Previous decision");
-/// Goes to the next decision.
 pub const NEXT_DECISION: Label = label!("Next decision");
-/// There is no decision to show.
 pub const NO_DECISION: Label = label!("No decision yet.");
 pub const COMPARED: Label = label!("Numbers compared");
 /// Marks the comparison that settled the decision.
 pub const DECIDED: Label = label!("decides");
 
-/// Whose decisions the two buttons go through.
-#[must_use]
+/// Whose decisions [`DECISION_BEFORE`] and [`NEXT_DECISION`] go through.
 pub fn decisions_of(server: Option<ServerId>) -> String {
     server.map_or_else(|| t!("all servers").to_owned(), |server| t!("{server} only", server))
 }

@@ -3,7 +3,7 @@
 use super::{Label, server_list};
 use crate::raft::{ServerId, ServerSet, Term};
 
-/// A moment of which the introduction tells, with what happened in this run.
+/// A step of the introduction, with what happened in this run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Moment {
     /// No server has been a candidate yet.
@@ -18,18 +18,15 @@ pub enum Moment {
     Copies(ServerId),
     /// This leader knows that these servers have the command on disk: a majority. It crashes next.
     Committed(ServerId, ServerSet),
-    /// The leader has crashed.
     Crashed(ServerId),
     /// This server leads now, and has the command.
     Kept(ServerId),
 }
 
 impl Moment {
-    /// How many steps there are.
     pub const STEPS: usize = 7;
 
-    /// Which step it belongs to, from 1.
-    #[must_use]
+    /// Counts from 1.
     pub fn step(self) -> usize {
         match self {
             Moment::NoLeader => 1,
@@ -42,7 +39,6 @@ impl Moment {
         }
     }
 
-    #[must_use]
     pub fn says(self) -> String {
         match self {
             Moment::NoLeader => t!(
@@ -85,8 +81,7 @@ impl Moment {
         }
     }
 
-    /// The button that goes on from there.
-    #[must_use]
+    /// The label of the button to the next step.
     pub fn next(self) -> Label {
         match self {
             Moment::Ready(_) => super::palette::SEND_A_COMMAND,
@@ -96,8 +91,7 @@ impl Moment {
     }
 }
 
-/// What the client in the picture is doing.
-#[must_use]
+/// The status of the client in the picture.
 pub fn client(sent_to: Option<ServerId>, answered: bool) -> String {
     match sent_to {
         None => t!("not sent yet").to_string(),
@@ -106,28 +100,20 @@ pub fn client(sent_to: Option<ServerId>, answered: bool) -> String {
     }
 }
 
-/// How far the introduction has come, or a lesson.
-#[must_use]
 pub fn progress(step: usize, all: usize) -> String {
     t!("{step} of {all}", step, all)
 }
 
-/// What the page is.
 pub const PITCH: Label =
     label!("How do servers agree, even when some crash? Watch a real Raft cluster, live in this page.");
 pub const INTRODUCTION: Label = label!("Introduction");
 pub const NEXT: Label = label!("Next");
-/// Shows the sentence before this one again, with what happened then.
 pub const BACK: Label = label!("Back");
-/// An answer to the question: the command is lost.
+/// This and [`NOT_LOST`] answer the question “Is x=5 lost?”.
 pub const LOST: Label = label!("Yes");
 pub const NOT_LOST: Label = label!("No");
-/// Who gave the second answer was right.
 pub const RIGHT: Label = label!("You are right.");
-/// Who gave the first was not.
 pub const WRONG: Label = label!("You said it is lost.");
-/// Who sends the command.
 pub const CLIENT: Label = label!("Client");
 pub const SKIP: Label = label!("Skip");
-/// Begins it again, with a new run.
 pub const AGAIN: Label = label!("Show the introduction again");

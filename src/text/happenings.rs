@@ -1,4 +1,4 @@
-//! What happened, as a plain sentence.
+//! An event of the simulator as a plain sentence.
 
 use super::actions::done;
 use super::clients::client_step;
@@ -7,14 +7,17 @@ use super::servers::entry_id;
 use crate::raft::{DurableId, Kind, Payload, ServerId, Timer};
 use crate::sim::{HappeningKind, LossReason, Trip};
 
-/// What happened, in a sentence.
-#[must_use]
 pub fn happening(what: &HappeningKind) -> Sentence {
     match what {
         HappeningKind::Decided { server, decision: decided } => decision(*server, decided),
         HappeningKind::Sent(trip) => Sentence::new(
             "",
-            t!("{from} sends {kind} to {to}.", from = trip.from, kind = with_article(trip.kind), to = trip.to),
+            t!(
+                "{from} sends {kind} to {to}.",
+                from = trip.from,
+                kind = with_article(trip.kind),
+                to = trip.to
+            ),
         ),
         HappeningKind::Delivered(trip) => Sentence::new(
             "",
@@ -67,32 +70,55 @@ pub fn happening(what: &HappeningKind) -> Sentence {
             Sentence::new(t!("Figure 2"), t!("{server} starts as a follower with an empty disk.", server))
         }
         HappeningKind::Client { tag, step } => Sentence::new("§8", client_step(*tag, step)),
-        HappeningKind::VoteRefused { candidate, voter, votes, majority, pre_vote } => vote_refused(*candidate, *voter, votes.len(), *majority, *pre_vote),
-        HappeningKind::Crashed { server } => Sentence::new("", t!("{server} crashes. It loses its memory but keeps its disk.", server)),
-        HappeningKind::DiskFull { server } => Sentence::new("", t!(
+        HappeningKind::VoteRefused { candidate, voter, votes, majority, pre_vote } => {
+            vote_refused(*candidate, *voter, votes.len(), *majority, *pre_vote)
+        }
+        HappeningKind::Crashed { server } => {
+            Sentence::new("", t!("{server} crashes. It loses its memory but keeps its disk.", server))
+        }
+        HappeningKind::DiskFull { server } => Sentence::new(
+            "",
+            t!(
                 "{server} stops: its disk is full. No message that depended on the failed write was sent.",
                 server
-            )),
-        HappeningKind::DiskFailed { server } => Sentence::new("", t!(
+            ),
+        ),
+        HappeningKind::DiskFailed { server } => Sentence::new(
+            "",
+            t!(
                 "{server} stops: its disk failed. No message that depended on the failed write was sent.",
                 server
-            )),
+            ),
+        ),
         HappeningKind::Done(action) => Sentence::new("", done(action)),
-        HappeningKind::Torn { server, name } => Sentence::new("", t!("{server}'s crash interrupted a write: {stored}.", server, stored = stored(name))),
-        HappeningKind::Started { server, .. } => Sentence::new(t!("Figure 2"), t!(
-            "{server} restarts from its disk, as a follower. Its commitIndex was only in memory and starts at 0 \
-             again.",
-            server
-        )),
-        HappeningKind::RefusedToStart { server } => Sentence::new("", t!("{server} refuses to start: its disk is corrupted.", server)),
-        HappeningKind::Disconnected { server } => Sentence::new("", t!("{server} is disconnected from all other servers.", server)),
+        HappeningKind::Torn { server, name } => Sentence::new(
+            "",
+            t!("{server}'s crash interrupted a write: {stored}.", server, stored = stored(name)),
+        ),
+        HappeningKind::Started { server, .. } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} restarts from its disk, as a follower. Its commitIndex was only in memory and \
+                 starts at 0 again.",
+                server
+            ),
+        ),
+        HappeningKind::RefusedToStart { server } => {
+            Sentence::new("", t!("{server} refuses to start: its disk is corrupted.", server))
+        }
+        HappeningKind::Disconnected { server } => {
+            Sentence::new("", t!("{server} is disconnected from all other servers.", server))
+        }
         HappeningKind::Connected { server } => Sentence::new("", t!("{server} is connected again.", server)),
-        HappeningKind::DiskChanged { server } => Sentence::new("", t!("{server}'s disk was changed from outside.", server)),
-        HappeningKind::Reloaded => Sentence::new("", t!(
-            "The page was reloaded, so every running server restarts from its disk. commitIndex was only in \
-                 memory and starts at 0 again."
-        )
-        .to_string()),
+        HappeningKind::DiskChanged { server } => {
+            Sentence::new("", t!("{server}'s disk was changed from outside.", server))
+        }
+        HappeningKind::Reloaded => Sentence::new(
+            "",
+            t!("The page was reloaded, so every running server restarts from its disk. commitIndex was \
+                 only in memory and starts at 0 again.")
+            .to_string(),
+        ),
     }
 }
 
@@ -137,8 +163,7 @@ fn lost(trip: &Trip, why: LossReason) -> String {
     }
 }
 
-/// A write, described by what it makes durable.
-#[must_use]
+/// A disk write, described by what it makes durable.
 pub fn stored(name: &DurableId) -> String {
     let vote = name
         .vote

@@ -1,4 +1,4 @@
-//! What the inspector says of a server or a message.
+//! The inspector: labels and values of the selected server or message.
 
 use super::commands::command;
 use super::disks::corruption;
@@ -13,20 +13,15 @@ use crate::raft::{
 use crate::sim::{ClientRead, InFlight, LossReason, Micros, ReadResult, StopReason};
 use crate::text::Label;
 
-/// Closes the inspector, or a dialog.
 pub const CLOSE: Label = label!("Close");
-/// Takes a notice away.
 pub const DISMISS: Label = label!("Dismiss");
-/// What is lost in a crash.
 pub const MEMORY: Label = label!("Memory");
-/// What survives a crash.
 pub const DISK: Label = label!("Disk");
-/// The state that has no place on disk.
+/// In the column “Disk”, for state that is only in memory.
 pub const NOT_STORED: Label = label!("—");
-/// The last entry of a log.
 pub const LAST_ENTRY: Label = label!("last entry");
 pub const WRITES: Label = label!("Writes in progress");
-/// Messages that wait for a write.
+/// Heads the messages that wait for a disk write.
 pub const WAITING: Label = label!("Waiting for the disk");
 pub const FOLLOWERS: Label = label!("Followers, as this leader sees them");
 pub const KEY_VALUES: Label = label!("Key-value state");
@@ -34,57 +29,41 @@ pub const KEY_VALUES: Label = label!("Key-value state");
 pub const EMPTY: Label = label!("empty");
 pub const TIMER: Label = label!("Timer");
 
-/// The rest of what can be done to a server.
+/// Opens the other actions on a server.
 pub const MORE: Label = label!("More");
-/// What can be done to a server's disk.
 pub const DISK_FAULTS: Label = label!("Disk faults");
-/// The timer that is to be set.
 pub const RUNS_OUT_IN: Label = label!("Timer runs out in");
-/// The unit of a field.
 pub const MS: Label = label!("ms");
-/// The server that becomes the leader.
 pub const HAND_OVER_TO: Label = label!("New leader");
-/// The key that is read.
 pub const READ_KEY: Label = label!("Key");
 
-/// The field for a timer.
-#[must_use]
+/// The accessible name of a field, like the next two.
 pub fn timer_field(server: ServerId) -> String {
     t!("Milliseconds until {server}'s timer runs out", server)
 }
 
-/// The list of servers that may lead instead.
-#[must_use]
 pub fn transfer_field(server: ServerId) -> String {
     t!("Transfer {server}'s leadership to", server)
 }
 
-/// The field for a key.
-#[must_use]
 pub fn read_field(server: ServerId) -> String {
     t!("Key to read from {server}", server)
 }
 
-/// The last entry of a log.
-#[must_use]
 pub fn last_entry(entry: EntryId) -> String {
     if entry.index == Index::ZERO { t!("no entries").to_string() } else { entry_id(entry) }
 }
 
-/// A write under way: what it makes durable, and when it is done.
-#[must_use]
+/// A disk write in progress.
 pub fn write_under_way(name: &DurableId, left: Micros) -> String {
     t!("{stored}: done in {left}", stored = stored(name), left = milliseconds(left.0))
 }
 
-/// A message that waits for a write.
-#[must_use]
 pub fn waiting_message(message: &Message) -> String {
     t!("{message} to {to}", message = message_kind(message), to = message.to)
 }
 
-/// What is left of a timer, and what reset it.
-#[must_use]
+/// The time left on a timer, and what reset it.
 pub fn timer(timer: Timer, left: Micros, whole: Micros, why: TimerReason) -> String {
     let name = match timer {
         Timer::Election => t!("Election timer"),
@@ -112,8 +91,6 @@ pub fn timer(timer: Timer, left: Micros, whole: Micros, why: TimerReason) -> Str
     )
 }
 
-/// How a leader sends to a follower.
-#[must_use]
 pub fn replication(replication: Replication) -> &'static str {
     match replication {
         Replication::Probe { awaiting_reply: false } => t!("probing"),
@@ -122,8 +99,7 @@ pub fn replication(replication: Replication) -> &'static str {
     }
 }
 
-/// Why a server does not run, and what to do.
-#[must_use]
+/// Why a server is stopped, and what to do.
 pub fn stop_reason(reason: &StopReason) -> String {
     match reason {
         StopReason::Crashed => t!("It crashed and lost its memory. Restart it from its disk.").to_string(),
@@ -147,8 +123,7 @@ pub fn stop_reason(reason: &StopReason) -> String {
     }
 }
 
-/// The disk's bytes.
-#[must_use]
+/// Heads the raw content of a disk.
 pub fn cells(count: usize) -> String {
     match count {
         0 => t!("Bytes on disk: none").to_string(),
@@ -157,12 +132,10 @@ pub fn cells(count: usize) -> String {
     }
 }
 
-/// The heads of the table of followers.
 pub const FOLLOWERS_HEAD: [Label; 5] =
     [FOLLOWER, label!("nextIndex"), label!("matchIndex"), label!("in flight"), label!("heard")];
 
-/// AppendEntries in flight to a follower.
-#[must_use]
+/// The AppendEntries in flight to a follower.
 pub fn on_the_way(messages: usize, entries: usize) -> String {
     match (messages, entries) {
         (0, _) => "—".to_string(),
@@ -172,27 +145,21 @@ pub fn on_the_way(messages: usize, entries: usize) -> String {
     }
 }
 
-/// When a leader has last heard from a follower.
-#[must_use]
+/// The time since a leader last heard from a follower.
 pub fn heard_before(since: Option<Micros>) -> String {
     since.map_or_else(|| t!("not recently").to_string(), |since| milliseconds(since.0))
 }
 
 /// A value that has just changed.
-#[must_use]
 pub fn was_and_is(was: &str, is: &str) -> String {
     format!("{was} → {is}")
 }
 
-/// What its receiver would do.
+/// Heads what the receiver of a message would do.
 pub const IF_IT_ARRIVED: Label = label!("If it arrived now");
-/// The receiver would not reply to a request.
 pub const NO_ANSWER: Label = label!("No reply.");
-/// The receiver of a reply would learn nothing new from it.
 pub const NOTHING_NEW: Label = label!("Nothing changes: it already knows this.");
 
-/// What a leader would note of a follower that replied to it.
-#[must_use]
 pub fn leader_notes(leader: ServerId, follower: ServerId, matched: Index, next: Index) -> String {
     t!(
         "{leader} sets matchIndex for {follower} to {matched}, and nextIndex to {next}.",
@@ -203,10 +170,9 @@ pub fn leader_notes(leader: ServerId, follower: ServerId, matched: Index, next: 
     )
 }
 
-/// The receiver would have to write first.
 pub const ANSWER_WAITS: Label = label!("The reply is sent once this is on disk.");
 
-/// The table of a server's state.
+/// The accessible name of the table of a server's state.
 pub const FIGURE_2: Label = label!("State as in Figure 2, in memory and on disk");
 
 /// The names of a server's state, as Figure 2 has them.
@@ -221,7 +187,6 @@ pub mod figure2 {
 }
 
 /// A message's fields by the paper's names (Figure 2).
-#[must_use]
 pub fn fields(message: &Message) -> Vec<(&'static str, String)> {
     let mut fields = vec![("term", message.term.to_string())];
     match &message.body {
@@ -275,8 +240,7 @@ fn append_reply(reply: &AppendReply, fields: &mut Vec<(&'static str, String)>) {
     }
 }
 
-/// How far a message has come.
-#[must_use]
+/// When a message in flight arrives or is lost.
 pub fn journey(flight: &InFlight, now: Micros) -> String {
     let Micros(left) = flight.arrives.since(now);
     let whole = milliseconds(flight.arrives.since(flight.sent).0);
@@ -302,8 +266,7 @@ pub fn journey(flight: &InFlight, now: Micros) -> String {
     }
 }
 
-/// What became of a client's read, so far.
-#[must_use]
+/// The status of a client's read.
 pub fn read_so_far(read: &ClientRead) -> String {
     let ClientRead { key, at, result, .. } = read;
     match result {
@@ -321,19 +284,14 @@ pub fn read_so_far(read: &ClientRead) -> String {
     }
 }
 
-/// A message that has arrived.
 pub const ARRIVED: Label = label!("It has arrived.");
-/// A message that was lost.
 pub const LOST: Label = label!("It was lost.");
 
-/// The size of a message.
-#[must_use]
 pub fn bytes(bytes: u32) -> String {
     t!("{bytes} bytes", bytes)
 }
 
-/// A message's title: its kind without its ends.
-#[must_use]
+/// A message's kind, without sender and receiver.
 pub fn message_title(message: &Message) -> &'static str {
     match message.kind() {
         Kind::AppendEntries if message.is_heartbeat() => t!("Heartbeat (AppendEntries)"),
@@ -341,31 +299,22 @@ pub fn message_title(message: &Message) -> &'static str {
     }
 }
 
-/// The ends of a message.
-#[must_use]
 pub fn from_to(from: &str, to: &str) -> String {
     format!("{from} → {to}")
 }
 
 /// The accessible name of a button that does something to a message: `Drop RequestVote from S1 to S2`.
-#[must_use]
 pub fn message_button(label: Label, title: &str, from: &str, to: &str) -> String {
     t!("{label} {title} from {from} to {to}", label, title, from, to)
 }
 
-/// The table of a message's fields.
 pub const FIELDS: Label = label!("Fields");
-/// How long a message is as bytes.
 pub const SIZE: Label = label!("size");
 
-/// A role with its term.
-#[must_use]
 pub fn role_in_term(role: Label, term: Term) -> String {
     t!("{role}, term {term}", role, term)
 }
 
-/// Pairs that are not shown.
-#[must_use]
 pub fn more_pairs(count: usize) -> String {
     t!("and {count} more", count)
 }

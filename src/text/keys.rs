@@ -1,8 +1,7 @@
-//! What the keys do, as the list of `?` says it.
+//! The descriptions in the list of keyboard shortcuts.
 
 use crate::text::Label;
 pub const KEY_PLAY: Label = label!("play or pause");
-/// Full stop, arrow to the right.
 pub const KEY_STEP: Label = label!("go to the next important event");
 pub const KEY_FASTER: Label = label!("faster");
 pub const KEY_SLOWER: Label = label!("slower");
@@ -22,9 +21,6 @@ pub const KEY_DESELECT: Label = label!("close a dialog, or clear the selection")
 pub const KEY_BACK: Label = label!("go back to the important event before");
 pub const KEY_MARK: Label = label!("go to the previous or next mark on the timeline");
 pub const KEY_UNDO: Label = label!("undo the last action");
-/// Control, Shift and Z.
 pub const KEY_REDO: Label = label!("redo it");
-/// Arrows, Home and End, on the timeline.
 pub const KEY_STRIP: Label = label!("on the timeline: previous or next event, beginning, now");
-/// Beside a key: the decision before, and the next.
 pub const KEY_DECISION: Label = label!("show the previous or next decision");

@@ -1,4 +1,4 @@
-//! What the lab's tests have found, and what they say in a terminal.
+//! The lab's tests: their descriptions, why one failed, and the output of `raftglass lab`.
 
 use super::Label;
 use super::units::{decimals, grouped, seconds, truncated};
@@ -8,7 +8,6 @@ use crate::raft::Term;
 use crate::sim::Micros;
 
 /// Why a test has failed, or what it warns of.
-#[must_use]
 pub fn failure(failure: &Failure) -> String {
     match failure {
         Failure::NoLeader => t!("no connected server has become leader within 5 seconds").to_owned(),
@@ -213,21 +212,16 @@ pub const NO_PROGRAM: Label = label!(
 );
 /// `lab --new` with something else than a language.
 pub const NO_LANGUAGE: Label = label!("Name the language: raftglass lab --new python, or --new javascript.");
-/// The npm package's program, and programs to start.
 pub const NO_PROCESSES: Label = label!(
     "The program of the npm package cannot start your servers. Get the one of a release, or run cargo install --path . in a clone \
      of Raftglass."
 );
-/// A failed run in which no server has said anything.
 pub const NO_MESSAGES: Label = label!("the servers sent no messages");
-/// A failed run in which the judge finds nothing.
+/// For a failed run in whose trace no error is found.
 pub const NOTHING_WRONG: Label =
     label!("no message breaks Figure 2 in this run: look at the timers, and at what is applied and when");
-/// Before the last lines of a program.
 pub const PRINTED: Label = label!("its last lines on standard error:");
 
-/// A word that names neither a test nor a part.
-#[must_use]
 pub fn no_test(word: &str) -> String {
     t!(
         "There is no test or part “{word}”. raftglass lab --list names the tests; the parts are elections, agreement and persistence.",
@@ -235,103 +229,74 @@ pub fn no_test(word: &str) -> String {
     )
 }
 
-/// A file that would be overwritten.
-#[must_use]
 pub fn exists(file: &str) -> String {
     t!("{file} exists already. Rename it, or go to another folder.", file)
 }
 
-/// A program to start from is there.
-#[must_use]
 pub fn begun(file: &str, by: &str) -> String {
     t!("{file} has been written. To test it: raftglass lab elections -- {by} {file}", file, by)
 }
 
-/// How far the runs are.
-#[must_use]
 pub fn progress(done: u64, all: u64, failed: u64) -> String {
     t!("{done} of {all} runs, {failed} failed", done, all, failed)
 }
 
-/// What came of all tests.
-#[must_use]
 pub fn passed(passed: usize, all: usize) -> String {
     t!("{passed} of {all} tests passed", passed, all)
 }
 
-/// Tests that a program without a disk is spared.
-#[must_use]
 pub fn left_out(tests: usize) -> String {
     t!("{tests} tests with restarts were left out, because the program has no disk", tests)
 }
 
-/// How often a test has passed.
-#[must_use]
+/// For a test that passed all its runs.
 pub fn runs(runs: u64) -> String {
     t!("{runs} runs", runs)
 }
 
-/// How often a test has failed.
-#[must_use]
 pub fn failed_runs(failed: u64, runs: u64) -> String {
     t!("{failed} of {runs} runs", failed, runs)
 }
 
-/// What a run has taken.
-#[must_use]
 pub fn took(time: Micros, requests: u64) -> String {
     t!("{seconds} s, {requests} requests", seconds = decimals(time.0, 6, 1), requests = grouped(requests))
 }
 
-/// Which run it is, and when it has failed.
-#[must_use]
 pub fn seed_and_time(seed: u64, time: &str) -> String {
     t!("seed {seed}, after {time}", seed, time)
 }
 
-/// Something that is worth a look.
-#[must_use]
 pub fn note(what: &str) -> String {
     t!("note: {what}", what)
 }
 
-/// The first step that breaks Figure 2.
-#[must_use]
 pub fn wrong_step(step: &str) -> String {
     t!("first wrong step: {step}", step)
 }
 
-#[must_use]
 pub fn next_wrong_step(step: &str) -> String {
     t!("also wrong: {step}", step)
 }
 
-/// After a single run that has passed.
-#[must_use]
 pub fn questions_about(trace: &str) -> String {
     t!("questions about this run: raftglass exam --trace {trace}", trace)
 }
 
-/// The command for the same run.
-#[must_use]
 pub fn repeat(command: &str) -> String {
     t!("the same run again: {command}", command)
 }
 
-/// The line that a program was given.
-#[must_use]
+/// The input line that a program failed on.
 pub fn given(time: &str, line: &str) -> String {
     t!("it was given, after {time}: {line}", time, line)
 }
 
-/// The line that it has answered.
-#[must_use]
+/// The program's reply to that line.
 pub fn answer(line: &str) -> String {
     t!("it answered: {line}", line)
 }
 
-/// What a test is about.
-#[must_use]
+/// A test's description; empty for an unknown name.
 pub fn about(test: &str) -> &'static str {
     match test {
         "InitialElection" => t!("a leader is elected, and stays"),
@@ -359,26 +324,19 @@ pub fn about(test: &str) -> &'static str {
     }
 }
 
-/// A program that the system does not start.
-#[must_use]
 pub fn not_started(why: &str) -> String {
     t!("the program cannot be started: {why}", why)
 }
 
-/// How far a run in real time is.
-#[must_use]
 pub fn seconds_of(done: u64, all: u64) -> String {
     t!("{done} of {all} seconds", done, all)
 }
 
-/// What came of a run that is right.
-#[must_use]
 pub fn answered(commands: usize) -> String {
     t!("{commands} commands were answered, as a single store would", commands)
 }
 
-/// Why a run of programs for Maelstrom has failed, if so.
-#[must_use]
+/// Why a run of Maelstrom nodes has failed, if it has.
 pub fn node_run(found: &maelstrom::Outcome) -> Option<String> {
     let nodes = |failure: &NodeFailure| match failure {
         NodeFailure::NotThere(node) => t!("{node} did not answer init within 15 seconds", node = name(*node)),
@@ -400,8 +358,7 @@ pub fn node_run(found: &maelstrom::Outcome) -> Option<String> {
     why.or_else(|| none.map(str::to_owned))
 }
 
-/// The last commands with an answer for a key whose answers no order explains.
-#[must_use]
+/// The last answered commands on a key that is not linearizable.
 pub fn evidence(found: &maelstrom::Outcome) -> Vec<String> {
     const SHOWN: usize = 10;
     let Some(evidence) = &found.evidence else { return Vec::new() };

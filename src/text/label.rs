@@ -1,4 +1,4 @@
-//! A sentence with its place in the catalogues, and the macros that make one.
+//! [`Label`], a translated text, and the macros `label!` and `t!`.
 
 use super::catalogue;
 use super::language::translated;
@@ -6,7 +6,7 @@ use super::placeholders::fill;
 use std::fmt;
 use std::ops::Deref;
 
-/// A sentence, or a word, in all languages: it reads as what it is in the one that is in force.
+/// A sentence or word in all languages. It dereferences to its text in the current one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Label {
     english: &'static str,
@@ -14,19 +14,18 @@ pub struct Label {
 }
 
 impl Label {
-    /// The sentence whose English this is; without a Chinese one the program does not compile. Made by `label!`.
+    /// Called by `label!`. A missing translation is a compile error.
     pub(super) const fn new(english: &'static str) -> Label {
         Label { english, place: catalogue::place(english) }
     }
 
-    /// The sentence in the language that is in force.
-    #[must_use]
+    /// The text in the current language.
     pub fn say(self) -> &'static str {
         translated(self.place).unwrap_or(self.english)
     }
 
-    /// The sentence with values in place of its names, which are those of the English in the order of their first
-    /// appearance. Used by `t!`, which has compared them.
+    /// Fills the placeholders. The values come in the order in which the English first names them;
+    /// `t!` checks that.
     pub(super) fn fill(&self, values: &[&dyn fmt::Display]) -> String {
         fill(self.english, self.say(), values)
     }
@@ -49,13 +48,13 @@ impl fmt::Display for Label {
 /// A [`Label`]: see the module [`text`](crate::text).
 macro_rules! label {
     ($english:literal) => {{
-        // An item, so that it is made while the program is compiled, wherever it stands.
+        // A `const` item forces evaluation at compile time.
         const LABEL: $crate::text::Label = $crate::text::Label::new($english);
         LABEL
     }};
 }
 
-/// A sentence as it is said now: see the module [`text`](crate::text).
+/// A sentence in the current language: see the module [`text`](crate::text).
 macro_rules! t {
     ($english:literal) => {{
         static SENTENCE: $crate::text::Label = label!($english);

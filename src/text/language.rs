@@ -1,10 +1,10 @@
-//! The languages, and the one that is in force.
+//! The languages, and the current one.
 
 use super::catalogue::Catalogue;
 use std::cell::Cell;
 
-/// The languages beside English, a line each: its name here, its tag (BCP 47), what it is called by those who speak it, and
-/// the module of this room that has its catalogue. Gives the lines to another macro.
+/// Passes the languages other than English to another macro, a line each: the variant of [`Language`], the
+/// BCP 47 tag, the native name, and the module with the catalogue.
 macro_rules! translations {
     ($then:ident) => {
         $then! {
@@ -16,10 +16,9 @@ pub(crate) use translations;
 
 macro_rules! languages {
     ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
-        /// A language that everything can be said in.
         #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
         pub enum Language {
-            /// English, which is in the program.
+            /// Needs no catalogue.
             #[default]
             English,
             $(#[doc = concat!("The language of [`", stringify!($module), "`](super::", stringify!($module), ").")] $language,)+
@@ -28,8 +27,7 @@ macro_rules! languages {
         impl Language {
             pub const ALL: [Language; 1 + [$($tag),+].len()] = [Language::English, $(Language::$language),+];
 
-            /// What a document in the language has as its `lang` (BCP 47): `en` or `zh-Hans`.
-            #[must_use]
+            /// For the attribute `lang` (BCP 47): `en` or `zh-Hans`.
             pub const fn tag(self) -> &'static str {
                 match self {
                     Language::English => "en",
@@ -37,8 +35,6 @@ macro_rules! languages {
                 }
             }
 
-            /// What the language is called by those who speak it.
-            #[must_use]
             pub const fn own_name(self) -> &'static str {
                 match self {
                     Language::English => "English",
@@ -46,8 +42,7 @@ macro_rules! languages {
                 }
             }
 
-            /// Its sentences, to be given to [`speak`]. The page fetches them apart.
-            #[must_use]
+            /// The translations, for [`speak`]. The page loads them lazily.
             pub fn catalogue(self) -> Option<Catalogue> {
                 match self {
                     Language::English => None,
@@ -60,8 +55,7 @@ macro_rules! languages {
 translations!(languages);
 
 impl Language {
-    /// The language of such a tag, by its first part: `zh-CN` is Chinese, `en-GB` English.
-    #[must_use]
+    /// Goes by the first part of the tag: `zh-CN` is Chinese, `en-GB` English.
     pub fn of_tag(tag: &str) -> Option<Language> {
         let first = tag.split('-').next()?.to_ascii_lowercase();
         Language::ALL.into_iter().find(|language| language.tag().split('-').next() == Some(&*first))
@@ -69,22 +63,21 @@ impl Language {
 }
 
 thread_local! {
-    // A page has one thread; of tests, each has one of its own.
+    // The page has one thread, and each test has its own.
     static CURRENT: Cell<Option<Catalogue>> = const { Cell::new(None) };
 }
 
-/// Says everything in the language of a catalogue from now on, or in English.
+/// Switches to the language of a catalogue; `None` is English.
 pub fn speak(catalogue: Option<Catalogue>) {
     CURRENT.set(catalogue);
 }
 
-/// The language that is in force.
-#[must_use]
+/// The current language.
 pub fn language() -> Language {
     CURRENT.get().map_or(Language::English, Catalogue::language)
 }
 
-/// What stands at a place of the catalogue that is in force.
+/// The translation at an index of the current catalogue; `None` in English.
 pub(super) fn translated(place: u16) -> Option<&'static str> {
     CURRENT.get()?.sentence(place)
 }

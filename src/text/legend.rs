@@ -1,4 +1,4 @@
-//! The legend: what the signs mean.
+//! The legend of the ring and the logs.
 
 use crate::raft::Index;
 use crate::text::Label;
@@ -8,24 +8,17 @@ pub const LEGEND_TIMER: Label = label!("timer");
 pub const LEGEND_TERM: Label = label!("term");
 pub const LEGEND_MESSAGES: Label = label!("Messages: filled = request, outlined = reply");
 pub const LEGEND_VOTE_REQUEST: Label = label!("RequestVote");
-/// An outlined diamond with a tick.
 pub const LEGEND_VOTE_GRANTED: Label = label!("vote granted");
-/// An outlined diamond with a cross.
 pub const LEGEND_VOTE_REFUSED: Label = label!("vote refused");
 pub const LEGEND_APPEND: Label = label!("AppendEntries");
 pub const LEGEND_HEARTBEAT: Label = label!("heartbeat");
-/// An outlined square with a tick.
 pub const LEGEND_APPENDED: Label = label!("accepted");
-/// An outlined square with a cross.
 pub const LEGEND_APPEND_REFUSED: Label = label!("rejected");
-/// Signs of the logs.
 pub const LEGEND_LOG: Label = label!("Log entries: term and command");
 pub const LEGEND_COMMITTED: Label = label!("known to be committed");
 pub const LEGEND_ON_DISK: Label = label!("on disk");
 pub const LEGEND_IN_MEMORY: Label = label!("in memory");
-/// An entry with a wavy line.
 pub const LEGEND_CONFLICTS: Label = label!("not the leader's entry");
-/// The marks at the entries.
 pub const MARKS: Label = label!("Marks at the entries");
 pub const LEGEND_COMMIT: Label = label!("commitIndex");
 pub const ABOUT_COMMIT: Label = label!("the server knows that entries are committed up to here");
@@ -36,8 +29,7 @@ pub const ABOUT_MATCH: Label = label!("the leader knows that the server has the 
 pub const LEGEND_NEXT: Label = label!("nextIndex");
 pub const ABOUT_NEXT: Label = label!("the leader sends the server entries from here on");
 
-/// A mark where it stands: its name, its index, what it says.
-#[must_use]
+/// The tooltip of a mark at a log entry.
 pub fn mark_at(name: Label, index: Index, about: Label) -> String {
     t!("{name} {index}: {about}", name, index, about)
 }

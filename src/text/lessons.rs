@@ -1,4 +1,4 @@
-//! The lessons: what each is called and shows, and what is said beside one that plays.
+//! The list of lessons, the paths of their scripts, and the texts of a lesson's card.
 
 pub use super::wrong_answers::why_wrong;
 use super::{Label, Language};
@@ -8,24 +8,17 @@ use crate::script::JudgedAnswer;
 /// A part of the course, in the order of the paper; the first three are those of the lab of MIT 6.5840.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
-    /// 3A
     Elections,
-    /// 3B
     Log,
-    /// 3C
     Persistence,
-    /// §8
     Clients,
-    /// What goes wrong most often in a Raft of one's own.
+    /// The most common bugs in implementations.
     Mistakes,
 }
 
 impl Part {
-    /// All of them, in their order.
     pub const ALL: [Part; 5] = [Part::Elections, Part::Log, Part::Persistence, Part::Clients, Part::Mistakes];
 
-    /// What it is called.
-    #[must_use]
     pub fn title(self) -> Label {
         match self {
             Part::Elections => label!("Elections"),
@@ -36,8 +29,7 @@ impl Part {
         }
     }
 
-    /// The part of the lab, if it is about one.
-    #[must_use]
+    /// The matching part of that lab.
     pub fn lab(self) -> Option<&'static str> {
         match self {
             Part::Elections => Some("3A"),
@@ -51,14 +43,12 @@ impl Part {
 /// A lesson. Its script is `www/lessons/NAME.raft`, in Chinese `www/lessons/zh/NAME.raft`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Lesson {
-    /// In files and addresses.
+    /// In file names and URLs.
     pub name: &'static str,
     pub part: Part,
-    /// What it is called.
     pub title: Label,
     /// What to watch for.
     pub about: Label,
-    /// How long it takes, in minutes.
     pub minutes: u8,
     /// The exam questions about it.
     pub questions: Kind,
@@ -66,10 +56,10 @@ pub struct Lesson {
 
 const FOLDER: &str = "lessons/";
 pub(super) const ENDING: &str = ".raft";
-/// The ending in a package for a learning platform: some servers give no files away whose ending they do not know.
+/// The file extension in a SCORM package: some web servers do not serve unknown extensions.
 const PACKED: &str = ".txt";
 
-/// All lessons, in their order: each question can be answered from the lessons before it.
+/// In order: each question can be answered from the lessons before it.
 pub const LESSONS: &[Lesson] = &[
     lesson(
         Part::Elections,
@@ -277,33 +267,27 @@ const fn lesson(
 }
 
 impl Lesson {
-    /// The lesson of this name.
-    #[must_use]
     pub fn named(name: &str) -> Option<&'static Lesson> {
         LESSONS.iter().find(|lesson| lesson.name == name)
     }
 
-    /// The lesson whose script this is.
-    #[must_use]
+    /// The lesson whose English script has this path.
     pub fn at(path: &str) -> Option<&'static Lesson> {
         Lesson::named(name_at(path)?)
     }
 
-    /// Where its script is, in the language that is in force.
-    #[must_use]
+    /// The path of its script in the current language.
     pub fn path(&self) -> String {
         translated(FOLDER, self.name)
     }
 
-    /// The one after it.
-    #[must_use]
     pub fn next(&self) -> Option<&'static Lesson> {
         let place = LESSONS.iter().position(|lesson| lesson == self)?;
         LESSONS.get(place + 1)
     }
 }
 
-/// Where the script of this name is in a folder, in the language that is in force.
+/// The path of a script in the current language.
 pub(super) fn translated(folder: &str, name: &str) -> String {
     let language = match super::language() {
         Language::English => "",
@@ -312,15 +296,14 @@ pub(super) fn translated(folder: &str, name: &str) -> String {
     format!("{folder}{language}{name}{ENDING}")
 }
 
-/// The name of the English script at an address in a folder.
+/// The name of the English script with this path, if it is in the folder.
 pub(super) fn name_in<'a>(folder: &str, address: &'a str) -> Option<&'a str> {
     let file = address.strip_prefix(folder)?;
     file.strip_suffix(ENDING).or_else(|| file.strip_suffix(PACKED))
 }
 
-/// Where a package for a learning platform has the script that the page has at `path`: `lessons/figure-8-zh.txt`. Open edX finds
-/// a file by its last name only, so that is different in each language.
-#[must_use]
+/// The path of a script in a SCORM package: `lessons/figure-8-zh.txt`. Open edX finds a file by its base name
+/// only, so that differs between languages.
 pub fn packed(path: &str) -> String {
     let path = path.strip_suffix(ENDING).unwrap_or(path);
     match path.split_once("/zh/") {
@@ -329,29 +312,24 @@ pub fn packed(path: &str) -> String {
     }
 }
 
-/// Whether the address of a script is one in such a package.
-#[must_use]
+/// Whether a script's path is one that [`packed`] makes.
 pub fn is_packed(address: &str) -> bool {
     address.ends_with(PACKED) && (name_at(address).is_some() || super::challenges::name_at(address).is_some())
 }
 
-/// Where the English script of a lesson is that has this name.
-#[must_use]
+/// The path of a lesson's English script.
 pub fn address_of(name: &str) -> String {
     format!("{FOLDER}{name}{ENDING}")
 }
 
-/// The name of the lesson whose English script is there.
-#[must_use]
+/// The inverse of [`address_of`].
 pub fn name_at(address: &str) -> Option<&str> {
     name_in(FOLDER, address)
 }
 
-/// The part of the list with the lessons.
 pub const LESSONS_TITLE: Label = label!("Lessons");
 
-/// The names that addresses have for them, such as `Lessons: first-election, split-vote`.
-#[must_use]
+/// The title and all names: `Lessons: first-election, split-vote`.
 pub fn names() -> String {
     names_of(LESSONS_TITLE, LESSONS.iter().map(|lesson| lesson.name))
 }
@@ -360,78 +338,54 @@ pub(super) fn names_of(title: Label, names: impl Iterator<Item = &'static str>) 
     format!("{title}: {}", names.collect::<Vec<_>>().join(", "))
 }
 
-/// Opens the list of lessons.
 pub const LEARN: Label = label!("Learn");
-/// What it is for.
 pub const LEARN_ABOUT: Label =
     label!("Each lesson runs on a real cluster and asks you before something decisive happens.");
-/// To the step before.
 pub const BACK: Label = super::first_minute::BACK;
-/// The reader of a script has changed the run.
 pub const STRAYED: Label = label!("You have changed this run. The script will continue from where it was.");
-/// Makes the run again as the script has left it.
 pub const RETURN: Label = label!("Return to this step");
-/// Ends a lesson or another script.
 pub const LEAVE: Label = label!("Leave");
-/// A lesson is at its end.
+/// After a lesson's last step.
 pub const END: Label =
     label!("All servers are running again, with the usual timers. You can change anything.");
-/// Back to the list.
 pub const ALL_LESSONS: Label = label!("All lessons");
-#[must_use]
 pub fn next_lesson(lesson: &Lesson) -> String {
     t!("Next lesson: {title}", title = lesson.title)
 }
 
-/// Asks the exam questions about a lesson.
 pub const EXAM_QUESTIONS: Label = label!("Exam questions");
 
-/// How long a lesson takes.
-#[must_use]
 pub fn minutes(lesson: &Lesson) -> String {
     t!("{minutes} min", minutes = lesson.minutes)
 }
 
-/// Where a lesson was left.
-#[must_use]
 pub fn continue_at(step: usize) -> String {
     t!("Continue at step {step}", step)
 }
 
-/// How many questions of a lesson were answered correctly.
-#[must_use]
 pub fn questions_right(points: usize, of: usize) -> String {
     t!("{points} of {of} questions answered correctly", points, of)
 }
 
-/// Shows the code of what was reached.
 pub const RESULT_CODE: Label = label!("Result code");
-/// What it is for.
 pub const RESULT_CODE_ABOUT: Label = label!("Copy this code if your teacher asks for your result.");
 pub const LINK_IS_CUT: Label = label!(
     "The end of this link is missing, so some of your progress has not arrived. Copy the whole link, and open it again."
 );
-/// Leads to a link with what was done.
 pub const TAKE_ALONG: Label = label!("Continue on another device");
-/// What it is for.
 pub const TAKE_ALONG_ABOUT: Label = label!(
     "Open this link in another browser to continue there. Progress that is already saved there is kept."
 );
-/// How many are done.
-#[must_use]
 pub fn done_of(done: usize, all: usize) -> String {
     t!("{done} of {all} done", done, all)
 }
 
-/// What somebody has answered, while the run goes on to show what happens.
-#[must_use]
+/// Shown while the run plays on to the right answer.
 pub fn guessed(answer: &str) -> String {
     t!("Your answer: {answer}", answer)
 }
 
-/// Why a wrong answer is wrong.
 #[deprecated = "called `why_wrong`"]
-#[must_use]
 pub fn needed(answer: &JudgedAnswer) -> String {
     why_wrong(answer)
 }

@@ -1,4 +1,4 @@
-//! Reasons that come of comparing two logs: who gets a vote, what a follower appends, which log cannot exist.
+//! Explanations that compare two logs: who gets a vote, what a follower appends, which log cannot exist.
 
 use super::practice::terms;
 use super::votes::vote;

@@ -10,8 +10,7 @@ use crate::practice::{
 };
 use crate::raft::{Body, EntryId, ServerId, ServerSet, Term};
 
-/// The reason of each option, in their order; none where a number is asked for.
-#[must_use]
+/// One for each option, in their order; none where a number is asked for.
 pub fn reasons(question: &Question) -> Vec<String> {
     let course = question.course();
     let why = |claim: &Claim, right: bool| {

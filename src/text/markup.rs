@@ -1,7 +1,6 @@
-//! Texts in HTML and SVG.
+//! Escaping for HTML and SVG.
 
-/// A text as it stands between tags or quotes.
-#[must_use]
+/// Safe between tags and in double quotes.
 pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

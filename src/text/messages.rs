@@ -1,9 +1,8 @@
-//! Messages: their names and fields as the paper has them.
+//! The names of Raft's messages.
 
 use crate::raft::{Kind, Message};
 
-/// What a message is called on the page: the paper's name, a heartbeat by its own.
-#[must_use]
+/// The paper's name, with a note if it is a heartbeat.
 pub fn message_kind(message: &Message) -> &'static str {
     match message.kind() {
         Kind::AppendEntries if message.is_heartbeat() => t!("AppendEntries (heartbeat)"),
@@ -11,8 +10,7 @@ pub fn message_kind(message: &Message) -> &'static str {
     }
 }
 
-/// What a message is, for those who do not see it.
-#[must_use]
+/// The accessible name of a message.
 pub fn message_name(message: &Message) -> String {
     let Message { from, to, term, .. } = message;
     t!("{kind} from {from} to {to}, term {term}", kind = message_kind(message), from, to, term)

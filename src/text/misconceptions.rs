@@ -1,10 +1,8 @@
-//! What somebody has overlooked who answers an exam question wrongly.
+//! The feedback on a wrong answer to an exam question, for each misconception.
 
 use super::Label;
 use crate::practice::Misconception;
 
-/// What somebody has overlooked who answers as this misconception does.
-#[must_use]
 pub fn misconception(misconception: Misconception) -> Label {
     match misconception {
         Misconception::LongerLog => label!(

@@ -1,49 +1,37 @@
-//! What the search says: what lines and words do, and what the page can do besides.
+//! The command palette with its suggestions and page commands; also context menus, first things to try, and presenter mode.
 
 use crate::raft::ServerId;
 use crate::text::{Label, Language};
 
-/// The search, and the button that opens it.
 pub const PALETTE: Label = label!("Search");
 pub const KEY_PALETTE: Label = label!("search: answers to questions, and everything that can be done");
-/// What the button does.
 pub const PALETTE_ABOUT: Label = label!("Search for answers and commands (Ctrl K)");
+/// The accessible name of the input field.
 pub const PALETTE_LINE: Label = label!("Question or command");
-/// What stands in the empty line.
+/// Its placeholder.
 pub const PALETTE_HINT: Label = label!("Ask about Raft, or type a command");
-/// The list under the line.
 pub const PALETTE_LIST: Label = label!("Suggestions");
-/// A line that can be run.
 pub const PALETTE_WHOLE: Label = label!("Press Enter to run this line.");
-/// A line that is not whole.
 pub const PALETTE_MORE: Label = label!("Press Enter for the selected line.");
 pub const PALETTE_EMPTY: Label =
     label!("For example “why an odd number of servers” or “crash S1”. Arrow up shows earlier commands.");
-/// What a line expected is so.
+/// The result of an `expect` line that is met.
 pub const LINE_HOLDS: Label = label!("Yes, this is true.");
-/// A line that only scripts have.
 pub const LINE_SAYS_NOTHING: Label = label!("This line only works in a script.");
 
-/// A line that failed, in the run that goes on.
-#[must_use]
 pub fn line_failed(line: &str, why: &str) -> String {
     t!("{line}: {why}", line, why)
 }
 
-/// Where in the palette's line a mistake is.
-#[must_use]
 pub fn in_column(column: usize, mistake: &str) -> String {
     t!("Column {column}: {mistake}", column, mistake)
 }
 
-/// Neither a line nor a name fits what was typed.
-#[must_use]
 pub fn nothing_found(line: &str) -> String {
     t!("Nothing found for “{line}”. Learn has lessons and short answers.", line)
 }
 
-/// What a line does that begins with this word; empty for a word that none begins with.
-#[must_use]
+/// The description of a script command; empty for any other word.
 pub fn command_explained(word: &str) -> &'static str {
     match word {
         "elect" => t!("let a server start elections until it leads"),
@@ -84,8 +72,6 @@ pub fn command_explained(word: &str) -> &'static str {
 
 const RULE: Label = label!("a rule of the paper");
 
-/// What a setting is.
-#[must_use]
 pub fn setting_explained(name: &str) -> &'static str {
     match name {
         "engine" => t!("engine version"),
@@ -114,8 +100,7 @@ pub fn setting_explained(name: &str) -> &'static str {
     }
 }
 
-/// What a word within a line means; empty where it says it itself.
-#[must_use]
+/// The description of a word within a line; empty if it needs none.
 pub fn word_explained(word: &str) -> &'static str {
     match word {
         "within" => t!("time limit"),
@@ -154,15 +139,11 @@ pub fn word_explained(word: &str) -> &'static str {
     }
 }
 
-/// A server in the list.
+/// Describes a suggestion, like the next two.
 pub const A_SERVER: Label = label!("server");
-/// A message in the list.
 pub const ON_ITS_WAY: Label = label!("in flight");
-/// A value in the list.
 pub const FOR_EXAMPLE: Label = label!("for example");
 
-/// The page's command that changes its language.
-#[must_use]
 pub fn speak_in(language: Language) -> String {
     t!("Language: {name}", name = language.own_name())
 }
@@ -179,12 +160,10 @@ pub mod page_commands {
     pub const MARK_BEFORE: Label = label!("Previous mark on the timeline");
     pub const NOW: Label = label!("Back to now");
     pub const FASTER: Label = label!("Faster");
-    /// The speed before.
     pub const SLOWER: Label = label!("Slower");
     pub const UNDO: Label = label!("Undo the last action");
     pub const REDO: Label = label!("Redo");
     pub const BRANCHES: Label = label!("Times and branches of the run");
-    /// Looks into the leader.
     pub const LEADER: Label = label!("Show the leader's details");
     pub const PARTITION: Label = label!("Partition: draw a line between servers");
     pub const HEAL: Label = label!("Heal the network");
@@ -192,57 +171,46 @@ pub mod page_commands {
     pub const SHARE: Label = label!("Share this run");
     pub const LIGHT: Label = label!("Theme: light");
     pub const DARK: Label = label!("Theme: dark");
-    /// Either of the two.
     pub const AUTO: Label = label!("Theme: system setting");
-    /// Names of an earlier version, for [`speak_in`](super::speak_in).
+    /// Names of an earlier release; new code uses [`speak_in`](super::speak_in).
     pub use crate::text::embedding::{LANGUAGE as CHINESE, LANGUAGE as ENGLISH};
     pub const PANELS: Label = label!("Arrange the panels");
     pub const COMMAND_LINE: Label = label!("Go to the command field");
     pub const KEYS: Label = label!("Keyboard shortcuts");
 }
 
-/// Brings a panel to the front.
-#[must_use]
 pub fn show_panel(panel: &str) -> String {
     t!("Show {panel}", panel)
 }
 
-/// A server and its role, over its menu.
-#[must_use]
+/// The heading of a server's context menu.
 pub fn in_role(server: ServerId, role: &str) -> String {
     t!("{server}, {role}", server, role)
 }
 
-/// A message, over its menu.
-#[must_use]
+/// The heading of a message's context menu.
 pub fn message(kind: &str, from: &str, to: &str) -> String {
     t!("{kind}, {from} → {to}", kind, from, to)
 }
 
-/// An entry of a log, over its menu.
-#[must_use]
+/// The heading of a log entry's context menu.
 pub fn entry_of(server: ServerId, index: u64, term: u64) -> String {
     t!("{server}, entry {index} of term {term}", server, index, term)
 }
 
-/// Shows the server in the inspector.
 pub const LOOK_INTO: Label = label!("Show the server's details");
-/// The entry's command goes to the leader once more.
 pub const PROPOSE_AGAIN: Label = label!("Send the command again");
-/// The key for menus.
 pub const KEY_MENU: Label = label!("menu of the focused server or message; also right-click or long press");
 
-/// What a theme can be.
+/// What `theme` may be.
 pub const FITS_THEME: Label = label!("light, dark or auto");
 
-/// The invitation to a first visit, and what brings it back.
 pub const FIRST_THINGS: Label = label!("First things to try");
 pub const SEND_A_COMMAND: Label = label!("Send set x 5");
 pub const WATCH_COMMAND: Label = label!(
     "The leader appends it to its log and copies it to the others. Once a majority has it on disk, it is \
      committed, and its box is filled in."
 );
-/// The end of a leader.
 pub const CRASH_THE_LEADER: Label = label!("Crash the leader");
 pub const WATCH_CRASH: Label = label!(
     "Its heartbeats stop. The server whose timer (the arc) runs out first asks for votes, and usually \
@@ -253,37 +221,30 @@ pub const WATCH_CUT: Label = label!(
     "The old leader is left in a minority and can no longer commit. The majority elects a new leader in a \
      higher term. “Heal” reconnects them."
 );
+/// Marks one of the first things to try.
 pub const TRIED: Label = label!("done");
 pub const ALL_TRIED: Label =
     label!("Lessons, challenges and exam questions are under Learn. Ctrl K finds everything else.");
 
 pub const PRESENTER: Label = label!("Presenter mode");
-/// On to the next thing worth telling.
 pub const PRESENT_NEXT: Label = label!("Next step");
-/// It is on its way there.
 pub const PRESENT_STOP: Label = label!("Stop here");
-/// Back to the one before.
 pub const PRESENT_BACK: Label = label!("Previous step");
-/// All of the screen.
 pub const FULL_SCREEN: Label = label!("Full screen");
 pub const LEAVE_PRESENTER: Label = label!("Exit presenter mode");
-/// Nothing more came for a while.
 pub const NOTHING_TO_TELL: Label = label!("Nothing important happens for a while.");
-/// The key for it.
 pub const KEY_PRESENTER: Label = label!("presenter mode: large type, few controls");
-/// The keys of it.
 pub const KEY_PRESENT: Label = label!(
     "in presenter mode, also with a remote control: next step, previous step, blank screen, full screen, \
      exit"
 );
 
-/// The seed, in presenter mode.
-#[must_use]
+/// In presenter mode.
 pub fn seed(seed: u64) -> String {
     t!("seed {seed}", seed)
 }
 
-/// The keys of the palette, at its foot.
+/// The palette's footer.
 pub const PALETTE_KEYS: [(&str, Label); 4] = [
     ("↑↓", label!("choose")),
     ("Tab", label!("complete")),

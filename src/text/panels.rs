@@ -1,63 +1,44 @@
-//! The parts of the page that can be hidden and moved.
+//! The name and description of each panel, and the dialog that arranges them.
 
 use super::Label;
 
 pub const PANEL_DETAILS: Label = label!("Details");
-/// What it is for.
 pub const PANEL_DETAILS_ABOUT: Label =
     label!("The selected server or message, the latest events, and the legend");
 pub const PANEL_EVENTS: Label = label!("Events");
-/// What it is for.
 pub const PANEL_EVENTS_ABOUT: Label = label!("All events, with the reason for each decision");
 pub const PANEL_CLIENTS: Label = label!("Clients");
-/// What it is for.
 pub const PANEL_CLIENTS_ABOUT: Label = label!("Client requests, and the data that the servers store");
 pub const PANEL_NETWORK: Label = label!("Network");
-/// What it is for.
 pub const PANEL_NETWORK_ABOUT: Label =
     label!("Cut or slow links, partition the network, change settings, cause random faults");
 pub const PANEL_SCRIPT: Label = label!("Script");
-/// What it is for.
 pub const PANEL_SCRIPT_ABOUT: Label =
     label!("Lessons to watch, scripts to write, and what was done in this run");
 pub const PANEL_PROMISES: Label = label!("Safety");
-/// What it is for.
 pub const PANEL_PROMISES_ABOUT: Label = label!("Raft's safety properties, checked after every event");
 pub const PANEL_LOGS: Label = label!("Logs");
-/// What it is for.
 pub const PANEL_LOGS_ABOUT: Label = label!("The logs of all servers, aligned by index");
 pub const PANEL_DIAGRAM: Label = label!("Diagram");
-/// What it is for.
 pub const PANEL_DIAGRAM_ABOUT: Label = label!("Space-time diagram of servers and messages");
 pub const PANEL_RULES: Label = label!("Rules");
-/// What it is for.
 pub const PANEL_RULES_ABOUT: Label =
     label!("Write the rules of Figure 2, and find a run that breaks your Raft");
-/// The panels of the side, as a group.
+/// The accessible name of a dock, like the next one.
 pub const DOCK_SIDE: Label = label!("Panels beside the cluster");
-/// The panels of the bottom, as a group.
 pub const DOCK_BOTTOM: Label = label!("Panels below the cluster");
-/// The edge between the cluster and the panels beside it.
+/// The accessible name of a dock's resize handle, like the next one.
 pub const DOCK_WIDTH: Label = label!("Width of the panels beside the cluster");
-/// The edge between the cluster and the panels below it.
 pub const DOCK_HEIGHT: Label = label!("Height of the panels below the cluster");
-/// What can be done at such an edge.
 pub const DOCK_SIZE_ABOUT: Label =
     label!("Drag, or use the arrow keys. Double-click or press Enter to reset.");
-/// Opens the choice of panels, and its title.
 pub const PANELS: Label = label!("Panels");
-/// What it is for.
 pub const PANELS_ABOUT: Label = label!(
     "Show each panel at the side or at the bottom, or hide it. Your choice is saved in this browser and in \
      links to the run."
 );
-/// The panel stands beside the cluster.
 pub const PLACE_SIDE: Label = label!("Side");
-/// The panel stands below the cluster.
 pub const PLACE_BOTTOM: Label = label!("Bottom");
-/// The panel is not shown.
 pub const PLACE_HIDDEN: Label = label!("Hidden");
-/// Every panel stands where it stands at a first visit.
 pub const PANELS_RESET: Label = label!("Reset");
-/// Closes what needs no decision.
 pub const DONE: Label = label!("Done");

@@ -1,4 +1,4 @@
-//! Names in braces: reading them, replacing them, and comparing those of two sentences while the program is compiled.
+//! Placeholders, the `{name}`s in a sentence: filling them in, and checking them at compile time.
 
 use std::fmt::{Display, Write as _};
 
@@ -39,7 +39,7 @@ pub(super) fn fill(english: &str, sentence: &str, values: &[&dyn Display]) -> St
     filled
 }
 
-/// Stops the compiler unless these are the names of the sentence, in the order of their first appearance.
+/// A compile error unless these are the sentence's placeholders, in the order of their first appearance.
 pub(super) const fn assert_names(sentence: &str, names: &[&str]) {
     let text = sentence.as_bytes();
     let (mut at, mut known) = (0, 0);
@@ -130,7 +130,7 @@ mod tests {
         assert_eq!(fill(english, english, &values), "S1 sends it to 2; 2 waits for S1.");
         assert_eq!(fill(english, "{to} ← {kind} ← {server}", &values), "2 ← it ← S1");
         assert_eq!(fill("no names", "没有名字", &[]), "没有名字");
-        // What is in a value is not looked at.
+        // Braces in a value are not placeholders.
         assert_eq!(fill("{a}{b}", "{a}{b}", &[&"{b}", &"{a}"]), "{b}{a}");
     }
 

@@ -1,4 +1,4 @@
-//! Exam questions in words: what is asked, and what can be answered.
+//! The wording of exam questions and of their options.
 
 pub use super::assumptions::assumed;
 use super::log_comparisons::gaps;
@@ -15,14 +15,12 @@ use crate::raft::{Body, EntryId, Message, ServerSet, Term};
 use crate::script::{Condition, Fact, Line, LogEntry, ServerSelector, Step, Wait};
 use crate::sim::Action;
 
-/// The reason, whatever was answered: the name of an earlier release. [`reasons`] has that of each option.
-#[must_use]
+/// The name of an earlier release for [`reason`]. [`reasons`] has the reason of each option.
 pub fn reason_for(question: &Question, _: &Answer) -> Sentence {
     reason(question)
 }
 
-/// What a kind of question is about.
-#[must_use]
+/// The title of a kind of question.
 pub fn kind(kind: Kind) -> Label {
     match kind {
         Kind::Elected => label!("Who can be elected?"),
@@ -39,8 +37,6 @@ pub fn kind(kind: Kind) -> Label {
     }
 }
 
-/// How hard a question is.
-#[must_use]
 pub fn level(level: Level) -> Label {
     match level {
         Level::Easy => label!("Easy"),
@@ -49,7 +45,7 @@ pub fn level(level: Level) -> Label {
     }
 }
 
-#[must_use]
+/// The question itself.
 pub fn asked(question: &Question) -> String {
     if let Some(number) = question.name.study() {
         return study::asked(number).to_owned();
@@ -118,10 +114,9 @@ pub fn asked(question: &Question) -> String {
     }
 }
 
-/// What has happened, step by step.
-#[must_use]
+/// One sentence for each step.
 pub fn story(question: &Question) -> Vec<String> {
-    question.story.iter().map(happens).collect()
+    question.story.iter().map(story_step).collect()
 }
 
 fn story_step(event: &Happens) -> String {
@@ -201,8 +196,7 @@ pub(crate) fn cluster_size(question: &Question) -> Option<u8> {
     })
 }
 
-/// What an option says.
-#[must_use]
+/// The text of an option.
 pub fn claim(claim: &Claim) -> String {
     match claim {
         Claim::Server(server) => server.to_string(),
@@ -222,7 +216,6 @@ pub fn claim(claim: &Claim) -> String {
 }
 
 /// What the run shows in the end, where no option says it.
-#[must_use]
 pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
     let lines = question.watch(answer).lines;
     let proposes = lines.iter().rev().find_map(|line| match line {
@@ -258,7 +251,6 @@ pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
     }
 }
 
-/// An entry by its place and term.
 pub(crate) fn entry(entry: EntryId) -> String {
     t!("entry {index}, from term {term}", index = entry.index, term = entry.term)
 }
@@ -304,12 +296,11 @@ fn log_of(log: &[Term]) -> String {
 }
 
 /// A log as the terms of its entries: `1 1 2`.
-#[must_use]
 pub fn terms(log: &[Term]) -> String {
     log.iter().map(Term::to_string).collect::<Vec<_>>().join(" ")
 }
 
-/// Sentences one after the other, as the language that is in force has them.
+/// Joins sentences: with a space in English, without one in Chinese.
 pub(crate) fn sentences(sentences: impl IntoIterator<Item = String>) -> String {
     let space = if super::language() == super::Language::English { " " } else { "" };
     sentences.into_iter().collect::<Vec<_>>().join(space)

@@ -1,4 +1,4 @@
-//! What is wrong and what to do: the URL, the browser's storage, disks.
+//! Notices and error messages about URL parameters, the browser's storage, other tabs and saved runs.
 
 use super::errors::{line_error, replay_error, setup_error};
 use super::servers::{LISTED, server_list};
@@ -7,8 +7,6 @@ use crate::run::{HeaderError, HeaderLine, Unreadable};
 use crate::sim::{Micros, SetupError};
 use crate::text::Label;
 
-/// What the URL has and the page does not know.
-#[must_use]
 pub fn unknown_parameter(name: &str, known: &[&str]) -> String {
     t!(
         "The address has an unknown parameter “{name}”. Known parameters: {known}.",
@@ -17,44 +15,33 @@ pub fn unknown_parameter(name: &str, known: &[&str]) -> String {
     )
 }
 
-/// A parameter that stands in the URL twice.
-#[must_use]
 pub fn repeated_parameter(name: &str) -> String {
     t!("The address has “{name}” more than once. The first one is used.", name)
 }
 
-/// A parameter with a value that cannot be used.
-#[must_use]
 pub fn bad_parameter(name: &str, value: &str, fits: &str) -> String {
     t!("{name}={value} in the address was ignored: {fits}.", name, value, fits)
 }
 
-/// The same for a call of a host page.
-#[must_use]
+/// [`bad_parameter`] for a call of a host page.
 pub fn bad_value(name: &str, value: &str, fits: &str) -> String {
     t!("{name}={value} was ignored: {fits}.", name, value, fits)
 }
 
-/// What says the same as something else, which counts.
-#[must_use]
 pub fn beside_parameter(name: &str, with: &str) -> String {
     t!("“{name}” in the address was ignored, because “{with}” already sets it.", name, with)
 }
 
-/// What is kept without a name.
-#[must_use]
 pub fn needs_id(persist: &str) -> String {
     t!("The run is not saved: persist={persist} in the address also needs an id=….", persist)
 }
 
 /// What `servers` may be.
-#[must_use]
 pub fn fits_servers(max: u8) -> String {
     t!("there can be 1 to {max} servers", max)
 }
 
 /// What `seed` may be.
-#[must_use]
 pub fn fits_seed(max: u64) -> String {
     t!("a seed is a whole number from 0 to {max}", max)
 }
@@ -63,7 +50,6 @@ pub fn fits_seed(max: u64) -> String {
 pub const FITS_SCRIPT: Label = label!("it must be a script, or the address of one");
 
 /// What `at` may be.
-#[must_use]
 pub fn fits_at(max: Micros) -> String {
     t!(
         "a time is in milliseconds from 0 to {max}, such as 1500 or 1500.25, or “end” for the end of a \
@@ -73,7 +59,6 @@ pub fn fits_at(max: Micros) -> String {
 }
 
 /// What `hide` may be.
-#[must_use]
 pub fn fits_hide(known: &[&str]) -> String {
     t!("it must be a list of parts of the page, with commas: {known}", known = known.join(LISTED.say()))
 }
@@ -93,12 +78,10 @@ pub const FITS_SWITCH: Label = label!("it has no value, or 1 or 0");
 /// What `lang` may be.
 pub const FITS_LANGUAGE: Label = label!("a language is a tag like en or zh");
 
-/// When a language did not arrive.
 pub const LANGUAGE_NOT_FETCHED: Label =
     label!("The language could not be loaded. Check your connection and try again.");
 
 /// What `panels` may be.
-#[must_use]
 pub fn fits_panels(known: &[&str]) -> String {
     t!(
         "it must list the panels at the side, a semicolon, and the panels at the bottom, with a star after \
@@ -109,16 +92,13 @@ pub fn fits_panels(known: &[&str]) -> String {
 
 // How a run was opened.
 
-/// While a long record is replayed.
 pub const OPENING: Label = label!("Replaying the run…");
 
-/// The run goes on.
+/// After a reload.
 pub const RESUMED: Label = label!(
     "Welcome back. All running servers restarted from their disks, as saved in this browser. They lost their memory, including commitIndex, and have to learn again what is committed."
 );
 
-/// The run goes on with other disks.
-#[must_use]
 pub fn resumed_changed(cells: &[(ServerId, String)]) -> String {
     let named: Vec<String> = cells.iter().take(4).map(|(server, cell)| format!("{server}/{cell}")).collect();
     let more = if cells.len() > named.len() { t!(" and more") } else { "" };
@@ -130,17 +110,14 @@ pub fn resumed_changed(cells: &[(ServerId, String)]) -> String {
     )
 }
 
-/// A copy goes on.
 pub const COPIED: Label =
     label!("This is a copy of the run in the other tab. Changes in one do not affect the other.");
 
-/// New record, old disks.
 pub const FROM_DISKS: Label =
     label!("This run starts with the disks of the run that could not be read. That run is unchanged.");
 
 // The browser's storage.
 
-/// Storage that may not be used.
 pub const STORAGE_BLOCKED: Label = label!(
     "This browser does not let the page save anything (a private window, or a frame without its own \
      storage). Everything works, but a reload starts a new run."
@@ -149,11 +126,8 @@ pub const STORAGE_BLOCKED: Label = label!(
 pub const STORAGE_FULL: Label =
     label!("This browser’s storage is full, so the run is no longer saved. Delete old runs to make space.");
 
-/// A run that is not deleted.
 pub const NOT_DELETED: Label = label!("The run was not deleted: it is open in another tab.");
 
-/// Disks that servers refuse.
-#[must_use]
 pub fn refused_disks(servers: ServerSet) -> String {
     t!(
         "{servers} cannot start: the disk is damaged. Click a stopped server to see why, and to repair or \
@@ -162,50 +136,36 @@ pub fn refused_disks(servers: ServerSet) -> String {
     )
 }
 
-#[must_use]
 pub fn storage_failed(said: &str) -> String {
     t!("This browser’s storage does not work ({said}). The run continues, but is no longer saved.", said)
 }
 
-/// A disk cannot be freed.
 pub const STILL_FULL: Label = label!("This browser’s storage is still full. Delete old runs to make space.");
 
-/// Another tab writes the run.
 pub const TAKEN_OVER: Label =
     label!("Another tab has taken over this run. It continues here, but is no longer saved.");
 
-/// A view of another tab's run.
 pub const VIEW: Label = label!("This shows the run of the other tab up to now. It is not saved here.");
 
-/// Another tab has the run open.
 pub const ELSEWHERE_TITLE: Label = label!("This run is open in another tab");
-/// What to do about it.
 pub const ELSEWHERE: Label = label!(
     "Continue in the other tab, or open a copy here. When you close the other tab, the run continues here."
 );
 pub const OPEN_COPY: Label = label!("Open a copy");
 pub const OPEN_VIEW: Label = label!("View without saving");
 
-/// A run that makes no sense.
 pub const UNREADABLE_TITLE: Label = label!("The saved run cannot be read");
-/// What to do about it.
 pub const UNREADABLE: Label = label!("Nothing was changed. Start a run from its disks, or a new run.");
-/// The title when a part of the page did not arrive.
 pub const NOT_FETCHED_TITLE: Label = label!("This run could not be opened");
 pub const LATER_NOT_FETCHED: Label =
     label!("This part of the page could not be loaded. Check your connection and try again.");
-/// When a part did not arrive because the host has other ones.
 pub const OUTDATED: Label =
     label!("There is a newer version of this page. Reload to get it; the run is kept.");
-/// What can be done then.
 pub const RELOAD: Label = label!("Reload");
-/// What can be done where it may arrive yet.
 pub const TRY_AGAIN: Label = label!("Try again");
-/// Begin with its disks.
 pub const OPEN_DISKS: Label = label!("Start from its disks");
 
-/// Why a run cannot be read.
-#[must_use]
+/// Why a saved run cannot be read.
 pub fn unreadable(why: &Unreadable) -> String {
     match why {
         Unreadable::NoHeader => t!("Its header is missing.").to_string(),
@@ -261,11 +221,8 @@ fn header_line(line: &HeaderLine) -> String {
     example.to_owned()
 }
 
-/// A cluster that cannot be.
 pub const IMPOSSIBLE_TITLE: Label = label!("This cluster is not possible");
 
-/// Why there is none.
-#[must_use]
 pub fn impossible(error: &SetupError) -> String {
     t!("The settings are not valid: {error}.", error = setup_error(error))
 }

@@ -1,4 +1,4 @@
-//! Raft's safety properties, each as a sentence.
+//! The panel “Safety”: Raft's safety properties (invariants), and the banner of a violation.
 
 use super::servers::LISTED;
 use super::units::seconds;
@@ -7,23 +7,16 @@ use crate::script;
 use crate::sim::{Invariant, Setup, Violation};
 use crate::text::Label;
 
-/// The title of the tab.
 pub const PROMISES_TITLE: Label = label!("Safety properties");
-/// What the tab is about.
 pub const PROMISES_ABOUT: Label = label!("Checked after every event, on every server and its disk.");
-/// Leads to the rules of the paper, which can be changed.
 pub const TO_THE_RULES: Label = label!("Change a rule");
-/// Shown instead of the count when a run cannot be checked.
 pub const UNCHECKED: Label = label!("Not checked: this run cannot be replayed exactly.");
-/// The heading above violated properties.
 pub const BROKEN: Label = label!("Violated");
-/// The state of a property that holds.
 pub const HOLDS: Label = label!("holds");
 
-/// Properties that belong together.
+/// A group of properties under one heading.
 #[derive(Clone, Copy, Debug)]
 pub struct Family {
-    /// What they are about.
     pub title: Label,
     pub promises: &'static [Invariant],
 }
@@ -101,7 +94,6 @@ pub const FAMILIES: &[Family] = &[
 ];
 
 /// A property as a sentence, and its place in the paper.
-#[must_use]
 pub fn promise(invariant: Invariant) -> (&'static str, &'static str) {
     match invariant {
         Invariant::ElectionSafety => (t!("At most one leader is elected in a term."), t!("Figure 3, §5.2")),
@@ -201,8 +193,6 @@ pub fn promise(invariant: Invariant) -> (&'static str, &'static str) {
     }
 }
 
-/// How many properties hold.
-#[must_use]
 pub fn promises_hold(broken: usize, all: usize) -> String {
     match broken {
         0 => t!("All {all} hold.", all),
@@ -211,32 +201,24 @@ pub fn promises_hold(broken: usize, all: usize) -> String {
     }
 }
 
-/// When a property was first violated, and how often.
-#[must_use]
 pub fn broken_at(first: &Violation, times: usize) -> String {
     let more = if times > 1 { t!(", {times} times in all", times) } else { String::new() };
     t!("violated at event {event}, {at}{more}", event = first.event, at = seconds(first.at.0), more)
 }
 
-/// The title over a violation that has stopped the run.
-#[must_use]
+/// The title of the banner.
 pub fn stopped_by(violation: &Violation) -> String {
     t!("Stopped at event {event}, {at}", event = violation.event, at = seconds(violation.at.0))
 }
 
 /// The accessible name of the banner.
 pub const STOPPED: Label = label!("The run is stopped");
-/// Opens the list of properties.
 pub const WHY: Label = label!("Why");
-/// Continues the run in spite of the violation.
 pub const GO_ON_ANYWAY: Label = label!("Continue anyway");
-/// Goes to the event that violated the property.
 pub const TO_THE_EVENT: Label = label!("Go to the event");
-/// Opens the dialog that makes a link to the run.
 pub const SHARE_IT: Label = label!("Share it");
 
-/// The rules of the paper that are off, in the words of a script’s first line.
-#[must_use]
+/// The rules of the paper that are off, as settings of a script's first line.
 pub fn rules_off(setup: &Setup) -> Vec<String> {
     let raft = script::print_setup(&Setup { rules: Rules::default(), ..setup.clone() });
     let known: Vec<&str> = raft.split(' ').collect();
@@ -244,8 +226,6 @@ pub fn rules_off(setup: &Setup) -> Vec<String> {
     line.split(' ').filter(|setting| !known.contains(setting)).map(str::to_owned).collect()
 }
 
-/// Says that the run has rules switched off, and which.
-#[must_use]
 pub fn not_raft(setup: &Setup) -> String {
     t!("This cluster is not Raft. Changed rules: {rules}.", rules = rules_off(setup).join(LISTED.say()))
 }

@@ -1,13 +1,11 @@
-//! Short answers to what somebody asks who has just heard of Raft.
+//! The FAQ: short answers to a beginner's questions about Raft.
 
 use super::Label;
 
-/// A question, and where more about it is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Question {
-    /// As somebody asks it.
     pub asked: Label,
-    /// Other words in which it is asked. They are searched, and not shown.
+    /// Synonyms for the search. They are not shown.
     pub also: Label,
     /// In two or three sentences.
     pub answer: Label,
@@ -16,7 +14,6 @@ pub struct Question {
     pub lesson: &'static str,
 }
 
-/// The heading of all of them.
 pub const SHORT_ANSWERS: Label = label!("Short answers");
 
 const fn question(
@@ -29,7 +26,7 @@ const fn question(
     Question { asked, also, answer, section, lesson }
 }
 
-/// All of them, in the order of the paper.
+/// In the order of the paper.
 pub const QUESTIONS: &[Question] = &[
     question(
         "first-election",

@@ -12,8 +12,6 @@ use crate::practice::{
 use crate::raft::{Backtracking, Body, EntryId, Index, Message, ServerId, ServerSet, Term, VoteRefusal};
 use crate::sim::{Invariant, Violation};
 
-/// Why the right answer is right, with the numbers that decide, and the section of the paper.
-#[must_use]
 pub fn reason(question: &Question) -> Sentence {
     if let (Prompt::Study, Some(number)) = (&question.asked, question.name.study()) {
         return super::study::reason(number);
@@ -26,7 +24,7 @@ pub fn reason(question: &Question) -> Sentence {
     explanation
 }
 
-/// The same for a question of which no more is known: what it asks, the servers, and the options.
+/// [`reason`] for a question of which only the prompt, the servers and the options are known.
 pub(crate) fn why(asked: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
     match asked {
         Prompt::Study => Sentence::new("", String::new()),
@@ -146,7 +144,7 @@ fn why_possible(possible: &Possible) -> Sentence {
     Sentence::new(section, sentences(rule.into_iter().chain(shared).chain(flaws)))
 }
 
-/// What decides each statement; the same is said once.
+/// The reason of each statement, without duplicates.
 fn why_statements(all: &[Stated], scene: &Scene) -> Sentence {
     let mut reasons: Vec<String> = Vec::new();
     for stated in all {
@@ -158,7 +156,6 @@ fn why_statements(all: &[Stated], scene: &Scene) -> Sentence {
     Sentence::new("§5.3, §5.4", sentences(reasons))
 }
 
-/// An entry within a sentence.
 pub(super) fn entry_in_sentence(entry: EntryId) -> String {
     t!("entry {index} of term {term}", index = entry.index, term = entry.term)
 }

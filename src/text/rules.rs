@@ -1,4 +1,4 @@
-//! The rules of the paper, and what is said of the search for a run that breaks without one.
+//! The panel “Rules” and `raftglass search`: the search for a run that breaks, and questions to many runs.
 
 mod lines;
 
@@ -11,8 +11,6 @@ use crate::script::{Line, Script};
 use crate::search::{Answer, Breach, Question, Sample};
 pub use lines::{RULES, Rule, WrongLine};
 
-/// What a run breaks, as a sentence.
-#[must_use]
 pub fn breach(breach: Breach) -> String {
     match breach {
         Breach::Violated(invariant) => {
@@ -25,14 +23,10 @@ pub fn breach(breach: Breach) -> String {
     }
 }
 
-/// How many runs were searched in vain.
-#[must_use]
 pub fn in_vain(runs: u64) -> String {
     t!("Nothing breaks in {runs} runs.", runs = grouped(runs))
 }
 
-/// How many runs were searched until one broke.
-#[must_use]
 pub fn found_after(runs: u64) -> String {
     if runs == 1 {
         t!("Found in the first run.").to_owned()
@@ -41,20 +35,14 @@ pub fn found_after(runs: u64) -> String {
     }
 }
 
-/// A word that is no rule.
-#[must_use]
 pub fn no_rule(word: &str) -> String {
     t!("There is no rule “{word}”. The rules are: {rules}.", word, rules = names())
 }
 
-/// An option without the name of a rule.
-#[must_use]
 pub fn names_no_rule() -> String {
     t!("--off needs the name of a rule after it. The rules are: {rules}.", rules = names())
 }
 
-/// An option without its number.
-#[must_use]
 pub fn no_number(option: &str) -> String {
     t!("{option} needs a whole number after it.", option)
 }
@@ -66,56 +54,43 @@ fn names() -> String {
     RULES.map(|rule| rule.setting).join(", ")
 }
 
-/// What the panel is for.
 pub const ABOUT: Label = label!(
     "Write Figure 2: choose a line for each rule. The page then searches thousands of short runs with random faults for one that breaks your Raft."
 );
-/// Its name in the list of what there is to learn.
+/// The panel's name in *Learn*.
 pub const WRITE: Label = label!("Write the rules");
-/// What that is.
 pub const WRITE_ABOUT: Label =
     label!("Fill the gaps in Figure 2, and see whether your Raft holds in 20,000 runs");
-/// In the place of a line that is still to be chosen.
+/// The placeholder of a line that is still to be chosen.
 pub const GAP: Label = label!("Choose a line…");
-/// Takes all lines away, so that they can be chosen.
 pub const CLEAR: Label = label!("Start with gaps");
-/// Puts the paper's lines in.
 pub const FILL: Label = label!("Use the paper's lines");
 /// Below a line without which the run that was found breaks nothing.
 pub const CAUSE: Label = label!("This line breaks it.");
-/// The same where it may be another line of the run.
+/// Replaces [`CAUSE`] where it may be another line.
 pub const POSSIBLE_CAUSE: Label = label!("This line may break it.");
 pub const SEARCH: Label = label!("Find a run that breaks");
 pub const STOP: Label = label!("Stop the search");
-/// Shows the run that was found.
 pub const WATCH: Label = label!("Watch this run");
-/// After a search in vain with all rules on.
 pub const ALL_ON: Label = label!("All lines are the paper's: this is Raft.");
-/// Questions to many runs.
 pub const QUESTIONS: Label = label!("Ask 1000 runs");
-/// What that is about.
 pub const QUESTIONS_ABOUT: Label = label!(
     "In how many of 1000 runs does this happen? Each run has its own random seed. Separate the lines of the script with semicolons."
 );
-/// The list of questions to choose from.
 pub const EXAMPLES: Label = label!("Choose a question");
-/// The field for a question.
 pub const QUESTION: Label = label!("Question");
-/// Before the shortest election timeout.
 pub const TIMEOUTS_FROM: Label = label!("Election timeouts from");
-/// Before the longest one.
+/// Between the fields for the shortest and the longest timeout.
 pub const TIMEOUTS_TO: Label = label!("to");
 pub const ASK: Label = label!("Run 1000 clusters");
-/// What the chart's bars stand for.
+/// The chart's caption.
 pub const TIMES: Label =
     label!("Runs by the time of their answer, in milliseconds: filled for yes, outlined for no");
-/// An option without its question.
 pub const NO_QUESTION: Label =
     label!("--ask needs a question after it, such as \"wait until leader within 300ms\".");
 
 /// `--csv` without a question.
 pub const NO_ANSWERS: Label = label!("--csv prints the answers to a question: add --ask and its lines.");
-/// Saves the answers of all runs.
 pub const SAVE_CSV: Label = label!("Save as CSV");
 pub const SAVE_CHART: Label = label!("Save the chart");
 
@@ -128,8 +103,6 @@ pub const EXAMPLES_ASK: [Label; Question::EXAMPLES.len()] = [
     label!("Is x = 5 on all servers within 60 ms?"),
 ];
 
-/// Before a search: so many lines are still to be chosen.
-#[must_use]
 pub fn gaps_left(gaps: usize) -> String {
     if gaps == 1 {
         t!("1 line is still to be chosen.").to_owned()
@@ -138,20 +111,16 @@ pub fn gaps_left(gaps: usize) -> String {
     }
 }
 
-/// How far a search is.
-#[must_use]
 pub fn searched(runs: u64) -> String {
     t!("{runs} runs searched…", runs = grouped(runs))
 }
 
-/// How many runs have been asked.
-#[must_use]
+/// The progress of a question.
 pub fn asked(runs: usize, all: u64) -> String {
     t!("{runs} of {all} runs…", runs = grouped(runs as u64), all = grouped(all))
 }
 
 /// In how many runs the answer is yes.
-#[must_use]
 pub fn answered(samples: &[Sample]) -> String {
     let count = |answer| samples.iter().filter(|sample| sample.answer == answer).count() as u64;
     let (yes, runs, impossible) = (count(Answer::Yes), samples.len() as u64, count(Answer::Impossible));
@@ -165,8 +134,6 @@ pub fn answered(samples: &[Sample]) -> String {
     format!("{answered} {not}")
 }
 
-/// A run with its answer.
-#[must_use]
 pub fn example(sample: &Sample) -> String {
     let answer = match sample.answer {
         Answer::Yes => t!("Yes"),
@@ -177,8 +144,6 @@ pub fn example(sample: &Sample) -> String {
     t!("{answer}: for example seed {seed}, after {time}", answer, seed, time)
 }
 
-/// Shows a run with this answer.
-#[must_use]
 pub fn watch(answer: Answer) -> Label {
     match answer {
         Answer::Yes => label!("Watch a “yes”"),
@@ -187,16 +152,14 @@ pub fn watch(answer: Answer) -> Label {
     }
 }
 
-/// The chart for those who do not see it: where each bar begins, and how many runs it has with yes and with no.
-#[must_use]
+/// The chart for screen readers. A bar is its start in milliseconds and its runs with yes and with no.
 pub fn chart(bars: impl Iterator<Item = (u64, u64, u64)>) -> String {
     let bar = |(from, yes, no)| t!("from {from} ms on: {yes} yes, {no} no", from, yes, no);
     bars.map(bar).collect::<Vec<_>>().join("; ")
 }
 
-/// Of which clusters a question was asked: their election timeouts, whether these are too much alike, and which rules
-/// are off.
-#[must_use]
+/// The settings of a question's clusters: the election timeouts, a warning if their range is narrow, and the
+/// rules that are off.
 pub fn asked_of(question: &Question) -> String {
     let timeouts = question.setup.dials.election_timeout;
     let (from, to) = (timeouts.min.0 / 1_000, timeouts.max.0 / 1_000);
@@ -216,15 +179,13 @@ pub fn asked_of(question: &Question) -> String {
 /// Election timeouts that differ by less than this, in milliseconds, split votes again and again.
 const NARROW: u64 = 30;
 
-/// A question as the list has it; one of somebody's own as it was written.
-#[must_use]
+/// An example question in words; any other as it was typed.
 pub fn in_words(text: &str) -> &str {
     let place = Question::EXAMPLES.iter().position(|example| *example == text);
     place.map_or(text, |place| EXAMPLES_ASK[place].say())
 }
 
-/// The answer before the last one, to be compared with it.
-#[must_use]
+/// The previous answer, for comparison.
 pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> String {
     t!(
         "Before: {text} {clusters} {answered}",
@@ -234,8 +195,7 @@ pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> S
     )
 }
 
-/// What servers do in the place of rules, given by the settings of a script that change them.
-#[must_use]
+/// The wrong lines that these settings of a script choose.
 pub fn changed(settings: &[String]) -> String {
     let sentence = |setting: &String| {
         let (name, value) = setting.split_once('=')?;
@@ -252,7 +212,6 @@ pub fn changed(settings: &[String]) -> String {
 }
 
 /// The script of a run that was found, with a note before it that says what is going to happen.
-#[must_use]
 pub fn introduced(script: &Script, off: &[String]) -> Script {
     let breach = breach(Breach::expected_by(script));
     let note = if off.is_empty() { breach } else { format!("{} {breach}", changed(off)) };

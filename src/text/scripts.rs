@@ -1,97 +1,67 @@
-//! What the page says beside scripts: their mistakes, how they stand, what they came to.
+//! The panel “Script”: the record, the editor, syntax errors, progress and failures.
 
 use super::answers::refused;
 use super::errors::{self, fits};
-use crate::script::{
-    Cause, Condition, Expected, Failure, FoundText, MessageName, ScriptError, Step, Wait, WhyFailed,
-};
+use crate::script::{Cause, Condition, Expected, Failure, FoundText, ScriptError, Step, Wait, WhyFailed};
 use crate::sim::Micros;
 use crate::text::Label;
 use std::fmt::Display;
 
-/// The two things that the tab shows.
+/// The tab with the actions of this run.
 pub const RECORD: Label = label!("Record");
-/// A script: its text, or how far it has come.
 pub const SCRIPT: Label = label!("Script");
-/// How far a script has come.
 pub const PROGRESS: Label = label!("Progress of the script");
-/// Chooses between the two.
 pub const SCRIPT_VIEWS: Label = label!("Record or script");
-/// What a record is.
 pub const RECORD_ABOUT: Label = label!("Everything you did in this run, with its time.");
-/// Takes the record into the editor.
 pub const EDIT_RECORD: Label = label!("Edit");
 pub const EDIT_RECORD_EXPLAINED: Label =
     label!("Copy these lines to the editor, to change them and run them again");
-/// The lines of the record, to those who do not see them.
 pub const RECORD_LINES: Label = label!("The record’s lines");
-/// The lines of the script that is under way.
 pub const SCRIPT_LINES: Label = label!("The script’s lines");
-/// The field with the text.
 pub const SCRIPT_TEXT: Label = label!("Script");
-/// The list of scripts to begin with.
 pub const EXAMPLES: Label = label!("Examples");
-/// Back to what the last example has replaced.
+/// Restores the text that the last example has replaced.
 pub const TEXT_BEFORE: Label = label!("Previous text");
-/// Runs a script at the page’s speed.
 pub const WATCH: Label = label!("Watch");
 pub const WATCH_EXPLAINED: Label =
     label!("Start a new run and play the script at the chosen speed. It pauses at each note.");
-/// Runs a script to its end.
 pub const RUN: Label = label!("Run");
 pub const RUN_EXPLAINED: Label = label!("Start a new run and go straight to the end of the script");
 pub const STOP: Label = label!("Stop");
 pub const STOP_EXPLAINED: Label = label!("Stop the script. The run can continue without it.");
-/// Back from a script to its text.
 pub const EDIT: Label = label!("Edit");
 pub const EDIT_EXPLAINED: Label = label!("Go back to the text of this script. The run is kept.");
-/// Goes on after something to read.
 pub const GO_ON: Label = super::first_minute::NEXT;
-/// On to the next line.
 pub const NEXT_LINE: Label = label!("Next line");
-/// Back to the run that was open before.
 pub const RUN_BEFORE: Label = label!("Previous run");
 pub const RUN_BEFORE_EXPLAINED: Label =
     label!("Go back to the run that was open before this script. Both are kept.");
 pub const MISTAKES: Label = label!("Errors");
-/// The list of lengths of time without a unit.
 pub const UNITS: Label = label!("Durations without a unit");
-/// Where the language is described.
 pub const LANGUAGE: Label = label!(
     "Each line does one thing. For example: elect S1, propose S1 \"set x 5\", crash S1, wait until leader, expect S2 leader."
 );
-/// A pasted text is opened instead.
 pub const TOO_LONG_TO_EDIT: Label =
     label!("This text is too long to edit here. It was opened as a run instead.");
-/// The place in which a script speaks to its readers.
 pub const LESSON: Label = label!("Notes of the script");
-/// Of a run that was shared: there is more to it than can be seen at its end.
 pub const MADE_BY_A_SCRIPT: Label = label!("This run comes with notes that explain it.");
-/// Watches it with them.
 pub const FROM_THE_BEGINNING: Label = label!("Watch from the beginning");
 pub const ANSWERS: Label = label!("Answers");
-/// A right answer.
 pub const RIGHT: Label = label!("Right.");
 pub const WRONG: Label = label!("Not quite.");
-/// The longest quotation of what is on its way.
+/// A failure lists at most this many messages in flight.
 const MOST_NAMED: usize = 6;
-/// Between things that are listed.
+/// The separator of a list.
 pub const JOINED: Label = label!("; ");
 
-/// What would have been right, after a wrong answer.
-#[must_use]
 pub fn right_answer(answer: &str) -> String {
     t!("The answer is: {answer}", answer)
 }
 
-/// How many lines a record has.
-#[must_use]
 pub fn lines(count: usize) -> String {
     if count == 1 { t!("1 line").to_owned() } else { t!("{count} lines", count) }
 }
 
-/// How many mistakes a text has.
-#[must_use]
 pub fn mistakes(count: usize) -> String {
     match count {
         0 => t!("No errors.").to_owned(),
@@ -100,14 +70,11 @@ pub fn mistakes(count: usize) -> String {
     }
 }
 
-/// Where a mistake is.
-#[must_use]
 pub fn mistake_at(mistake: &ScriptError) -> String {
     t!("Line {line}, column {column}", line = mistake.line, column = mistake.error.column)
 }
 
-/// What is wrong there, and what would fit, if that is not a long list.
-#[must_use]
+/// What is wrong, and what is expected unless that is a long list.
 pub fn mistake(mistake: &ScriptError) -> String {
     let found = match &mistake.error.found {
         FoundText::End => t!("the line ends").to_owned(),
@@ -121,8 +88,6 @@ pub fn mistake(mistake: &ScriptError) -> String {
     }
 }
 
-/// A length of time that is perhaps not as long as it was meant.
-#[must_use]
 pub fn unitless(length: &ScriptError) -> String {
     let found = match &length.error.found {
         FoundText::End => "",
@@ -131,8 +96,7 @@ pub fn unitless(length: &ScriptError) -> String {
     t!("“{found}” has no unit, so it is in microseconds. For milliseconds write {found}ms.", found)
 }
 
-/// All that would fit, where that is a long list.
-#[must_use]
+/// The list that [`mistake`] leaves out.
 pub fn all_that_fits(mistake: &ScriptError) -> Option<String> {
     let fits = mistake.error.expected;
     (mistake.error.nearest().is_some() || is_long(fits)).then(|| errors::fits(fits))
@@ -144,8 +108,7 @@ fn is_long(fits: Expected) -> bool {
     matches!(fits, Expected::OneOf(words) if words.len() > 6)
 }
 
-/// The same in a few words, beside the line.
-#[must_use]
+/// Stands beside the line.
 pub fn mistake_in_short(mistake: &ScriptError) -> String {
     match (mistake.error.nearest(), mistake.error.expected) {
         (Some(nearest), _) => format!("{nearest}?"),
@@ -154,14 +117,11 @@ pub fn mistake_in_short(mistake: &ScriptError) -> String {
     }
 }
 
-/// How far a script has come.
-#[must_use]
+/// `line` counts from 0.
 pub fn script_progress(line: usize, all: usize) -> String {
     t!("Line {line} of {all}", line = (line + 1).min(all), all)
 }
 
-/// How many expectations have been met.
-#[must_use]
 pub fn met((met, all): (usize, usize)) -> String {
     match (met, all) {
         (_, 0) => String::new(),
@@ -170,8 +130,6 @@ pub fn met((met, all): (usize, usize)) -> String {
     }
 }
 
-/// A script is at its end.
-#[must_use]
 pub fn script_done((_, expectations): (usize, usize), at: Micros) -> String {
     let at = super::units::seconds(at.0);
     match expectations {
@@ -181,22 +139,17 @@ pub fn script_done((_, expectations): (usize, usize), at: Micros) -> String {
     }
 }
 
-/// A script that was left.
 pub const SCRIPT_LEFT: Label = label!("The script was stopped here. The run can continue without it.");
-/// A script that has been stopped by a broken promise.
 pub const SCRIPT_BROKEN: Label = label!("A safety property is violated. The script is paused.");
 
-/// The title over a failure.
-#[must_use]
 pub fn failed_at(failure: &Failure) -> String {
     t!("Line {line} failed at {at}", line = failure.line, at = super::units::seconds(failure.place.at.0))
 }
 
-/// Why a line could not be done, or did not hold.
-#[must_use]
+/// Why a line failed, with the likely cause.
 pub fn failure(failure: &Failure) -> String {
     let why = &failure.why;
-    // Somebody who has waited for a moment only has perhaps meant another unit.
+    // A very short wait may lack its unit.
     let unit = if why.is_perhaps_unitless() {
         t!(" A duration without a unit is in microseconds: for 2 seconds write 2s.")
     } else {
@@ -205,13 +158,12 @@ pub fn failure(failure: &Failure) -> String {
     why_failed(why) + &likely_cause(failure) + unit
 }
 
-/// Who crashes a leader at once leaves entries that only some have.
+/// For a failed `elect`: a leader that crashes right away leaves entries that only some servers have.
 const ELECTABLE: Label = label!(
     " A server is elected only if its log is as up-to-date as those of a majority. Elect another one, or wait before the leader \
      crashes, until all have its entries."
 );
 
-/// What perhaps explains a failure.
 fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
     let cause = match cause.as_deref() {
         Some(Cause::StillFollows { server, leader }) => {
@@ -297,35 +249,25 @@ fn joined(things: &[impl Display], most: usize) -> String {
     }
 }
 
-// What the examples show.
+// The titles of the examples.
 
 pub const FIRST_ELECTION: Label = label!("The first election");
 pub const SPLIT_VOTE: Label = label!("A split vote");
-/// §5.4.1.
 pub const LOG_COMPARISON: Label = label!("Which log is more up-to-date (§5.4.1)");
-/// Figure 7.
 pub const FIGURE_7: Label = label!("Figure 7: six followers");
-/// Figure 8.
 pub const FIGURE_8: Label = label!("Figure 8");
-/// Figure 8 without its rule.
 pub const FIGURE_8_BROKEN: Label = label!("Figure 8 without its rule");
 pub const MINORITY: Label = label!("A leader in a minority");
-/// A server that comes back.
 pub const DISRUPTION: Label = label!("A disruptive server");
-/// A read of a leader that is none any more.
 pub const OLD_READ: Label = label!("Reading from an old leader (§8)");
-/// A command that is repeated.
 pub const COUNTED_TWICE: Label = label!("A command that runs twice (§8)");
 pub const FORGOTTEN_VOTE: Label = label!("A server with a wiped disk votes twice");
-/// A disk that lies.
 pub const LYING_DISK: Label = label!("A disk with fake fsync");
 
-// A script that the address brings.
+// A script from the URL.
 
-/// It cannot be run.
 pub const UNSCRIPTED: Label = label!("The script in the address cannot be run");
 
-#[must_use]
 pub fn script_elsewhere(url: &str) -> String {
     t!(
         "{url} is on another host. Put the script on the host of this page, or write it into the address.",
@@ -333,14 +275,10 @@ pub fn script_elsewhere(url: &str) -> String {
     )
 }
 
-/// It did not arrive.
-#[must_use]
 pub fn script_not_fetched(url: &str, said: &str) -> String {
     t!("{url} could not be loaded ({said}). Check the address, and that the file exists.", url, said)
 }
 
-/// It is too long.
-#[must_use]
 pub fn script_too_long(most: usize) -> String {
     t!("The script is longer than {most} characters.", most)
 }

@@ -1,4 +1,4 @@
-//! Sharing runs: why a link or file cannot be opened, and what has become of one that was.
+//! The dialog “Share”, and why a link, a file or a result code cannot be opened.
 
 use super::cli;
 use super::errors::{replay_error, script_error};
@@ -10,8 +10,6 @@ use crate::sim::ENGINE;
 use crate::store::StorageError;
 use crate::text::Label;
 
-/// Why the code of a result says nothing.
-#[must_use]
 pub fn result_error(why: &Uncheckable) -> String {
     match why {
         Uncheckable::Other => cli::OTHER_SCRIPT.to_string(),
@@ -25,8 +23,6 @@ pub fn result_error(why: &Uncheckable) -> String {
     }
 }
 
-/// Why what was shared cannot be opened, and what helps.
-#[must_use]
 pub fn share_error(error: &ShareError) -> String {
     match error {
         ShareError::NotALink => {
@@ -112,8 +108,7 @@ fn script_mistakes(errors: &[ScriptError]) -> String {
     }
 }
 
-/// Whether a run has become again what it was.
-#[must_use]
+/// Whether the replay of a shared run gives the same run.
 pub fn share_agreement(agreement: &Agreement) -> String {
     match agreement {
         Agreement::Same => t!("Its replay gives the same digest.").to_owned(),
@@ -149,51 +144,39 @@ pub fn share_agreement(agreement: &Agreement) -> String {
 // The dialog with which a run is shared.
 
 pub const SHARE_TITLE: Label = label!("Share this run");
-/// While a long run is made ready.
 pub const GATHERING: Label = label!("Preparing the link…");
 pub const LINK: Label = label!("Link");
 pub const COPY_LINK: Label = label!("Copy link");
 pub const COPIED_LINK: Label = label!("Copied");
-/// It is copied, for those who do not see the button.
+/// For screen readers.
 pub const LINK_IS_COPIED: Label = label!("Link copied.");
-/// It cannot be copied.
 pub const COPY_BY_HAND: Label =
     label!("This browser does not let the page copy. The link is selected: press Ctrl+C, or ⌘C.");
-/// Of a run that is too large to be opened again.
 pub const DELETE_BRANCHES: Label = label!("To share it, delete branches that you do not need.");
 pub const FILE: Label = label!("File");
 pub const FILE_ABOUT: Label = label!(
     "Save this run as a text file that you can read and edit. To open a run, a script or a trace, choose it here or drop it on the page."
 );
 pub const SAVE_FILE: Label = label!("Save to file");
-/// Copies the text of one.
 pub const COPY_FILE: Label = label!("Copy the text");
 pub const FILE_IS_COPIED: Label = label!("Text copied.");
 pub const OPEN_FILE: Label = label!("Open file…");
-/// A file is held over the page.
 pub const DROP_HERE: Label = label!("Drop the file to open it");
-/// Several files were dropped together.
-#[must_use]
 pub fn one_file(name: &str) -> String {
     t!("The page opens one file at a time. This is {name}.", name)
 }
 
-/// While a run that has come is opened.
 pub const ARRIVING: Label = label!("Opening the shared run…");
-/// While a file is.
 pub const ARRIVING_FILE: Label = label!("Opening the file…");
 pub const STOP: Label = label!("Stop");
-/// Keeps a run that has come.
 pub const KEEP: Label = label!("Save it");
 pub const KEEP_ABOUT: Label = label!("Save this run in this browser");
 
-#[must_use]
+/// What a link shares. `end` is in microseconds.
 pub fn shares(end: u64) -> String {
     t!("Anyone with the link sees this run up to {end}.", end = seconds(end))
 }
 
-/// How long a link is.
-#[must_use]
 pub fn link_length(characters: usize, long: bool) -> String {
     let length = t!("{characters} characters", characters = grouped(characters as u64));
     if long {
@@ -203,8 +186,6 @@ pub fn link_length(characters: usize, long: bool) -> String {
     }
 }
 
-/// A text may not have been saved.
-#[must_use]
 pub fn text_not_saved(name: &str) -> String {
     t!(
         "No file {name}? The page around this one may block downloads. Copy the text into a file instead.",
@@ -212,8 +193,6 @@ pub fn text_not_saved(name: &str) -> String {
     )
 }
 
-/// A picture may not have been saved.
-#[must_use]
 pub fn picture_not_saved(name: &str) -> String {
     t!(
         "No file {name}? The page around this one may block downloads. Right-click or long-press the \
@@ -222,14 +201,11 @@ pub fn picture_not_saved(name: &str) -> String {
     )
 }
 
-/// The name of a file.
-#[must_use]
 pub fn file_name(seed: u64) -> String {
     format!("raftglass-seed-{seed}.raft")
 }
 
-/// The label of a run that has come, as long as nobody has kept it.
-#[must_use]
+/// The notice over a shared run that is not saved yet.
 pub fn arrived(agreement: &Agreement) -> String {
     match agreement {
         Agreement::Same | Agreement::NotStated => {
@@ -242,8 +218,6 @@ pub fn arrived(agreement: &Agreement) -> String {
     }
 }
 
-/// Why a run could not be kept.
-#[must_use]
 pub fn not_kept(error: &StorageError) -> String {
     match error {
         StorageError::Full => t!("The run was not saved: this browser’s storage is full.").to_owned(),

@@ -5,24 +5,19 @@
 use super::{Label, Sentence};
 use crate::practice::Study;
 
-/// What the page and the sheet call it.
 pub const TITLE: Label = label!("The quiz of the Raft user study");
-/// What it is good for, in the list of kinds.
 pub const ABOUT: Label = label!("Seven questions that 45 students answered in 2013, and how they did");
-/// Whose it is.
 pub const CREDIT: Label = label!(
     "By Diego Ongaro and John Ousterhout, 2013 (CC BY 4.0). Shortened, and the answers to choose from are added."
 );
-/// The same on a sheet, where nothing is to be chosen.
+/// Replaces [`CREDIT`] on a sheet, which has no answers to choose from.
 pub const PRINTED_CREDIT: Label = label!(
     "Questions and marking rules by Diego Ongaro and John Ousterhout, 2013 (CC BY 4.0, github.com/ongardie/dissertation). Shortened, without the eighth question, which is about membership changes."
 );
 
-/// What is to be written.
 pub const EXPLAIN: Label = label!("Explain each answer briefly.");
 
-/// A question by its number, from 1 on.
-#[must_use]
+/// Questions count from 1.
 pub fn asked(number: usize) -> &'static str {
     match number {
         1 => t!(
@@ -49,8 +44,7 @@ pub fn asked(number: usize) -> &'static str {
     }
 }
 
-/// An answer to choose, by its place.
-#[must_use]
+/// An option of a question; `place` counts from 0.
 pub fn answer(number: usize, place: usize) -> &'static str {
     match (number, place) {
         (4, 0) => t!("No. The follower refuses what does not fit, and keeps what it already has."),
@@ -69,8 +63,7 @@ pub fn answer(number: usize, place: usize) -> &'static str {
     }
 }
 
-/// Why the right answer is right, where the servers that are shown do not say it.
-#[must_use]
+/// Why the right answer is right, for questions whose servers do not show it.
 pub fn reason(number: usize) -> Sentence {
     let (section, reason) = match number {
         4 => (
@@ -101,8 +94,7 @@ pub fn reason(number: usize) -> Sentence {
     Sentence::new(section, reason.to_owned())
 }
 
-/// How the authors marked answers in words.
-#[must_use]
+/// The authors' marking rules.
 pub fn marking(number: usize) -> &'static str {
     match number {
         1 => t!(
@@ -129,8 +121,7 @@ pub fn marking(number: usize) -> &'static str {
     }
 }
 
-/// How the students of the study did.
-#[must_use]
+/// How the students of the study did in one question.
 pub fn results(study: &Study) -> String {
     t!(
         "{students} students, 2013: {mean} of {points} points on average, {full} with full marks.",
@@ -141,11 +132,10 @@ pub fn results(study: &Study) -> String {
     )
 }
 
-/// After that, for whoever has named them.
+/// After [`yardstick`], for a learner who has named these entries, too.
 pub const SO_DID_YOU: Label = label!("So did you.");
 
-/// The same of the whole quiz, for those who have answered it on the page.
-#[must_use]
+/// How the students of the study did, for comparison with a learner's result.
 pub fn yardstick() -> String {
     t!(
         "In 2013, {students} students answered these questions in writing, after a lecture of one hour. {named} of them named the entries that are safe to apply (question 2).",

@@ -1,4 +1,4 @@
-//! What holds for all sentences together: none is made without the macros, no Chinese is left over, and what is said of
+//! Tests of all sentences: each is made with the macros, no translation is unused, and a busy run is translated.
 //! a busy run is said in both languages.
 
 use super::chinese::{PAIRS, catalogue};
@@ -10,7 +10,6 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Does something while Chinese is in force.
 fn in_chinese<T>(act: impl FnOnce() -> T) -> T {
     speak(Some(catalogue()));
     let done = act();
@@ -57,7 +56,7 @@ fn a_busy_run_is_told_in_both_languages() {
             count += 1;
         }
     }
-    assert!(count > 1_000, "only {told} happenings");
+    assert!(count > 1_000, "only {count} happenings");
 }
 
 /// What is quoted is the same in all languages.

@@ -1,7 +1,6 @@
-//! Numbers as people read them: times and speeds.
+//! Formatting of times, speeds and numbers, and truncation of long texts.
 
 /// A playback speed given in millionths of real time: `1/50×`, `2.5×`.
-#[must_use]
 pub fn speed(millionths: u32) -> String {
     let one = 1_000_000;
     if millionths >= one {
@@ -16,31 +15,26 @@ pub fn speed(millionths: u32) -> String {
 }
 
 /// A playback speed given in millionths, as a bare number: `0.02`.
-#[must_use]
 pub fn speed_number(millionths: u32) -> String {
     decimals(u64::from(millionths), 6, 6)
 }
 
 /// A virtual time in microseconds, as seconds with three decimals: `1.234 s`.
-#[must_use]
 pub fn seconds(micros: u64) -> String {
     format!("{}.{:03} s", micros / 1_000_000, micros / 1_000 % 1_000)
 }
 
 /// A duration in microseconds, as milliseconds: `12.3 ms`.
-#[must_use]
 pub fn milliseconds(micros: u64) -> String {
     format!("{} ms", decimals(micros, 3, 1))
 }
 
 /// A whole number of thousandths, as a bare number: `12.5`.
-#[must_use]
 pub fn thousandths(number: u64) -> String {
     decimals(number, 3, 3)
 }
 
 /// Parts of a million, as a number of parts of a hundred: `0.1`.
-#[must_use]
 pub fn percentage(parts_per_million: u64) -> String {
     decimals(parts_per_million, 4, 4)
 }
@@ -57,7 +51,6 @@ pub(super) fn decimals(number: u64, places: u32, shown: u32) -> String {
 }
 
 /// A number with its thousands set apart, so that long logs are readable: `12 345`.
-#[must_use]
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);

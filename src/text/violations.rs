@@ -1,11 +1,10 @@
-//! A violated invariant as a plain sentence.
+//! The name of each invariant, and its violation as a plain sentence.
 
 use super::decisions::Sentence;
 use super::servers::server_list;
 use crate::sim::{Invariant, Violation};
 
-/// What an invariant is called: as Figure 3 has it, else in the paper's words.
-#[must_use]
+/// As in Figure 3, else in the paper's words.
 pub fn invariant_name(invariant: Invariant) -> &'static str {
     match invariant {
         Invariant::ElectionSafety => t!("Election Safety"),
@@ -45,7 +44,6 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
 }
 
 /// What was found, and the section of the paper that rules it out.
-#[must_use]
 pub fn violation(violation: &Violation) -> Sentence {
     let name = invariant_name(violation.invariant);
     let Sentence { sentence, section } = finding(violation);

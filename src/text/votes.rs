@@ -1,10 +1,10 @@
-//! Why a server votes for a candidate, or does not: the same words for what happens, for lessons, exams and wrong answers.
+//! Why a server grants or refuses a vote, in the same words for events, lessons, exams, wrong answers and traces.
 
 use super::servers::entry_id;
 use crate::raft::{EntryId, Index, ServerId, VoteRefusal};
 use std::cmp::Ordering;
 
-/// What a server does that has not voted yet, by the last entries of both logs.
+/// The vote of a server that has not voted yet, decided by the last entries of both logs.
 pub(super) fn vote((voter, mine): (ServerId, EntryId), (candidate, theirs): (ServerId, EntryId)) -> String {
     if theirs < mine {
         return refusal(voter, candidate, VoteRefusal::NewerLog { mine, theirs });
@@ -18,7 +18,7 @@ pub(super) fn refusal(server: ServerId, candidate: ServerId, because: VoteRefusa
     t!("{server} does not vote for {candidate}: {reason}.", server, candidate, reason)
 }
 
-/// Why a server does not vote for a candidate.
+/// The reason alone, as a clause.
 pub(super) fn refusal_reason(server: ServerId, candidate: ServerId, because: VoteRefusal) -> String {
     match because {
         VoteRefusal::AlreadyVoted { voted_for, term } if voted_for == server => {

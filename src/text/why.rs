@@ -1,4 +1,4 @@
-//! Why a server decided as it did: the rule, what it says, and the numbers that it compares.
+//! The card “Why”: the rule that a decision follows, and the names of the numbers that it compares.
 
 pub use super::servers::{server_list as why_servers, vote as why_vote};
 use crate::raft::{Decision, EntryId, Ignored, Index, Term, VoteRefusal};
@@ -6,11 +6,10 @@ use crate::raft::{Decision, EntryId, Ignored, Index, Term, VoteRefusal};
 /// A rule of the paper.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Rule {
-    /// What it is about, in a few words.
     pub name: &'static str,
-    /// Where it stands, such as `§5.4.1`; empty when the paper has nothing on it.
+    /// Such as `§5.4.1`; empty when the paper has nothing on it.
     pub section: &'static str,
-    /// What it says, in other words than the paper's.
+    /// The rule, paraphrased.
     pub says: &'static str,
 }
 
@@ -18,8 +17,6 @@ fn rule(name: &'static str, section: &'static str, says: &'static str) -> Rule {
     Rule { name, section, says }
 }
 
-/// The rule that a decision follows.
-#[must_use]
 pub fn why_rule(decision: &Decision) -> Rule {
     match decision {
         Decision::Campaign { told_by: None, .. } => rule(
@@ -203,8 +200,7 @@ fn ignored(because: Ignored) -> &'static str {
     }
 }
 
-/// The two sides of a comparison.
-#[must_use]
+/// The column headings of a comparison.
 pub fn why_sides(decision: &Decision) -> (String, String) {
     let pair = |one: &str, other: &str| (one.to_string(), other.to_string());
     match decision {
@@ -225,14 +221,12 @@ pub fn why_sides(decision: &Decision) -> (String, String) {
     }
 }
 
-/// The two sides where something is counted.
-#[must_use]
+/// The column headings where votes or servers are counted.
 pub fn why_sides_of_a_count() -> (String, String) {
     (t!("has").to_owned(), t!("needs").to_owned())
 }
 
-/// The rule by which a vote that was refused changes nothing.
-#[must_use]
+/// The rule for a candidate that does not get a vote.
 pub fn why_no_vote() -> Rule {
     rule(
         t!("Vote not granted"),
@@ -244,51 +238,39 @@ pub fn why_no_vote() -> Rule {
     )
 }
 
-/// The names of the numbers; those that the paper names have its names.
+/// The row headings; numbers that the paper names have its names.
 pub mod why_name {
     use crate::text::Label;
 
     pub const VOTES: Label = label!("votes");
     pub const VOTERS: Label = label!("from");
-    /// How many a leader has heard from.
     pub const HEARD: Label = label!("heard from");
-    /// How many entries were new.
     pub const NEW_ENTRIES: Label = label!("new entries");
     pub const STORED_ON: Label = label!("on the disks of");
     pub const ENTRY_TERM: Label = label!("the entry's term");
     pub const DELETED: Label = label!("deleted");
-    /// The term at the conflict.
     pub const CONFLICT_TERM: Label = label!("term there");
-    /// The last entry that is known to be the leader's.
     pub const LAST_NEW: Label = label!("last new entry");
 }
 
-/// The place of an entry that is compared.
-#[must_use]
 pub fn why_term_at(index: Index) -> String {
     t!("term at {index}", index)
 }
 
-/// A majority's place in a list that falls: `majority: 3 of 5`.
-#[must_use]
+/// Marks the majority's position in a descending list: `majority: 3 of 5`.
 pub fn why_majority(majority: usize, all: usize) -> String {
     t!("majority: {majority} of {all}", majority, all)
 }
 
-/// A term that may not be there.
-#[must_use]
 pub fn why_term(term: Option<Term>) -> String {
     term.map_or_else(|| t!("none").to_owned(), |term| term.to_string())
 }
 
-/// Where a log ends.
-#[must_use]
+/// In place of the term of an entry that a log does not have.
 pub fn why_ends(last: EntryId) -> String {
     t!("none: ends at {index}", index = last.index)
 }
 
-/// Indexes from one to another.
-#[must_use]
 pub fn why_indexes(from: Index, to: Index) -> String {
     if from == to { from.to_string() } else { format!("{from}–{to}") }
 }

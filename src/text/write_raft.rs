@@ -3,9 +3,8 @@
 use super::Label;
 
 pub const WRITE_RAFT: Label = label!("Write Raft");
-/// Above it and *Debug your own Raft* in *Learn*.
+/// Heads *Write Raft* and *Debug your own Raft* in *Learn*.
 pub const OWN_RAFT: Label = label!("Your own Raft");
-/// In a list of other things.
 pub const IN_SHORT: Label = label!("In JavaScript, here on the page. The 21 tests of the Raft lab check it.");
 pub const ABOUT: Label = label!(
     "Write a server: it gets an event, such as a message, and returns what it does. All servers of the cluster run your program. \
@@ -24,7 +23,6 @@ pub const SAVE: Label = label!("Save");
 pub const START_OVER: Label = label!("Start over");
 pub const START_OVER_ABOUT: Label =
     label!("Replaces your program with the one that you began with. Undo in the editor brings it back.");
-/// While what runs the program is on its way.
 pub const PREPARING: Label = label!("Preparing the tests…");
 pub const NOT_RUN: Label =
     label!("The tests could not be loaded. Check your connection, and run them again.");
@@ -37,7 +35,7 @@ pub const ELECTIONS: Label = label!("Elections");
 pub const AGREEMENT: Label = label!("Agreement");
 pub const PERSISTENCE: Label = label!("Persistence");
 
-/// After a run in which nothing was wrong.
+/// After all tests have passed.
 pub const AGAIN: Label = label!("Run them again: each run has other random numbers.");
 pub const NOT_RUN_YET: Label = label!("not run yet");
 pub const RUNNING: Label = label!("running");
@@ -50,14 +48,11 @@ pub const NO_ANSWER: Label = label!(
     "The program prints no answer. It has to print a line with console.log for each line that it reads."
 );
 
-/// Why the program has stopped in one of its lines.
-#[must_use]
 pub fn in_line(line: u32, why: &str) -> String {
     t!("Line {line}: {why}", line, why)
 }
 
 /// The words of the editor's own controls, one a line, in the order of `www/write/editor.js`.
-#[must_use]
 pub fn editor_words() -> String {
     let words = [
         t!("Find"),

@@ -14,8 +14,6 @@ use crate::script::{
 };
 use crate::sim::HappeningKind;
 
-/// Why an answer is wrong.
-#[must_use]
 pub fn why_wrong(answer: &JudgedAnswer) -> String {
     answer.refuted_by().and_then(reason).unwrap_or_else(|| match answer.observed.first() {
         Some(first) => observation(first, answer),
@@ -23,7 +21,7 @@ pub fn why_wrong(answer: &JudgedAnswer) -> String {
     })
 }
 
-/// What a decision rests on; `None` where what came of it says more.
+/// The reason of a decision; `None` where its result explains more.
 fn reason(what: &HappeningKind) -> Option<String> {
     let (server, decision) = match what {
         HappeningKind::Decided { server, decision } => (*server, decision),
@@ -217,7 +215,6 @@ fn number_of(servers: &str, number: Number, found: u64) -> String {
     }
 }
 
-/// An entry's command and term.
 fn entry(entry: &LogEntry) -> String {
     let command = entry.command.as_deref().unwrap_or(NOOP.say());
     t!("{command} from term {term}", command, term = entry.term)
@@ -269,7 +266,7 @@ fn messages(pattern: &Pattern, count: u64) -> String {
     }
 }
 
-/// What the client knows that asked last.
+/// The outcome of the last request, as its client knows it.
 fn client_outcome(fate: &Fate) -> String {
     match fate {
         Fate::Waits => t!("The client has no reply yet.").to_owned(),

@@ -9,7 +9,6 @@ pub struct Rule {
     pub setting: &'static str,
     /// The setting's value that switches it off.
     pub off: &'static str,
-    /// What it is about.
     pub topic: Label,
     pub sentence: Label,
     /// The lines that people write instead. The last one switches the rule off.
@@ -27,21 +26,17 @@ pub struct WrongLine {
 }
 
 impl Rule {
-    /// Where the paper says it.
-    #[must_use]
     pub fn section(&self) -> &'static str {
         self.section.unwrap_or_else(|| t!("Figure 2"))
     }
 
-    /// A line that can be chosen for it: 0 is the paper's, the wrong ones follow.
-    #[must_use]
+    /// Choice 0 is the paper's line; the wrong ones follow.
     pub fn line(&self, choice: usize) -> Label {
         let wrong = choice.checked_sub(1).and_then(|wrong| self.wrong.get(wrong));
         wrong.map_or(self.sentence, |wrong| wrong.sentence)
     }
 }
 
-/// Its last wrong line switches it off.
 const fn rule(
     setting: &'static str,
     section: Option<&'static str>,
@@ -52,7 +47,7 @@ const fn rule(
     Rule { setting, off: wrong[wrong.len() - 1].value, topic, sentence, wrong, section }
 }
 
-/// All of them, in the order of the paper.
+/// In the order of the paper.
 pub const RULES: [Rule; 13] = [
     rule(
         "adopt-higher-term",

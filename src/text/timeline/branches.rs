@@ -1,32 +1,25 @@
-//! Branches: their names, and what is said when another one goes on.
+//! Branches: their names, and the notices for a new branch, a switch, undo and redo.
 
 use crate::sim::Micros;
 use crate::text::Label;
 use crate::text::units::seconds;
 
-/// The button of a notice that something was done again.
 pub const UNDO_IT: Label = label!("Undo it");
-/// The button of a notice that something was taken back.
 pub const REDO_IT: Label = label!("Redo it");
 /// The button that leaves a branch that has just begun.
 pub const WITHDRAW: Label = label!("Undo this");
-/// The button that leads to the branch that went on before.
+/// The button that switches to the previous branch.
 pub const GO_BACK: Label = label!("Go back");
 
-/// A branch's name: its own, or its number.
-#[must_use]
 pub fn branch_name(name: &str, number: u32) -> String {
     if name.is_empty() { t!("branch {number}", number) } else { name.to_string() }
 }
 
-/// The button for places and branches.
-#[must_use]
 pub fn branches_button(name: &str, count: usize) -> String {
     t!("Branches: {name}, of {count}", name, count)
 }
 
-/// Where a branch has left another.
-#[must_use]
+/// Where a branch forks from its parent, and where it ends.
 pub fn leaves(parent: Option<&str>, at: Micros, end: Micros) -> String {
     match parent {
         Some(parent) => {
@@ -36,20 +29,15 @@ pub fn leaves(parent: Option<&str>, at: Micros, end: Micros) -> String {
     }
 }
 
-/// The buttons of a branch, for those who do not see beside what they stand.
-#[must_use]
+/// The accessible name of a button of a branch.
 pub fn branch_button(label: Label, branch: &str) -> String {
     format!("{label} {branch}")
 }
 
-/// Asked before a branch goes.
-#[must_use]
 pub fn delete_branch(branch: &str) -> String {
     t!("Delete {branch}? The actions that only this branch has are lost.", branch)
 }
 
-/// A branch has begun.
-#[must_use]
 pub fn branch_begins(branch: &str, at: Micros, left: &str) -> String {
     t!(
         "{branch} starts at {at}. The old timeline is kept as {left}.",
@@ -59,27 +47,20 @@ pub fn branch_begins(branch: &str, at: Micros, left: &str) -> String {
     )
 }
 
-/// The run goes on in another branch.
-#[must_use]
 pub fn branch_opened(branch: &str, at: Micros) -> String {
     t!("Switched to {branch} at {at}.", branch, at = seconds(at.0))
 }
 
-/// Something was taken back.
-#[must_use]
 pub fn undone(action: &str, left: Option<&str>) -> String {
     let kept = left.map(|left| t!(" The old timeline is kept as {left}.", left)).unwrap_or_default();
     t!("Undone: {action}.{kept}", action, kept)
 }
 
-/// It was done again.
-#[must_use]
 pub fn redone(branch: &str) -> String {
     t!("Redone: back on {branch}.", branch)
 }
 
-/// The button that takes back, with what.
-#[must_use]
+/// The undo button's tooltip.
 pub fn undo_what(action: &str, at: Micros) -> String {
     t!("Undo: {action}, at {at}", action, at = seconds(at.0))
 }

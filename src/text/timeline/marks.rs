@@ -1,21 +1,18 @@
-//! The marks on the strip.
+//! The marks on the timeline.
 
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::Micros;
 use crate::text::Label;
 use crate::text::units::{grouped, seconds};
 
-/// A kind of mark on the strip, the weightiest first: where there is room for one only, it is that.
+/// By priority: where there is room for one mark only, the first kind wins.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Kind {
-    /// A promise of Raft was broken.
     Violation,
     Crash,
-    /// A leader was elected.
     Election,
-    /// A branch leaves here, or begins.
+    /// A branch forks off here, or begins.
     Branch,
-    /// A server was made anew from its disk.
     Restart,
     /// A user, or a script, did something.
     Action,
@@ -23,7 +20,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// All of them, the weightiest first.
+    /// By priority.
     pub const ALL: [Kind; 7] = [
         Kind::Violation,
         Kind::Crash,
@@ -35,8 +32,6 @@ impl Kind {
     ];
 }
 
-/// The kind in a word.
-#[must_use]
 pub fn mark_kind(kind: Kind) -> &'static str {
     match kind {
         Kind::Violation => t!("violation"),
@@ -49,8 +44,7 @@ pub fn mark_kind(kind: Kind) -> &'static str {
     }
 }
 
-/// The kind in a word, for several.
-#[must_use]
+/// The plural, as a heading.
 pub fn mark_kinds(kind: Kind) -> &'static str {
     match kind {
         Kind::Violation => t!("Violations"),
@@ -63,20 +57,14 @@ pub fn mark_kinds(kind: Kind) -> &'static str {
     }
 }
 
-/// The sign on the button that goes to the mark before.
 pub const MARK_BEFORE: Label = label!("‹");
-/// The sign on the button that goes to the mark after.
 pub const MARK_AFTER: Label = label!("›");
 
-/// A button that goes to a mark.
-#[must_use]
 pub fn go_to(kind: Kind, onward: bool) -> String {
     let kind = mark_kind(kind);
     if onward { t!("Next {kind}", kind) } else { t!("Previous {kind}", kind) }
 }
 
-/// There is no mark there.
-#[must_use]
 pub fn no_more(kind: Option<Kind>, onward: bool) -> String {
     let kind = kind.map_or(t!("mark"), mark_kind);
     if onward {
@@ -86,8 +74,7 @@ pub fn no_more(kind: Option<Kind>, onward: bool) -> String {
     }
 }
 
-/// What a mark stands for: the first of `count`.
-#[must_use]
+/// The tooltip of a mark that stands for `count` events, of which `what` is the first.
 pub fn mark(what: &str, at: Micros, count: u32) -> String {
     let more = if count > 1 {
         t!(", and {others} more here", others = grouped(u64::from(count) - 1))
@@ -97,33 +84,24 @@ pub fn mark(what: &str, at: Micros, count: u32) -> String {
     format!("{}: {what}{more}", seconds(at.0))
 }
 
-/// A leader was elected.
-#[must_use]
 pub fn elected(leader: ServerId, term: Term) -> String {
     t!("{leader} becomes leader of term {term}", leader, term)
 }
 
-#[must_use]
 pub fn stopped(server: ServerId) -> String {
     t!("{server} stops", server)
 }
 
-/// A server was made from its disk.
-#[must_use]
 pub fn restarted(server: ServerId) -> String {
     t!("{server} restarts from its disk", server)
 }
 
-#[must_use]
 pub fn committed_up_to(index: Index) -> String {
     t!("index {index} is committed", index)
 }
 
-/// A promise was broken.
-#[must_use]
 pub fn broken(server: ServerId) -> String {
     t!("{server} violates a safety property", server)
 }
 
-/// A branch leaves here.
 pub const BRANCH_LEAVES: Label = label!("a branch begins");

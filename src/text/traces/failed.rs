@@ -4,17 +4,14 @@ use super::{hangs, not_judged};
 use crate::text::Label;
 use crate::trace::{Judgement, Test, Trace};
 
-/// No message shows it.
 pub const OTHER_REASONS: Label = label!(
     "No message shows why this test failed. Look for a deadlock, a data race (go test -race) or an election timeout that is too \
      long."
 );
-/// Leaders have nothing to replicate.
 const NO_ENTRY: Label =
     label!("The test failed, and no leader has sent an entry: does Start append the command?");
 
-/// What to look for where all that was judged is right, and the test has not passed.
-#[must_use]
+/// What to look for if a test has not passed, but no step in it is wrong.
 pub fn why_failed(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
     let is_right = judgement.first.is_none() && not_judged(trace, test, judgement).is_none();
     if !is_right || test.failed == Some(false) || !test.hangs.is_empty() {

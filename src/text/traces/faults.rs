@@ -6,15 +6,13 @@ use crate::text::servers::server_list;
 use crate::text::units::truncated;
 use crate::trace::{Fault, Reply, Trace};
 
-/// What was done, what Figure 2 says instead, and where the paper says so. Servers are called as in the trace.
-#[must_use]
+/// What was done, what Figure 2 says instead, and its section. Servers have their names from the trace.
 pub fn fault(trace: &Trace, fault: &Fault) -> Sentence {
     let Sentence { sentence, section } = fault_here(fault);
     Sentence::new(section, trace.rename(&sentence))
 }
 
-/// The same with the servers' names on the page.
-#[must_use]
+/// [`fault`] with the page's names of the servers.
 pub fn fault_here(fault: &Fault) -> Sentence {
     match fault {
         Fault::Answer { server, asked_by, vote, term, said, right, why } => {
@@ -24,7 +22,7 @@ pub fn fault_here(fault: &Fault) -> Sentence {
             "§5.1",
             t!(
                 "{server} replies to {asked_by}'s request of term {term} with term {said}: the reply's term was \
-                     filled in before {server} moved to term {term}.",
+                 filled in before {server} moved to term {term}.",
                 server,
                 asked_by,
                 term,
@@ -35,7 +33,7 @@ pub fn fault_here(fault: &Fault) -> Sentence {
             t!("Figure 2"),
             t!(
                 "{server} replies to {asked_by}'s request of term {term} with term 0: the reply's term was never \
-                     filled in, or before {server} moved to term {term}. It should be {server}'s current term.",
+                 filled in, or before {server} moved to term {term}. It should be {server}'s current term.",
                 server,
                 asked_by,
                 term
@@ -45,7 +43,7 @@ pub fn fault_here(fault: &Fault) -> Sentence {
             t!("Figure 2"),
             t!(
                 "{server} accepts entry {index} (term {term}) from {asked_by}, but saves nothing before it \
-                     replies. After a restart, the entry would be lost.",
+                 replies. After a restart, the entry would be lost.",
                 server,
                 index = entry.index,
                 term = entry.term,
@@ -56,7 +54,7 @@ pub fn fault_here(fault: &Fault) -> Sentence {
             t!("Figure 2"),
             t!(
                 "{server} votes for {asked_by} in term {term}, but saves nothing before it replies. After a \
-                     restart, it could vote again in this term.",
+                 restart, it could vote again in this term.",
                 server,
                 asked_by,
                 term
@@ -185,7 +183,7 @@ pub fn fault_here(fault: &Fault) -> Sentence {
             "§5.2",
             t!(
                 "After this, no leader is heard. {candidate} asks for votes again and again. {quiet} is right to refuse, \
-             because its own log is more up-to-date, but then it has to start an election itself: a request that it \
+                 because its own log is more up-to-date, but then it has to start an election itself: a request that it \
              refuses must not reset its election timer.",
                 candidate,
                 quiet

@@ -3,8 +3,6 @@
 use crate::text::units::grouped;
 use crate::trace::{Hang, Pace, Trace};
 
-/// What holds up a server.
-#[must_use]
 pub fn hang(trace: &Trace, hang: &Hang) -> String {
     let (server, waits) = (trace.name_of(hang.server), &hang.waits);
     let (at, code) = (&waits.at, &waits.code);
@@ -41,8 +39,7 @@ pub fn hang(trace: &Trace, hang: &Hang) -> String {
     format!("{waits} {}", holders.join(". "))
 }
 
-/// How long each command took.
-#[must_use]
+/// A leader that sends commands only with its heartbeats.
 pub fn pace(trace: &Trace, pace: &Pace) -> String {
     t!(
         "{leader} sent {commands} commands in a row only with its heartbeats, one every {each} ms. Lab 4 allows 33 ms for each: send \

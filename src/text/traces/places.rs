@@ -5,7 +5,6 @@ use crate::text::Label;
 use crate::trace::{Event, Fault, FaultPlace, Request};
 
 /// The part of the program that did it, by the names of Figure 2 and the lab.
-#[must_use]
 pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
     let is_vote = event.call().is_some_and(|call| {
         matches!(&call.request, Request::Message(Message { body: Body::RequestVote { .. }, .. }))

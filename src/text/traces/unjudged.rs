@@ -4,12 +4,10 @@ use super::fault;
 use crate::text::{Label, Sentence};
 use crate::trace::{Judgement, Test, Trace, Unread};
 
-/// Where the trace does not tell enough of any answer.
 const NOTHING_JUDGED: Label =
     label!("no reply in this test can be judged: the trace does not show enough of what came before");
 
-/// Why it cannot be said that nothing is wrong in a test, if so.
-#[must_use]
+/// Why a test without an error cannot be called right, if so.
 pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
     if judgement.first.is_some() {
         return None;
