@@ -1,8 +1,8 @@
 //! The list of challenges, and the texts of a challenge's card.
 
-use super::Label;
 use super::lessons::{ENDING, Part, name_in, names_of, translated};
-use crate::raft::{Kind, ServerId};
+use super::{Label, votes};
+use crate::raft::{Kind, ServerId, VoteRefusal};
 use crate::script::{Fate, Hindrance, Judgement, Pattern, print_action};
 use crate::sim::{Action, Micros};
 
@@ -142,12 +142,11 @@ pub fn hindrance(hindrance: &Hindrance) -> String {
             server,
             term
         ),
-        Hindrance::VoteSpent { server, candidate, term } => t!(
-            "{server} has already voted for {candidate} in term {term}. It has one vote per term.",
-            server,
-            candidate,
-            term
-        ),
+        &Hindrance::VoteSpent { server, candidate: voted_for, term } => {
+            let reason =
+                votes::refusal_reason(server, voted_for, VoteRefusal::AlreadyVoted { voted_for, term });
+            t!("{server} has no vote left: {reason}.", server, reason)
+        }
         Hindrance::TooMany { messages, most: 0, .. } => {
             t!("A server has sent {messages}, which this goal does not allow.", messages = kind(messages))
         }

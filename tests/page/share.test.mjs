@@ -225,6 +225,17 @@ test("where the clipboard is refused the link is selected; a link that is too lo
   assert.match(await page.getByRole("button", { name: "Save to file" }).getAttribute("class"), /main/);
 });
 
+test("a dialog that is opened again while a long run is prepared keeps its link", async (t) => {
+  const { page } = await openCluster(t, { query: "?paused&seed=5&at=200000" });
+  await pastOpen(page);
+  await page.getByRole("button", { name: "Share", exact: true }).evaluate((share) => {
+    share.click();
+    share.click();
+  });
+  await page.getByRole("button", { name: "Copy link" }).click();
+  assert.match(await linkField(page).inputValue(), /#./);
+});
+
 test("a script's run is shared with its notes and questions", async (t) => {
   const script = "raftglass servers=3 seed=7\nelect S1\n> Look at S1.\ncrash S1\n? Who is stopped?\n+ S1\n- S2\nwait 1ms";
   const { page, context } = await openCluster(t, { ...FAST, query: `?speed=10&script=${encodeURIComponent(script)}` });

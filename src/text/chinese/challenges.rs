@@ -58,10 +58,7 @@ pub(super) const PAIRS: &[Pair] = &[
         "{server} is already in term {term}. A server's term never goes down while its disk is intact.",
         "{server} 已经在任期 {term}。只要磁盘完好，服务器的任期就不会变小。",
     ),
-    (
-        "{server} has already voted for {candidate} in term {term}. It has one vote per term.",
-        "{server} 在任期 {term} 已经投票给 {candidate}。它每个任期只有一票。",
-    ),
+    ("{server} has no vote left: {reason}.", "{server} 已没有选票：{reason}。"),
     (
         "A server has sent {messages}, which this goal does not allow.",
         "有服务器发送了 {messages}，而这个目标不允许这样做。",

@@ -10,3 +10,9 @@ pub fn query() -> String {
 pub fn options() -> Options {
     embed::parse(&query()).0
 }
+
+/// The address without query and fragment.
+pub fn page() -> String {
+    let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    href.split(['?', '#']).next().unwrap_or_default().to_owned()
+}

@@ -1,10 +1,12 @@
-//! Opening and closing the modal `<dialog>`.
+//! The modal `<dialog>`: opening, closing, and its header.
 
 use super::Msg;
+use super::buttons::close_button;
 use super::part::tell_if;
+use crate::text::Label;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement};
-use yew::{Callback, Event, TargetCast as _};
+use yew::{Callback, Event, Html, TargetCast as _, html};
 
 /// Marks a dialog that was opened. Somebody may have closed it since: the browser tells that only with the next frame, and
 /// the page may be drawn again before.
@@ -35,4 +37,8 @@ pub fn on_close(on: &Callback<Msg>, closed: impl Fn() -> Msg + 'static) -> Callb
         let open = event.target_dyn_into::<HtmlDialogElement>().is_some_and(|dialog| dialog.open());
         (!open).then(&closed)
     })
+}
+
+pub fn dialog_header(title: Label, on: &Callback<Msg>) -> Html {
+    html! { <header><h2 id="dialog-title">{ title }</h2>{ close_button(on, Msg::Dialog(None)) }</header> }
 }

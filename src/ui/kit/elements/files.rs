@@ -4,8 +4,8 @@
 //! file, to be taken from there.
 
 use super::Msg;
-use super::buttons::close_button;
 use super::copy_field::CopyField;
+use super::dialog::dialog_header;
 use super::message::Dialog;
 use crate::text;
 use crate::ui::kit::elements::message::tools::FileMsg;
@@ -90,10 +90,7 @@ impl Files {
         let Some(file) = &self.file else { return Html::default() };
         html! {
             <div class="share doubted">
-                <header>
-                    <h2 id="dialog-title">{ text::SAVE_FILE }</h2>
-                    { close_button(on, Msg::Dialog(None)) }
-                </header>
+                { dialog_header(text::SAVE_FILE, on) }
                 { match &file.content {
                     Content::Text(words, _) => html! {
                         <>

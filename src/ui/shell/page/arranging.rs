@@ -3,7 +3,8 @@
 use crate::embed::{Dock, Layout, Panel};
 use crate::text::{self, Label};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::buttons::{Button, close_button};
+use crate::ui::kit::elements::buttons::Button;
+use crate::ui::kit::elements::dialog::dialog_header;
 use crate::ui::kit::elements::part::Part;
 use yew::{Callback, Event, Html, html};
 
@@ -24,10 +25,7 @@ impl Part for Arranging {
         let Arranging { layout, on } = self;
         html! {
             <div class="arranging">
-                <header>
-                    <h2 id="dialog-title">{ text::PANELS }</h2>
-                    { close_button(on, Msg::Dialog(None)) }
-                </header>
+                { dialog_header(text::PANELS, on) }
                 <p class="hint">{ text::PANELS_ABOUT }</p>
                 { for Panel::EVERY.iter().map(|panel| self.row(*panel)) }
                 <footer>

@@ -1,12 +1,12 @@
 //! The dialog for debugging a user's own Raft: an example, the commands that record a trace, and a file picker.
 
 use super::arrivals::choose_file;
-use super::dialogs::dialog_header;
 use crate::text::{debugging as words, embedding as code};
-use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::copy_field::CopyField;
+use crate::ui::kit::elements::dialog::dialog_header;
 use crate::ui::kit::elements::message::arrivals::ArrivalMsg;
+use crate::ui::kit::elements::{Msg, address};
 use yew::{Callback, Html, html};
 
 pub fn view(on: &Callback<Msg>) -> Html {
@@ -28,8 +28,7 @@ pub fn view(on: &Callback<Msg>) -> Html {
 
 /// The shell commands that record a trace of the 6.5840 lab. The hook's files are served beside the page.
 fn commands() -> String {
-    let page = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    let page = page.split(['?', '#']).next().unwrap_or_default();
+    let page = address::page();
     let folder = page.rfind('/').map_or("", |end| &page[..=end]);
     format!(
         "curl -fO \"{folder}hook/raftglass{{.sh,.go,_hang.go}}\"\n\

@@ -6,10 +6,11 @@ use super::open_run::introduction;
 use super::runs::{NewRunDialog, Stored};
 use super::write_raft::WriteRaft;
 use crate::embed::Layout;
+use crate::text;
 use crate::text::first_minute::AGAIN;
-use crate::text::{self, Label};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::buttons::{Button, close_button};
+use crate::ui::kit::elements::buttons::Button;
+use crate::ui::kit::elements::dialog::dialog_header;
 use crate::ui::kit::elements::message::Dialog;
 use crate::ui::kit::elements::part::part;
 use crate::ui::kit::keys;
@@ -50,16 +51,6 @@ pub fn dialog(which: Dialog, choices: &Choices) -> Html {
         Dialog::Share | Dialog::Picture | Dialog::File | Dialog::Embed | Dialog::Palette | Dialog::Learn => {
             choices.of_the_run.clone()
         }
-    }
-}
-
-/// A dialog's title and close button.
-pub fn dialog_header(title: Label, on: &Callback<Msg>) -> Html {
-    html! {
-        <header>
-            <h2 id="dialog-title">{ title }</h2>
-            { close_button(on, Msg::Dialog(None)) }
-        </header>
     }
 }
 

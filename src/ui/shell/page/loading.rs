@@ -2,7 +2,8 @@
 
 use crate::text::{self, Label, lessons, palette, write_raft};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::buttons::{Button, close_button};
+use crate::ui::kit::elements::buttons::Button;
+use crate::ui::kit::elements::dialog::dialog_header;
 use crate::ui::kit::elements::message::Dialog;
 use yew::{Callback, Html, html};
 
@@ -42,7 +43,7 @@ impl Loading {
         };
         html! {
             <div class="coming">
-                <header><h2 id="dialog-title">{ title }</h2>{ close_button(on, Msg::Dialog(None)) }</header>
+                { dialog_header(title, on) }
                 { self.view(on) }
             </div>
         }

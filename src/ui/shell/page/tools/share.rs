@@ -9,13 +9,13 @@ use crate::run::{Arrival, OpenResult};
 use crate::script::Script;
 use crate::sim::{Place, ReplayError, World};
 use crate::text;
-use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::clipboard::{self, CopyResult};
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::files::{self, Content, File};
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::tools::ShareMsg;
 use crate::ui::kit::elements::take_once::TakeOnce;
+use crate::ui::kit::elements::{Msg, address};
 use crate::ui::shell::page::arrivals;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::window;
@@ -116,7 +116,8 @@ impl Share {
             }
             Ok(true) => {
                 let run = gathering.into_run();
-                let link = url_with_fragment(&to_fragment_with(&run, self.script.as_ref())).into();
+                let link =
+                    format!("{}#{}", address::page(), to_fragment_with(&run, self.script.as_ref())).into();
                 let file = with_script(to_file(&run), self.script.as_ref());
                 let too_large = run.is_too_large(&file);
                 State::Ready(Box::new(Ready { run, link, file: file.into(), too_large }))
@@ -130,7 +131,8 @@ impl Share {
 
     pub fn react(&mut self, reach: &mut Reach, msg: &ShareMsg) {
         match (msg, &self.state) {
-            (ShareMsg::GatherMore, _) => {
+            // A dialog that was opened twice gets more of these than it needs.
+            (ShareMsg::GatherMore, State::Gathering(_)) => {
                 if let State::Gathering(gathering) = std::mem::take(&mut self.state) {
                     self.gather(*gathering, reach.on);
                 }
@@ -159,7 +161,7 @@ impl Share {
                     None => self._link_in_url = None,
                 }
             }
-            (ShareMsg::Copy | ShareMsg::Save, _) => {}
+            (ShareMsg::GatherMore | ShareMsg::Copy | ShareMsg::Save, _) => {}
         }
     }
 
@@ -178,12 +180,6 @@ impl Share {
             State::Ready(ready) => dialog::ready(ready, &self.field, self.copied, on),
         }
     }
-}
-
-/// The page's URL with this fragment and no query.
-fn url_with_fragment(fragment: &str) -> String {
-    let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    format!("{}#{fragment}", href.split(['?', '#']).next().unwrap_or_default())
 }
 
 fn gathering(reach: &Reach, branches: &[(&str, &World)]) -> Option<Result<Gathering, ReplayError>> {

@@ -5,10 +5,10 @@ use crate::run::share::ShareError;
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
+use crate::ui::kit::elements::dialog::dialog_header;
 use crate::ui::kit::elements::message::Dialog;
 use crate::ui::kit::elements::message::tools::ShareMsg;
 use crate::ui::shell::page::arrivals::choose_file;
-use crate::ui::shell::page::dialogs::dialog_header;
 use web_sys::HtmlInputElement;
 use yew::{Callback, FocusEvent, Html, NodeRef, TargetCast as _, html};
 
