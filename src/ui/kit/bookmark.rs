@@ -1,26 +1,25 @@
-//! Where somebody reads on in a lesson, as text that a browser remembers.
+//! A reader's position in a lesson, and its stored text form.
 
 use crate::text::lessons::Lesson;
 use std::fmt;
 
-/// Where somebody reads on in a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bookmark {
     pub lesson: &'static Lesson,
-    /// The step, from 1 on; 0 for its beginning.
+    /// The step, from 1; 0 for the lesson's beginning.
     pub step: usize,
-    /// The answers that were given before it: the number of each, question by question, or 0.
+    /// For each question so far, the number of the chosen answer, or 0 for none.
     pub answers: Vec<usize>,
 }
 
 impl Bookmark {
-    /// A step whose reader has answered nothing.
+    /// A bookmark without answers.
     #[must_use]
     pub fn at(lesson: &'static Lesson, step: usize) -> Bookmark {
         Bookmark { lesson, step, answers: Vec::new() }
     }
 
-    /// What its text says, unless there is no such lesson.
+    /// Parses `figure-8@4-2-0-1`; `None` for an unknown lesson.
     #[must_use]
     pub fn read(text: &str) -> Option<Bookmark> {
         let (name, place) = text.split_once('@')?;
@@ -43,7 +42,7 @@ pub fn numbers(step: usize, answers: &[usize]) -> String {
     numbers.join("-")
 }
 
-/// The step and the answers that a text says.
+/// The inverse of [`numbers`].
 #[must_use]
 pub fn read_numbers(text: &str) -> Option<(usize, Vec<usize>)> {
     let numbers: Option<Vec<usize>> = text.split('-').map(|number| number.parse().ok()).collect();

@@ -1,4 +1,4 @@
-//! How a script begins in a run of its own.
+//! The options with which a script starts in a new run, and the learning task that it belongs to.
 
 use super::message::arrivals::TraceMsg;
 use super::order::{Order, OrderOptions, RunSource};
@@ -10,32 +10,28 @@ use crate::text::challenges::ChallengeCard;
 use crate::ui::kit::bookmark::Bookmark;
 use std::rc::Rc;
 
-/// A script that begins, and how.
 #[derive(Clone)]
 pub struct ScriptStart {
     pub script: Rc<Script>,
-    /// How it is run, from there on.
     pub way: PlayMode,
-    /// Up to this place in time it is run at once.
+    /// The script is fast-forwarded to this time.
     pub at: Micros,
-    /// The same up to this line, from 0 on, if it comes before.
+    /// Fast-forwarding stops at this line, from 0, if that comes first.
     pub until: Option<usize>,
-    /// Whether time passes then.
+    /// Whether time passes after fast-forwarding.
     pub plays: bool,
-    /// Whether it is brought in sight.
-    pub shows: bool,
-    /// The run that is open before.
+    pub shows_panel: bool,
+    /// The run that was open before, for the button that leads back.
     pub before: Option<RunId>,
-    /// What somebody learns with it.
     pub task: Option<Task>,
-    /// How many times as fast as the page it is watched.
-    pub haste: f64,
-    /// What it is about: nothing else that is broken stops it.
+    /// Multiplies the page's speed.
+    pub speed_factor: f64,
+    /// The safety property that the script is about: violations of others do not stop it.
     pub breach: Option<Invariant>,
 }
 
 impl ScriptStart {
-    /// Watched from the first line on, in sight of everybody.
+    /// Plays from the first line, at the page's speed, with the script panel shown.
     pub fn watch(script: Rc<Script>, before: Option<RunId>) -> ScriptStart {
         ScriptStart {
             script,
@@ -43,99 +39,91 @@ impl ScriptStart {
             at: Micros::ZERO,
             until: None,
             plays: true,
-            shows: true,
+            shows_panel: true,
             before,
             task: None,
-            haste: 1.0,
+            speed_factor: 1.0,
             breach: None,
         }
     }
 
-    /// The order for a run of its own.
+    /// The order that opens a new run with this script.
     pub fn order(self) -> Order {
         Order { source: RunSource::New(Rc::new(self.script.setup())), options: self.order_options() }
     }
 
-    /// What happens with a run that is new: this script begins in it.
     pub fn order_options(self) -> OrderOptions {
         OrderOptions { script: Some(Rc::new(self)), ..OrderOptions::default() }
     }
 }
 
-/// How a script is run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlayMode {
-    /// At the page's speed, with everything that there is to read.
+    /// At the page's speed, pausing at notes and questions.
     Watch,
-    /// At once.
+    /// As fast as possible.
     ToTheEnd,
 }
 
-/// What somebody learns in a run.
 #[derive(Clone)]
 pub enum Task {
-    /// One of the page's lessons is read. Up to the bookmark it is run at once.
+    /// A built-in lesson, fast-forwarded to the bookmark.
     Lesson(Bookmark),
-    /// Somebody's own lesson is read.
     OwnLesson(OwnLesson),
-    /// A challenge is tried.
     Challenge(Rc<PosedChallenge>),
-    /// The solution of a challenge is shown.
     Solution(Rc<PosedChallenge>),
-    /// An exam question is asked, or its answer is shown.
+    /// An exam question, or the demonstration of its answer.
     Question(Rc<PosedQuestion>),
 }
 
-/// A script from somebody's file or page that asks questions.
+/// A custom lesson: a script with questions from a user's file or a host page.
 #[derive(Clone)]
 pub struct OwnLesson {
-    /// The name of its file, if it has one: codes of results have it.
+    /// The file's name, which is part of the result code.
     pub file: Option<Rc<str>>,
-    /// How far its reader had come before: the step, and the answers as in a [`Bookmark`].
+    /// Where to resume: the step, and the answers as in a [`Bookmark`].
     pub read: Option<(usize, Vec<usize>)>,
-    /// Whether the cluster lives again at its end. Otherwise the page that has brought the script goes on with it.
+    /// Whether the cluster is restored at the end. Otherwise the host page continues with it as it is.
     pub recovers: bool,
 }
 
-/// A challenge, and its card in the list if it has one.
 #[derive(PartialEq, Eq, Debug)]
 pub struct PosedChallenge {
-    /// What is to be done.
     pub challenge: Challenge,
-    /// Where it stands in the list.
+    /// Its entry in the Learn dialog, if it is built in.
     pub card: Option<&'static ChallengeCard>,
 }
 
-/// A question as it is asked.
+/// An exam question within its series.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PosedQuestion {
     pub question: Question,
-    /// Which ones are asked.
+    /// The filter for the questions of the series.
     pub wanted: Wanted,
     /// The questions so far, this one last, with what was answered.
     pub series: Series,
-    /// How many there are before the result.
+    /// The number of questions in the series.
     pub length: usize,
-    /// Whether the run shows what is right.
+    /// Whether the run demonstrates the right answer.
     pub watched: bool,
-    /// Why it is not one of those that the address asks for.
+    /// Why it is asked instead of the questions that the URL names.
     pub instead: Option<String>,
-    /// All questions about the trace that is open, if it is one of them.
+    /// All questions about the open trace, if this is one of them; otherwise empty.
     pub traced: Rc<[TracedQuestion]>,
 }
 
-/// A question about the trace that is open.
+/// An exam question about the open trace.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TracedQuestion {
     pub question: Question,
-    /// The line that it is about, and what happens there.
+    /// The trace's line, and what happens there.
     pub about: String,
-    /// The test and its event.
+    /// The indexes of the test and of its event.
     pub place: (usize, usize),
 }
 
 impl TracedQuestion {
-    /// Leads to its line.
+    /// Shows its line in the trace.
     pub fn show(&self) -> TraceMsg {
         let (test, event) = self.place;
         TraceMsg::Place { test, event }
@@ -143,18 +131,16 @@ impl TracedQuestion {
 }
 
 impl PosedQuestion {
-    /// The question about the trace, with its line.
+    /// This question's entry in `traced`.
     pub fn of_trace(&self) -> Option<&TracedQuestion> {
         self.traced.get(self.series.given().count().checked_sub(1)?)
     }
 
-    /// Whether another one comes after it.
-    pub fn goes_on(&self) -> bool {
+    pub fn has_next(&self) -> bool {
         self.traced.is_empty() || self.series.given().count() < self.traced.len()
     }
 }
 
-/// Whether a script asks its readers something, as lessons do.
-pub fn asks(script: &Script) -> bool {
+pub fn has_questions(script: &Script) -> bool {
     script.lines.iter().any(|line| matches!(line, Line::Question(_)))
 }

@@ -1,57 +1,52 @@
-//! The card beside the cluster: one frame for lessons, challenges and exam questions.
+//! The card beside the cluster: one frame for lessons, challenges and exam questions, its keyboard focus, and shared buttons.
 
-use crate::text::{self, Label, lessons};
-use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::buttons::{close_button, picture_button};
-use crate::ui::kit::elements::icons;
+use crate::embed::Part;
+use crate::practice::{Kind, Wanted};
+use crate::text::challenges::{self, ChallengeCard};
+use crate::text::lessons::{self, Lesson};
+use crate::text::{self, finding};
+use crate::ui::kit::elements::address::options;
+use crate::ui::kit::elements::buttons::{Button, close_button, picture_button};
 use crate::ui::kit::elements::key_press::{KeyPress, is_in, target};
-use crate::ui::kit::elements::message::learning::TaskMsg;
+use crate::ui::kit::elements::message::learning::{LearnMsg, TaskMsg};
+use crate::ui::kit::elements::{Msg, icons};
+use wasm_bindgen::JsCast as _;
+use web_sys::{Document, Element, HtmlElement, window};
 use yew::{AttrValue, Callback, Classes, Html, KeyboardEvent, classes, html};
 
 #[derive(Default)]
-pub struct CardFrame {
+pub struct Card {
     pub class: Classes,
     pub title: Option<AttrValue>,
     /// Which step or question it is, and how difficult.
-    pub place: String,
-    /// The text, with goals or answers, and what was reached.
-    pub says: Html,
+    pub subtitle: String,
+    pub body: Html,
     pub buttons: Html,
-    /// Whether nothing is under way, so that closing the card leaves nothing.
+    /// Whether the task is finished: the corner button then says "Close", not "Leave".
     pub over: bool,
     /// What Enter does, wherever in the card the focus is.
-    pub enter: Option<Enter>,
+    pub enter: Option<EnterKey>,
 }
 
-pub struct Enter {
+pub struct EnterKey {
     pub msg: TaskMsg,
-    /// Whether it does so on an answer, too, which it would only choose.
+    /// Whether Enter also sends it from an answer's button, instead of pressing that.
     pub on_answers: bool,
 }
 
-/// The place of a card, which is there before anything is said in it: where it is `live`, those who hear the page are told of what
-/// comes.
-pub fn card_place(name: Label, live: bool, card: Option<CardFrame>, on: &Callback<Msg>) -> Html {
-    html! {
-        <section class="lesson" aria-label={name} aria-live={live.then_some("polite")}>
-            { for card.map(|card| card.view(on)) }
-        </section>
-    }
-}
-
-impl CardFrame {
-    fn view(self, on: &Callback<Msg>) -> Html {
-        let CardFrame { class, title, place, says, buttons, over, enter } = self;
+impl Card {
+    pub fn view(self, on: &Callback<Msg>) -> Html {
+        let Card { class, title, subtitle, body, buttons, over, enter } = self;
         let close = TaskMsg::Close.into();
         html! {
-            <div class={classes!("lesson-card", class)} onkeydown={enter.map(|enter| enter.pressed(on))}>
-                if title.is_some() || !place.is_empty() {
+            <div class={classes!("lesson-card", class)} onkeydown={enter.map(|enter| enter.on_keydown(on))}>
+                if title.is_some() || !subtitle.is_empty() {
                     <p class="lesson-place" tabindex="-1">
                         { for title.map(|title| html! { <b>{ title }</b> }) }
-                        <span>{ place }</span>
+                        <span>{ subtitle }</span>
                     </p>
                 }
-                <div class="lesson-says" tabindex="-1">{ says }</div>
+                <div class="lesson-says" tabindex="-1">{ body }</div>
                 <div class="lesson-go">{ buttons }</div>
                 if over {
                     { close_button(on, close) }
@@ -63,7 +58,77 @@ impl CardFrame {
     }
 }
 
-/// Something to be reached, ticked once it is.
+impl EnterKey {
+    fn on_keydown(self, on: &Callback<Msg>) -> Callback<KeyboardEvent> {
+        let controls = if self.on_answers { ".lesson-card > button" } else { "button, a, summary" };
+        let (on, msg) = (on.clone(), Msg::from(self.msg));
+        Callback::from(move |event: KeyboardEvent| {
+            let on_control = target(&event).is_some_and(|at| is_in(&at, controls));
+            let press = KeyPress::plain(&event).filter(|press| press.key == "Enter" && !press.repeat);
+            if press.is_some() && !on_control {
+                event.prevent_default();
+                on.emit(msg.clone());
+            }
+        })
+    }
+}
+
+/// The element of the card that had the focus last, and the selector of the one that gets it next.
+#[derive(Default)]
+pub struct CardFocus {
+    last: Option<Element>,
+    next: Option<(&'static str, Scroll)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Scroll {
+    ToFocus,
+    /// The top of the page: on a phone, the cluster is above the card.
+    ToCluster,
+}
+
+impl CardFocus {
+    /// Focuses the card's element with this selector, once it is rendered.
+    pub fn request(&mut self, selector: &'static str, scroll: Scroll) {
+        self.next = Some((selector, scroll));
+    }
+
+    /// Applies a request after rendering. If the focused button is gone, the text of the next step gets the focus.
+    pub fn apply(&mut self) -> Option<()> {
+        let document = window()?.document()?;
+        let find = |selector: &str| document.query_selector(&format!(".lesson-card {selector}")).ok()?;
+        if let Some((selector, scroll)) = self.next
+            && let Some(found) = find(selector)
+        {
+            self.next = None;
+            focus(&document, found)?;
+            if scroll == Scroll::ToCluster {
+                window()?.scroll_to_with_x_and_y(0.0, 0.0);
+            }
+            return Some(());
+        }
+        let active = document.active_element()?;
+        if active.closest(".lesson-card").ok()?.is_some() {
+            self.last = Some(active);
+            return None;
+        }
+        let is_lost = active.tag_name() == "BODY" && !document.contains(Some(self.last.as_ref()?));
+        if !is_lost {
+            self.last = None;
+            return None;
+        }
+        // The next step may not be there yet.
+        focus(&document, find(".lesson-says")?)
+    }
+}
+
+/// Focuses an element, unless the host page has the focus.
+fn focus(document: &Document, element: Element) -> Option<()> {
+    document.has_focus().ok()?.then_some(())?;
+    element.dyn_into::<HtmlElement>().ok()?.focus().ok()
+}
+
+/// A checklist item, ticked once it is reached.
 pub fn goal(text: Html, reached: bool) -> Html {
     html! {
         <li class={if reached { "good" } else { "" }}>
@@ -74,17 +139,20 @@ pub fn goal(text: Html, reached: bool) -> Html {
     }
 }
 
-impl Enter {
-    fn pressed(self, on: &Callback<Msg>) -> Callback<KeyboardEvent> {
-        let pressed = if self.on_answers { ".lesson-card > button" } else { "button, a, summary" };
-        let (on, msg) = (on.clone(), Msg::from(self.msg));
-        Callback::from(move |event: KeyboardEvent| {
-            let presses = target(&event).is_some_and(|at| is_in(&at, pressed));
-            let press = KeyPress::plain(&event).filter(|press| press.key == "Enter" && !press.repeat);
-            if press.is_some() && !presses {
-                event.prevent_default();
-                on.emit(msg.clone());
-            }
-        })
-    }
+/// Whether cards link to other lessons; a host page can hide these links.
+pub fn shows_links() -> bool {
+    !options().hide.has(Part::Links)
+}
+
+pub fn lesson_button(lesson: &'static Lesson) -> Button {
+    Button::new(finding::lesson(&lesson.title), LearnMsg::Open(lesson, 0).into())
+}
+
+pub fn next_challenge(card: &'static ChallengeCard) -> Button {
+    Button::new(challenges::next_challenge(card), LearnMsg::Try(card).into()).main()
+}
+
+/// Starts a series of exam questions of one kind.
+pub fn practise(kind: Kind) -> Msg {
+    LearnMsg::Practise(Wanted { kind: Some(kind), ..Wanted::default() }).into()
 }

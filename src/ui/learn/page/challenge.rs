@@ -1,18 +1,26 @@
-//! A challenge that somebody tries: judged while the run goes on, whatever is done to it.
+//! An attempt at a challenge: it is judged while the run continues, and its card shows the goals, hints and result.
 
+use super::card::{Card, goal, next_challenge, shows_links};
 use super::{Marks, orders, progress_storage};
 use crate::raft::ServerId;
 use crate::script::{Attempt, Hindrance, Judgement};
-use crate::sim::{Micros, ReplayEnd, World};
+use crate::sim::{Action, Micros, ReplayEnd, World};
+use crate::text::actions::{self, ActionText};
+use crate::text::challenges::{self as words, ChallengeCard};
+use crate::text::timeline;
+use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::context::Reach;
-use crate::ui::kit::elements::message::learning::TaskMsg;
+use crate::ui::kit::elements::message::learning::{LearnMsg, LearnTab, TaskMsg};
+use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::script_start::{PosedChallenge, ScriptStart, Task};
 use crate::ui::kit::views;
 use crate::ui::timeline::timeline_view::soon;
 use std::rc::Rc;
+use yew::{Callback, Html, html};
 
-/// How many events are looked at before the page goes on with other things.
-const EVENTS: u64 = 5_000;
+/// How many events are judged in one slice, so that the page stays responsive.
+const EVENTS_PER_SLICE: u64 = 5_000;
 
 pub struct ChallengeTask {
     attempt: Attempt,
@@ -22,25 +30,25 @@ pub struct ChallengeTask {
 #[derive(Clone, PartialEq)]
 pub struct ChallengeView {
     pub posed: Rc<PosedChallenge>,
-    pub judgement: Judgement,
-    /// With how many actions the solution does it.
-    pub best: usize,
-    pub hints: usize,
-    /// What was reached, once it is solved.
+    judgement: Judgement,
+    /// The number of actions in the solution.
+    best: usize,
+    /// How many hints are shown.
+    hints: usize,
     pub marks: Option<Marks>,
-    /// Whether something was done, or has happened.
-    pub begun: bool,
+    /// Whether any action or event has happened since the start.
+    begun: bool,
     /// What keeps the run from the next goal, and the last place before that.
-    pub hindered: Option<(Hindrance, ReplayEnd)>,
-    /// Whether nothing happens by itself for so long that nobody should wait for it.
-    pub quiet: Option<QuietTime>,
+    hindered: Option<(Hindrance, ReplayEnd)>,
+    quiet: Option<QuietTime>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum QuietTime {
-    /// The leader's next heartbeat is far away: they are so far apart.
+/// A stretch in which nothing happens by itself for so long that nobody should wait for it.
+enum QuietTime {
+    /// The leader's next heartbeat is far away; with the heartbeat interval.
     Leader(ServerId, Micros),
-    /// There is no leader, and the election timers take so long.
+    /// There is no leader; with the shortest election timeout.
     Timers(Micros),
 }
 
@@ -50,7 +58,7 @@ const LONG: Micros = Micros::from_millis(1_000);
 impl QuietTime {
     fn of(run: &World) -> Option<QuietTime> {
         let (next, dials) = (run.next_event_at()?, run.dials());
-        let quiet = match views::leader(run).filter(|(leader, _)| is_heard(*leader, run)) {
+        let quiet = match views::leader(run).filter(|(leader, _)| reaches_majority(*leader, run)) {
             Some((leader, _)) => QuietTime::Leader(leader, dials.heartbeat),
             None => QuietTime::Timers(dials.election_timeout.min),
         };
@@ -60,7 +68,7 @@ impl QuietTime {
 }
 
 /// Whether a heartbeat of this leader would reach a majority.
-fn is_heard(leader: ServerId, run: &World) -> bool {
+fn reaches_majority(leader: ServerId, run: &World) -> bool {
     let (members, apart) = (run.members(), run.disconnected());
     let hears = |server: &ServerId| {
         *server == leader || !apart.contains(*server) && !apart.contains(leader) && !run.cut(leader, *server)
@@ -69,8 +77,8 @@ fn is_heard(leader: ServerId, run: &World) -> bool {
 }
 
 impl ChallengeTask {
-    /// An attempt that begins; `None` for a challenge that does not come to its own beginning or end.
-    pub fn new(posed: Rc<PosedChallenge>) -> Option<ChallengeTask> {
+    /// `None` for a challenge whose script fails before its start or its end.
+    pub fn new(posed: Rc<PosedChallenge>) -> Option<Box<ChallengeTask>> {
         let (attempt, best) = (posed.challenge.attempt().ok()?, posed.challenge.best_known().ok()?);
         let view = ChallengeView {
             posed,
@@ -82,7 +90,7 @@ impl ChallengeTask {
             hindered: None,
             quiet: None,
         };
-        Some(ChallengeTask { attempt, view })
+        Some(Box::new(ChallengeTask { attempt, view }))
     }
 
     pub fn react(&mut self, reach: &Reach, msg: &TaskMsg) {
@@ -93,28 +101,27 @@ impl ChallengeTask {
             TaskMsg::Solution => {
                 let script = Rc::new(posed().challenge.script.clone());
                 let task = Some(Task::Solution(posed()));
-                let beginning = ScriptStart { task, shows: false, ..ScriptStart::watch(script, run()) };
-                reach.on.emit(beginning.order().into());
+                let start = ScriptStart { task, shows_panel: false, ..ScriptStart::watch(script, run()) };
+                reach.on.emit(start.order().into());
             }
-            TaskMsg::Again => reach.on.emit(orders::posing(posed(), run()).order().into()),
+            TaskMsg::Again => reach.on.emit(orders::challenge_start(posed(), run()).order().into()),
             _ => {}
         }
     }
 
     pub fn look(&mut self, reach: &Reach) {
         if reach.session.is_past() {
-            // What stood in the way later does not yet.
+            // A later hindrance does not apply in the past.
             (self.view.hindered, self.view.quiet) = (None, None);
         } else if !self.judge(reach.session.world()) {
             soon(reach.on, TaskMsg::Work);
         }
     }
 
-    /// Judges the run as far as it has come; `false` if there is more to look at than is done at once.
+    /// Judges the next slice of the run; `false` if more remains.
     fn judge(&mut self, run: &World) -> bool {
-        // A run that cannot be replayed is not one that is open.
-        let complete = self.attempt.follow(run.record(), run.events(), EVENTS).unwrap_or(true);
-        if !complete {
+        // An open run can always be replayed.
+        if !self.attempt.follow(run.record(), run.events(), EVENTS_PER_SLICE).unwrap_or(true) {
             return false;
         }
         let view = &mut self.view;
@@ -122,7 +129,7 @@ impl ChallengeTask {
             view.judgement = self.attempt.judgement().clone();
             view.marks = Marks::of_run(&view.judgement, view.posed.challenge.goals.len(), run);
             if let (Some(_), Some(card)) = (view.judgement.solved, view.posed.card) {
-                progress_storage::add_progress(|progress| progress.solve(card, view.judgement.actions));
+                progress_storage::update_progress(|progress| progress.solve(card, view.judgement.actions));
             }
         }
         view.begun = self.attempt.has_begun();
@@ -130,5 +137,106 @@ impl ChallengeTask {
         let waits = view.begun && view.judgement.solved.is_none() && view.hindered.is_none();
         view.quiet = if waits { QuietTime::of(run) } else { None };
         true
+    }
+}
+
+impl ChallengeView {
+    pub fn card(&self, on: &Callback<Msg>) -> Card {
+        let ChallengeView { posed, hints, judgement, marks, .. } = self;
+        let (card, challenge) = (posed.card, &posed.challenge);
+        let goals = challenge.goals.iter().enumerate();
+        let body = html! {
+            <>
+                <p>{ &challenge.task }</p>
+                <ul class="goals" aria-label={words::GOALS}>
+                    { for goals.map(|(place, one)| goal((&one.text).into(), place < judgement.reached)) }
+                </ul>
+                <div>
+                    { self.status() }
+                    { marks.as_ref().map(Marks::view).unwrap_or_default() }
+                    { for challenge.hints.iter().take(*hints).map(|hint| html! { <p class="needed">{ hint }</p> }) }
+                </div>
+            </>
+        };
+        let title = card.map(|card| card.title.into());
+        Card {
+            title: title.or_else(|| Some(challenge.script.title()?.to_owned().into())),
+            subtitle: card.map(|card| card.difficulty().to_string()).unwrap_or_default(),
+            body,
+            buttons: self.buttons(on),
+            ..Card::default()
+        }
+    }
+
+    fn status(&self) -> Html {
+        let ChallengeView { judgement, best, hindered, quiet, .. } = self;
+        if judgement.begins_otherwise {
+            return html! { <p class="bad">{ words::BEGINS_OTHERWISE }</p> };
+        }
+        if let Some(action) = &judgement.forbidden {
+            return html! { <p class="bad">{ words::forbidden(action) }</p> };
+        }
+        let class = if judgement.solved.is_some() { "verdict good" } else { "verdict" };
+        html! {
+            <>
+                <p {class}>{ words::standing(judgement, *best) }</p>
+                if let Some((hindrance, _)) = hindered {
+                    <p class={if hindrance.is_final() { "bad" } else { "" }}>{ words::hindrance(hindrance) }</p>
+                }
+                { match *quiet {
+                    Some(QuietTime::Leader(leader, length)) => html! { <p>{ words::heartbeats_are_rare(leader, length) }</p> },
+                    Some(QuietTime::Timers(length)) => html! { <p>{ words::timers_are_long(length) }</p> },
+                    None => Html::default(),
+                } }
+            </>
+        }
+    }
+
+    /// The button that gets past a hindrance or a quiet time.
+    fn remedy_button(&self, on: &Callback<Msg>) -> Html {
+        let button = |text: ActionText, server, action| {
+            Button { name: text.name(server).into(), ..Button::new(text.label, Msg::Act(action)) }.view(on)
+        };
+        match (&self.hindered, self.quiet) {
+            (Some((Hindrance::ReadThroughLog { server, key }, _)), _) => {
+                button(actions::READ, *server, Action::Read { server: *server, key: key.clone() })
+            }
+            (Some((_, before)), _) => {
+                let back = TimelineMsg::Place(*before).into();
+                Button::new(words::GO_BACK, back).main().view(on)
+            }
+            (None, Some(QuietTime::Leader(server, _))) => {
+                button(actions::TIME_OUT, server, Action::Timeout { server })
+            }
+            (None, _) => Html::default(),
+        }
+    }
+
+    fn buttons(&self, on: &Callback<Msg>) -> Html {
+        let ChallengeView { posed, judgement, hints, .. } = self;
+        let all = posed.challenge.hints.len();
+        let solved = judgement.solved.is_some();
+        let button = |word, msg: TaskMsg| Button::new(word, msg.into()).view(on);
+        html! {
+            <>
+                if judgement.forbidden.is_some() {
+                    { Button::new(timeline::UNDO, TimelineMsg::Undo.into()).main().view(on) }
+                }
+                { self.remedy_button(on) }
+                if judgement.begins_otherwise || self.begun && !solved {
+                    { button(words::START_AGAIN.to_string(), TaskMsg::Again) }
+                }
+                if !solved && *hints < all {
+                    { button(words::hint(hints + 1, all), TaskMsg::Hint) }
+                }
+                if solved || *hints == all {
+                    { button(words::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
+                }
+                if solved && shows_links() {
+                    { Button::new(words::ALL_CHALLENGES, LearnMsg::Show(LearnTab::Challenges).into()).view(on) }
+                    { for posed.card.and_then(ChallengeCard::next).map(|card| next_challenge(card).view(on)) }
+                }
+            </>
+        }
     }
 }

@@ -1,79 +1,75 @@
-//! The dialog *Learn*: lists of lessons, challenges and exam questions, and how far somebody has come.
+//! The Learn dialog: the lists of lessons, challenges and exam questions, with the learner's progress.
 
-mod entry;
 mod exam_printing;
-mod practice_list;
-mod short_answers;
 
+use super::card::{lesson_button, practise};
 use super::{orders, page_address, progress_storage, question_orders};
 use crate::embed::Panel;
-use crate::practice::{Learner, Series};
+use crate::practice::{Kind, Learner, Series, Skill, Wanted};
 use crate::text::challenges::{self, CHALLENGES, ChallengeCard};
 use crate::text::lessons::{self as words, LESSONS, Lesson, Part};
-use crate::text::questions::Question;
-use crate::text::{self, Label, debugging, practising, rules, write_raft};
+use crate::text::questions::{QUESTIONS, Question, SHORT_ANSWERS};
+use crate::text::{self, Label, debugging, practice, practising, rules, study, write_raft};
 use crate::ui::kit::bookmark::Bookmark;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, close_button};
+use crate::ui::kit::elements::cited::cited;
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::copy_field::CopyField;
 use crate::ui::kit::elements::message::Dialog;
 use crate::ui::kit::elements::message::learning::{LearnMsg, LearnTab};
 use crate::ui::kit::elements::message::panels::RulesMsg;
 use crate::ui::kit::elements::part::tell;
-use crate::ui::learn::progress::Progress;
-use crate::ui::learn::progress_link::{self, ProgressLink};
-use entry::Entry;
-use exam_printing::Printing;
+use crate::ui::learn::progress::{Progress, ProgressLink, link_fragment};
+use exam_printing::PrintableExam;
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
 use web_sys::window;
-use yew::{Callback, Html, html};
+use yew::{AttrValue, Callback, Html, html};
 
 #[derive(Default)]
 pub struct LearnDialog {
     is_open: bool,
-    shows: LearnTab,
+    tab: LearnTab,
     progress: Progress,
-    /// The short answer that is asked for.
+    /// The short answer that is shown first.
     answer: Option<&'static Question>,
     learner: Learner,
-    /// Whether the link that has brought progress was cut off.
+    /// Whether the progress link in the URL was truncated.
     link_is_cut: bool,
-    printing: Printing,
-    /// The file that is being fetched.
-    fetched: Option<String>,
-    _back: Option<EventListener>,
+    printing: PrintableExam,
+    /// The path of the script that is being fetched.
+    loading: Option<String>,
+    _popstate: Option<EventListener>,
 }
 
-/// The progress that the address brings from another browser, once.
-fn brought() -> Option<ProgressLink> {
+/// Reads a progress link from the URL's fragment, and removes it there.
+fn take_progress_link() -> Option<ProgressLink> {
     let window = window()?;
     let fragment = window.location().hash().ok()?;
     let link = ProgressLink::read(fragment.strip_prefix('#')?)?;
-    let rest = window.location().href().ok()?;
-    let rest = rest.split('#').next()?;
-    window.history().ok()?.replace_state_with_url(&JsValue::NULL, "", Some(rest)).ok()?;
+    let url = window.location().href().ok()?;
+    window.history().ok()?.replace_state_with_url(&JsValue::NULL, "", url.split('#').next()).ok()?;
     Some(link)
 }
 
 impl LearnDialog {
     pub fn new(reach: &Reach) -> LearnDialog {
-        LearnDialog { _back: page_address::listen(reach), ..LearnDialog::default() }
+        LearnDialog { _popstate: page_address::listen(reach), ..LearnDialog::default() }
     }
 
     pub fn react(&mut self, reach: &Reach, msg: &LearnMsg) {
         let (on, before) = (reach.on.clone(), reach.session.run().cloned());
         match *msg {
             LearnMsg::Open(lesson, step) => {
-                self.fetched = Some(lesson.path());
+                self.loading = Some(lesson.path());
                 let left =
                     progress_storage::progress().left_at(lesson).filter(|mark| mark.step == step).cloned();
                 let mark = left.unwrap_or_else(|| Bookmark::at(lesson, step));
                 on.emit(orders::lesson(mark, before, None).into());
             }
             LearnMsg::Answer(question) => {
-                (self.answer, self.shows) = (Some(question), LearnTab::Lessons);
+                (self.answer, self.tab) = (Some(question), LearnTab::Lessons);
                 on.emit(Msg::Dialog(Some(Dialog::Learn)));
             }
             LearnMsg::Rules => {
@@ -82,15 +78,15 @@ impl LearnDialog {
                 on.emit(RulesMsg::Write.into());
             }
             LearnMsg::Try(card) => {
-                self.fetched = Some(card.path());
+                self.loading = Some(card.path());
                 on.emit(orders::challenge(card, before).into());
             }
             LearnMsg::Practise(wanted) => {
                 on.emit(question_orders::ask(wanted, Series::default(), wanted.length(), before).into())
             }
             LearnMsg::Print(msg) => self.printing.react(msg, &on),
-            LearnMsg::Show(shows) => {
-                self.shows = shows;
+            LearnMsg::Show(tab) => {
+                self.tab = tab;
                 if !self.is_open {
                     on.emit(Msg::Dialog(Some(Dialog::Learn)));
                 }
@@ -100,12 +96,12 @@ impl LearnDialog {
 
     pub fn open(&mut self, opens: bool) {
         self.is_open = opens;
-        self.fetched = None;
+        self.loading = None;
         if opens {
-            if let Some(ProgressLink { progress, learner, is_cut }) = brought() {
+            if let Some(ProgressLink { progress, learner, is_cut }) = take_progress_link() {
                 self.link_is_cut = is_cut;
-                progress_storage::add_progress(|own| own.merge(&progress));
-                progress_storage::add_practice(|own| own.merge(&learner));
+                progress_storage::update_progress(|own| own.merge(&progress));
+                progress_storage::update_learner(|own| own.merge(&learner));
             }
             (self.progress, self.learner) = (progress_storage::progress(), progress_storage::learner());
         } else {
@@ -113,48 +109,47 @@ impl LearnDialog {
         }
     }
 
-    /// Opens the list with this progress in another browser.
+    /// The link that takes this progress to another browser.
     fn link(&self) -> String {
         let page = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         let page = page.split(['?', '#']).next().unwrap_or_default();
-        format!("{page}?learn#{}", progress_link::fragment(&self.progress, &self.learner))
+        format!("{page}?learn#{}", link_fragment(&self.progress, &self.learner))
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let (about, count) = match self.tab {
+            LearnTab::Lessons => (words::LEARN_ABOUT, words::done_of(self.progress.done(), LESSONS.len())),
+            LearnTab::Challenges => {
+                (challenges::ABOUT, words::done_of(self.progress.solved(), CHALLENGES.len()))
+            }
+            LearnTab::Practice => (practising::ABOUT, String::new()),
+        };
         html! {
             <>
                 <header>
                     <h2 id="dialog-title">{ words::LEARN }</h2>
                     <div class="views" role="group" aria-label={words::LEARN}>
-                        { self.choice(words::LESSONS_TITLE, LearnTab::Lessons, on) }
-                        { self.choice(challenges::TITLE, LearnTab::Challenges, on) }
-                        { self.choice(practising::TITLE, LearnTab::Practice, on) }
+                        { self.tab_button(words::LESSONS_TITLE, LearnTab::Lessons, on) }
+                        { self.tab_button(challenges::TITLE, LearnTab::Challenges, on) }
+                        { self.tab_button(practising::TITLE, LearnTab::Practice, on) }
                     </div>
-                    <span class="hint">{ match self.shows {
-                        LearnTab::Lessons => words::done_of(self.progress.done(), LESSONS.len()),
-                        LearnTab::Challenges => words::done_of(self.progress.solved(), CHALLENGES.len()),
-                        LearnTab::Practice => String::new(),
-                    } }</span>
+                    <span class="hint">{ count }</span>
                     { close_button(on, Msg::Dialog(None)) }
                 </header>
                 if self.link_is_cut {
                     <p role="alert"><strong>{ words::LINK_IS_CUT }</strong></p>
                 }
-                <p>{ match self.shows {
-                    LearnTab::Lessons => words::LEARN_ABOUT,
-                    LearnTab::Challenges => challenges::ABOUT,
-                    LearnTab::Practice => practising::ABOUT,
-                } }</p>
-                { match self.shows {
-                    LearnTab::Lessons => short_answers::view(self.answer, on),
+                <p>{ about }</p>
+                { match self.tab {
+                    LearnTab::Lessons => short_answers(self.answer, on),
                     LearnTab::Challenges => Html::default(),
-                    LearnTab::Practice => practice_list::view(&self.learner, on),
+                    LearnTab::Practice => practice_list(&self.learner, on),
                 } }
-                if self.shows != LearnTab::Practice {
+                if self.tab != LearnTab::Practice {
                     { for Part::ALL.into_iter().map(|part| self.part(part, on)) }
                     { section(write_raft::OWN_RAFT, own_raft(), on) }
                 }
-                if self.shows == LearnTab::Practice {
+                if self.tab == LearnTab::Practice {
                     { self.printing.view(on) }
                 }
                 if self.progress != Progress::default() || self.learner != Learner::default() {
@@ -169,17 +164,17 @@ impl LearnDialog {
         }
     }
 
-    fn choice(&self, word: Label, what: LearnTab, on: &Callback<Msg>) -> Html {
-        let pressed = if what == self.shows { "true" } else { "false" };
+    fn tab_button(&self, word: Label, tab: LearnTab, on: &Callback<Msg>) -> Html {
+        let pressed = if tab == self.tab { "true" } else { "false" };
         html! {
-            <button type="button" aria-pressed={pressed} onclick={tell(on, LearnMsg::Show(what).into())}>{ word }</button>
+            <button type="button" aria-pressed={pressed} onclick={tell(on, LearnMsg::Show(tab).into())}>{ word }</button>
         }
     }
 
     fn part(&self, part: Part, on: &Callback<Msg>) -> Html {
         let lessons = LESSONS.iter().filter(|lesson| lesson.part == part).map(|lesson| self.lesson(lesson));
         let challenges = CHALLENGES.iter().filter(|card| card.part == part).map(|card| self.challenge(card));
-        let entries: Vec<Entry> = match self.shows {
+        let entries: Vec<Entry> = match self.tab {
             LearnTab::Lessons => lessons.collect(),
             _ => challenges.collect(),
         };
@@ -192,7 +187,7 @@ impl LearnDialog {
         Entry {
             state: card.difficulty().to_string() + &solved_with.unwrap_or_default(),
             done: solved.is_some(),
-            fetched: self.fetched == Some(card.path()),
+            loading: self.loading == Some(card.path()),
             ..Entry::new(card.title, "", LearnMsg::Try(card).into())
         }
     }
@@ -205,14 +200,14 @@ impl LearnDialog {
             state: words::minutes(lesson)
                 + &if done { format!(" · ✓ {}", text::DONE) } else { String::new() },
             done,
-            fetched: self.fetched == Some(lesson.path()),
-            more: left.map(|mark| Button::new(words::continue_at(mark.step), open(mark.step))),
+            loading: self.loading == Some(lesson.path()),
+            extra_button: left.map(|mark| Button::new(words::continue_at(mark.step), open(mark.step))),
             ..Entry::new(lesson.title, lesson.about.say(), open(0))
         }
     }
 }
 
-/// For a Raft of one's own: to write one, and to find its errors.
+/// The entries for writing and debugging one's own Raft.
 fn own_raft() -> Vec<Entry> {
     let rules = (rules::WRITE, rules::WRITE_ABOUT, LearnMsg::Rules.into());
     let write = (write_raft::WRITE_RAFT, write_raft::IN_SHORT, Msg::Dialog(Some(Dialog::WriteRaft)));
@@ -228,5 +223,93 @@ fn section(title: Label, entries: Vec<Entry>, on: &Callback<Msg>) -> Html {
                 <ul class="lessons">{ for entries.into_iter().map(|entry| entry.view(on)) }</ul>
             </section>
         }
+    }
+}
+
+/// A list item: a lesson, a challenge, a kind of exam question, or a link to another dialog.
+struct Entry {
+    title: AttrValue,
+    about: &'static str,
+    /// How long or how hard it is, and how it went.
+    state: String,
+    done: bool,
+    /// Whether it was clicked, and its script has not arrived yet.
+    loading: bool,
+    opens: Msg,
+    /// A second button beside it.
+    extra_button: Option<Button>,
+}
+
+impl Entry {
+    fn new(title: impl Into<AttrValue>, about: &'static str, opens: Msg) -> Entry {
+        let (title, state) = (title.into(), String::new());
+        Entry { title, about, state, done: false, loading: false, opens, extra_button: None }
+    }
+
+    fn view(self, on: &Callback<Msg>) -> Html {
+        let Entry { title, about, state, done, loading, opens, extra_button } = self;
+        html! {
+            <li class={if done { "done" } else { "" }}>
+                <button type="button" class="lesson-open" onclick={tell(on, opens)}>
+                    <b>{ title }</b>
+                    if !about.is_empty() { <span>{ about }</span> }
+                    if loading {
+                        <small><span role="status">{ text::FETCHING }</span></small>
+                    } else if !state.is_empty() {
+                        <small>{ state }</small>
+                    }
+                </button>
+                { for extra_button.map(|button| button.main().view(on)) }
+            </li>
+        }
+    }
+}
+
+/// Answers to frequent questions: collapsed unless one is `asked`, which then comes first.
+fn short_answers(asked: Option<&Question>, on: &Callback<Msg>) -> Html {
+    let others = QUESTIONS.iter().filter(|question| Some(*question) != asked);
+    html! {
+        <details class="answers" open={asked.is_some()}>
+            <summary>{ SHORT_ANSWERS }</summary>
+            <dl>{ for asked.into_iter().chain(others).map(|question| short_answer(question, on)) }</dl>
+        </details>
+    }
+}
+
+fn short_answer(question: &Question, on: &Callback<Msg>) -> Html {
+    let lesson = Lesson::named(question.lesson)
+        .map(|lesson| Button::new(lesson.title, LearnMsg::Open(lesson, 0).into()).view(on));
+    html! {
+        <>
+            <dt>{ question.asked }</dt>
+            <dd>{ question.answer }</dd>
+            <dd class="more-about">{ cited(question.section) }{ for lesson }</dd>
+        </>
+    }
+}
+
+fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
+    let any = Button::new(practising::START, LearnMsg::Practise(Wanted::default()).into());
+    html! {
+        <>
+            <p class="practice-start">{ any.main().view(on) }</p>
+            <ul class="lessons">
+                { for Kind::ALL.iter().map(|kind| practice_entry(*kind, learner).view(on)) }
+                { Entry::new(study::TITLE, study::ABOUT.say(), practise(Kind::Study)).view(on) }
+            </ul>
+        </>
+    }
+}
+
+fn practice_entry(kind: Kind, learner: &Learner) -> Entry {
+    let skill = learner.skill(kind);
+    let so_far =
+        |skill: &Skill| practising::so_far(practice::level(skill.level), skill.right(), skill.last.len());
+    let lesson = (learner.weakest() == Some(kind)).then(|| practising::lesson(kind)).flatten();
+    Entry {
+        state: skill.map_or_else(|| practising::NOT_YET.to_string(), so_far),
+        done: skill.is_some_and(|skill| skill.right() == Skill::MOST),
+        extra_button: lesson.map(lesson_button),
+        ..Entry::new(practice::kind(kind), "", practise(kind))
     }
 }

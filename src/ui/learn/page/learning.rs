@@ -1,131 +1,138 @@
-//! What is learned in the run that is open: the script under way, and the task that it belongs to.
+//! The learning state of the open run: the script that plays, its task, and the task's card.
 
-mod coming_back;
-mod reacting;
+mod messages;
+mod resume;
 
-use super::{
-    AttemptCard, CardFocus, ChallengeTask, LessonCard, Marks, Player, QuestionCard, QuestionTask, StepView,
-    orders,
-};
+use super::card::CardFocus;
+use super::challenge::{ChallengeTask, ChallengeView};
+use super::lesson_card::StepView;
+use super::question::{QuestionTask, QuestionView};
+use super::{Marks, Player, orders, progress_storage};
 use crate::browser::PageSession;
 use crate::embed::{Panel, ScriptSource};
+use crate::run::RunId;
 use crate::run::travel::Travel;
 use crate::script::Script;
+use crate::sim::Micros;
 use crate::text::challenges::{self, ChallengeCard};
-use crate::text::lessons;
+use crate::text::{lessons, practising, scripts};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::message::learning::TaskMsg;
-use crate::ui::kit::elements::part::part;
-use crate::ui::kit::elements::script_start::ScriptStart;
+use crate::ui::kit::elements::part::{Part, part};
+use crate::ui::kit::elements::script_start::{ScriptStart, Task};
 use crate::ui::kit::keys::Command;
+use crate::ui::learn::progress::TaskNote;
 use crate::ui::timeline::timeline_view::Timeline;
-use coming_back::{come_back, pose_again};
+use resume::{reload_challenge, resume_task};
 use std::borrow::Cow;
 use std::rc::Rc;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
+#[derive(Default)]
 pub struct Learning {
     pub player: Option<Player>,
     task: Option<OpenTask>,
-    /// The script that has made a run which was shared.
+    /// The script that produced this run, if the run came from a shared link or file.
     made_by: Option<Script>,
-    /// Whether that run can be watched from its beginning.
-    offers: bool,
-    /// What the script says.
+    /// Whether the card offers to play that script from its beginning.
+    offers_replay: bool,
     step: Option<StepView>,
-    /// How far a lesson is remembered to be read: the step, and whether it is over.
-    remembered: Option<(usize, bool)>,
+    /// The lesson's last stored position: the step, and whether it is over.
+    saved_step: Option<(usize, bool)>,
     focus: CardFocus,
-    /// Whether the cluster is as a lesson, a challenge or an exercise has left it.
-    taught: bool,
+    /// Whether a task has changed the cluster (slow timers, crashes), so that it has to be restored afterwards.
+    needs_recovery: bool,
 }
 
-/// A task with more to it than its script says.
+/// A task that has state beyond its script. A lesson's state is all in the [`Player`].
 enum OpenTask {
     Challenge(Box<ChallengeTask>),
     Question(QuestionTask),
 }
 
 impl Learning {
-    /// What belongs to a run that has just been opened: the script that was `ordered` with it, or has made it before it was shared.
+    /// For a run that has just opened: resumes its shared script, starts the `ordered` one, or resumes its stored task.
     pub fn new(reach: &mut Reach, made_by: Option<Script>, ordered: Option<Rc<ScriptStart>>) -> Learning {
-        let resume = |script| {
-            let player = Player::resume(script, reach.session)?;
-            // It goes on as it did.
-            let plays = reach.playback.playing && !player.waits();
-            Some((player, plays))
-        };
-        let resumed = made_by.as_ref().and_then(resume);
-        let begun = || ordered.map(|ordered| Player::begin(reach.session, &ordered));
-        let (player, plays) = resumed.or_else(begun).unzip();
-        let mut focus = CardFocus::default();
-        let mut task = None;
-        if let Some(player) = &player {
-            reach.playback.playing = plays == Some(true);
-            // Below a question it would print the answer.
-            if player.begun.shows && !player.is_lesson() {
-                reach.on.emit(Msg::Show(Panel::Script));
-            }
-            task = OpenTask::of(player, reach, &mut focus);
+        let resumed = made_by.as_ref().and_then(|script| Player::resume(script, reach.session));
+        let mut learning = Learning { offers_replay: made_by.is_some(), made_by, ..Learning::default() };
+        if let Some(player) = resumed {
+            reach.playback.playing &= !player.waits();
+            learning.start(player, reach);
+        } else if let Some(start) = ordered {
+            reach.playback.playing = start.plays || start.at > Micros::ZERO;
+            learning.start(Player::begin(reach.session, &start), reach);
         } else if let Some(run) = reach.session.run().cloned() {
-            come_back(&run, reach);
+            resume_task(&run, reach);
         }
-        // One that was shared at its end is there to be looked at.
-        let taught = player.as_ref().is_some_and(|player| player.teaches() && !player.has_ended());
-        let offers = made_by.is_some();
-        Learning { player, task, made_by, offers, step: None, remembered: None, focus, taught }
+        learning
     }
 
-    /// The text of the script that has made the run, if one has.
+    fn start(&mut self, player: Player, reach: &Reach) {
+        // In a lesson, the script panel would reveal the answers.
+        if player.start.shows_panel && !player.is_lesson() {
+            reach.on.emit(Msg::Show(Panel::Script));
+        }
+        let task = player.start.task.as_ref();
+        if let Some((run, note)) = reach.session.run().zip(task.and_then(note_of)) {
+            progress_storage::save_task(run, &note);
+        }
+        self.task = match task {
+            Some(Task::Challenge(posed)) => ChallengeTask::new(posed.clone()).map(OpenTask::Challenge),
+            Some(Task::Question(posed)) => {
+                Some(OpenTask::Question(QuestionTask::new(posed.clone(), reach, &mut self.focus)))
+            }
+            _ => None,
+        };
+        // A lesson that was shared at its end keeps its cluster as it is.
+        self.needs_recovery = player.teaches() && !player.has_ended();
+        self.player = Some(player);
+    }
+
+    /// The script that produced the run, if any.
     pub fn script(&self) -> Option<Script> {
         self.player.as_ref().map(Player::script).or_else(|| self.made_by.clone())
     }
 
-    /// The same for another page, which finds what is in a list by its name.
+    /// The script for an embed: a built-in one by its URL, any other as text.
     pub fn source(&self) -> Option<ScriptSource> {
         let lesson = self.player.as_ref().and_then(Player::lesson);
         let listed = lesson.map(|lesson| lessons::address_of(lesson.name));
-        let listed = listed.or_else(|| Some(challenges::address_of(self.tried()?.name)));
+        let listed = listed.or_else(|| Some(challenges::address_of(self.built_in_challenge()?.name)));
         listed.map(ScriptSource::Url).or_else(|| Some(ScriptSource::Text(self.script()?.to_string())))
     }
 
-    /// What its reader has reached with the last question of a lesson or of some exam questions, or with a challenge: which it
-    /// is, its name, and the marks.
+    /// The task's result for the host page, once there is one: the kind of task, its name, and the score.
     pub fn reached(&self) -> Option<(&'static str, Option<Cow<'static, str>>, Marks)> {
-        match (&self.task, &self.player) {
-            (Some(OpenTask::Challenge(challenge)), _) => {
-                let view = &challenge.view;
-                let name = view.posed.card.map(|card| Cow::Borrowed(card.name));
-                Some(("challenge", name, view.marks.clone()?))
+        Some(match &self.task {
+            Some(OpenTask::Challenge(challenge)) => {
+                let name = challenge.view.posed.card.map(|card| card.name.into());
+                ("challenge", name, challenge.view.marks.clone()?)
             }
-            (Some(OpenTask::Question(question)), _) => {
-                let view = &question.view;
-                let name = Some(view.posed.wanted.to_string()).filter(|name| !name.is_empty());
-                Some(("practice", name.map(Cow::Owned), view.marks.clone()?))
+            Some(OpenTask::Question(question)) => {
+                let name = Some(question.view.posed.wanted.to_string()).filter(|name| !name.is_empty());
+                ("practice", name.map(Cow::Owned), question.view.marks.clone()?)
             }
-            (None, Some(player)) => {
-                let name = player.lesson().map(|lesson| Cow::Borrowed(lesson.name));
-                Some(("lesson", name, player.marks()?))
+            None => {
+                let player = self.player.as_ref()?;
+                ("lesson", player.lesson().map(|lesson| lesson.name.into()), player.marks()?)
             }
-            (None, None) => None,
-        }
+        })
     }
 
-    /// Whether it is still on its way to the place in time that it shall begin at.
+    /// Whether the script is still fast-forwarding to its start position.
     pub fn goes_ahead(&self) -> bool {
         self.player.as_ref().is_some_and(Player::goes_ahead)
     }
 
-    /// The challenge of the list that is tried.
-    fn tried(&self) -> Option<&'static ChallengeCard> {
+    fn built_in_challenge(&self) -> Option<&'static ChallengeCard> {
         match &self.task {
             Some(OpenTask::Challenge(challenge)) => challenge.view.posed.card,
             _ => None,
         }
     }
 
-    /// Whether somebody tries a challenge in this run.
+    /// Whether a challenge is open.
     pub fn tries(&self) -> bool {
         matches!(self.task, Some(OpenTask::Challenge(_)))
     }
@@ -134,62 +141,59 @@ impl Learning {
         self.player.as_mut().filter(|player| !player.is_over())
     }
 
-    /// Whether one is under way that waits for its reader, who has not left it for something else.
+    /// Whether the script is paused for its reader, who has not changed the run.
     pub fn waits(&mut self, session: &PageSession) -> bool {
-        self.under_way().is_some_and(|player| player.waits() && player.left_at(session).is_none())
+        self.under_way().is_some_and(|player| player.waits() && player.diverged_at(session).is_none())
     }
 
-    /// The script under way, if the run is where that has left it; else it is left.
-    fn at_work(&mut self, reach: &Reach) -> Option<&mut Player> {
+    /// The running script, if the run is where it left it. Otherwise the script is stopped, unless the reader can return.
+    fn active_player(&mut self, reach: &Reach) -> Option<&mut Player> {
         let player = self.under_way()?;
         if player.fits(reach.session) {
             return Some(player);
         }
-        // It waits while its reader tries something else.
-        if player.left_at(reach.session).is_none() {
-            player.left = true;
+        if player.diverged_at(reach.session).is_none() {
+            player.stopped = true;
         }
         None
     }
 
-    /// Lets the time of a frame pass as the script has it; `false` if none is under way.
+    /// Plays the script for one frame; `false` if none is running.
     pub fn advance(&mut self, reach: &mut Reach, passed: f64) -> bool {
-        let led = self.at_work(reach).map(|player| player.advance(reach, passed)).is_some();
+        let played = self.active_player(reach).map(|player| player.advance(reach, passed)).is_some();
         self.recover(reach);
-        led
+        played
     }
 
-    /// On to the next event, action or line of the script; `false` if none is under way.
+    /// Steps to the script's next event, action or line; `false` if none is running.
     pub fn step(&mut self, reach: &mut Reach) -> bool {
-        let led = self.at_work(reach).map(|player| player.one_step(reach.session)).is_some();
+        let played = self.active_player(reach).map(|player| player.one_step(reach.session)).is_some();
         self.recover(reach);
-        led
+        played
     }
 
-    /// What a key does to the task, if anything.
+    /// The task's keyboard shortcuts.
     pub fn key(&self, command: Command) -> Option<TaskMsg> {
         match &self.task {
             Some(OpenTask::Question(question)) => question.key(command),
             Some(OpenTask::Challenge(_)) => None,
             None => {
-                let leads_on = self.step.as_ref().is_some_and(StepView::leads_on);
-                (command == Command::GoOn && leads_on).then_some(TaskMsg::GoOn)
+                let can_continue = self.step.as_ref().is_some_and(StepView::can_continue);
+                (command == Command::GoOn && can_continue).then_some(TaskMsg::GoOn)
             }
         }
     }
 
     pub fn look(&mut self, reach: &Reach, timeline: &Timeline) {
-        self.remember(reach.session.run());
-        if let Some(player) = &mut self.player {
+        self.save_progress(reach.session.run());
+        let step = self.player.as_mut().and_then(|player| {
             player.look(reach.session, timeline.way().open().map(Travel::active));
-        }
-        let step = self.player.as_ref().and_then(|player| {
-            let step = player.trail.view(player.step_view())?;
-            Some(StepView { strayed: player.left_at(reach.session).is_some(), ..step })
+            let step = player.history.view(player.step_view())?;
+            Some(StepView { diverged: player.diverged_at(reach.session).is_some(), ..step })
         });
         self.step = match step {
-            None if !self.offers => None,
-            step => Some(StepView { offers: self.offers, ..step.unwrap_or_default() }),
+            None if !self.offers_replay => None,
+            step => Some(StepView { offers_replay: self.offers_replay, ..step.unwrap_or_default() }),
         };
         let ahead = self.goes_ahead();
         match &mut self.task {
@@ -201,43 +205,124 @@ impl Learning {
         }
     }
 
-    /// Whether something is said or asked beside the cluster.
     pub fn has_card(&self) -> bool {
         self.task.is_some() || self.step.is_some()
     }
 
-    /// Moves the focus with what is new in the card.
+    /// Moves the keyboard focus after the card is rendered.
     pub fn paint(&mut self) {
         if self.has_card() {
-            self.focus.keep();
+            self.focus.apply();
         }
     }
 
-    /// Fetches what is read again in the language that is in force now.
+    /// Reloads the lesson or challenge after the language has changed.
     pub fn retell(&mut self, reach: &Reach) {
-        if let Some(card) = self.tried() {
-            pose_again(card, reach.on);
+        if let Some(card) = self.built_in_challenge() {
+            reload_challenge(card, reach.on);
         }
-        // Its file in the other language says the same at the same step.
+        // The file in the other language has the same steps.
         if let Some(player) = self.under_way()
             && let Some(mark) = player.bookmark()
         {
-            reach
-                .on
-                .emit(orders::lesson(mark, player.begun.before.clone(), reach.session.run().cloned()).into());
+            let order = orders::lesson(mark, player.start.before.clone(), reach.session.run().cloned());
+            reach.on.emit(order.into());
         }
     }
 
-    /// The card, for all who see the run.
-    pub fn card(&self, on: &Callback<Msg>) -> Html {
-        let on = on.clone();
-        match &self.task {
-            Some(OpenTask::Challenge(challenge)) => part(AttemptCard { view: challenge.view.clone(), on }),
-            Some(OpenTask::Question(question)) if !self.goes_ahead() => {
-                part(QuestionCard { view: question.view.clone(), on })
-            }
-            _ if self.player.is_none() && self.step.is_none() => Html::default(),
-            _ => part(LessonCard { step: self.step.clone(), on }),
+    /// Stores the lesson's position, in the learner's progress and beside the run.
+    fn save_progress(&mut self, run: Option<&RunId>) {
+        let reads =
+            |player: &&Player| matches!(player.start.task, Some(Task::Lesson(_) | Task::OwnLesson(_)));
+        let Some(player) = self.player.as_ref().filter(reads) else { return };
+        let (step, over) = (player.step().0, player.is_over());
+        if !player.waits() && !over || self.saved_step == Some((step, over)) {
+            return;
         }
+        self.saved_step = Some((step, over));
+        let mark = player.bookmark();
+        let own = || TaskNote::OwnLesson(step, player.choices());
+        match run {
+            Some(run) if over => progress_storage::finish_task(run),
+            Some(run) => progress_storage::save_task(run, &mark.clone().map_or_else(own, TaskNote::Lesson)),
+            None => {}
+        }
+        if let Some(mark) = mark.filter(|_| player.waits()) {
+            progress_storage::update_progress(|progress| progress.read_to(mark, player.is_done()));
+        }
+    }
+
+    /// Whether the run belongs to a task, and not to the user's own script.
+    fn teaches(&self) -> bool {
+        self.task.is_some() || self.player.as_ref().is_some_and(Player::teaches)
+    }
+
+    /// Restores the cluster to normal operation once the task is over.
+    fn recover(&mut self, reach: &mut Reach) {
+        let ended = |player: &Player| player.has_ended() && !player.goes_ahead();
+        let over = self.task.is_none() && self.player.as_ref().is_none_or(ended);
+        if self.teaches() && !over {
+            self.needs_recovery = true;
+        } else if !reach.session.is_past() && std::mem::take(&mut self.needs_recovery) {
+            for action in reach.session.world().recovery() {
+                // A disk that cannot be read keeps its server from starting.
+                let _ = reach.session.act(action);
+            }
+        }
+    }
+
+    pub fn card(&self, on: &Callback<Msg>) -> Html {
+        let view = match &self.task {
+            Some(OpenTask::Challenge(challenge)) => TaskView::Challenge(challenge.view.clone()),
+            Some(OpenTask::Question(question)) if !self.goes_ahead() => {
+                TaskView::Question(question.view.clone())
+            }
+            _ if self.player.is_none() && self.step.is_none() => return Html::default(),
+            _ => TaskView::Lesson(self.step.clone()),
+        };
+        part(TaskCard { view, on: on.clone() })
+    }
+}
+
+#[derive(PartialEq)]
+struct TaskCard {
+    view: TaskView,
+    on: Callback<Msg>,
+}
+
+#[derive(PartialEq)]
+enum TaskView {
+    /// `None` renders an empty live region: it has to exist before the first text for screen readers to announce that.
+    Lesson(Option<StepView>),
+    Challenge(ChallengeView),
+    Question(QuestionView),
+}
+
+impl Part for TaskCard {
+    fn view(&self) -> Html {
+        let on = &self.on;
+        let (name, live, card) = match &self.view {
+            TaskView::Lesson(step) => (scripts::LESSON, true, step.as_ref().map(|step| step.card(on))),
+            TaskView::Challenge(view) => (challenges::TITLE, true, Some(view.card(on))),
+            // No live region: the focus moves to what is new.
+            TaskView::Question(view) => (practising::TITLE, false, Some(view.card(on))),
+        };
+        html! {
+            <section class="lesson" aria-label={name} aria-live={live.then_some("polite")}>
+                { for card.map(|card| card.view(on)) }
+            </section>
+        }
+    }
+}
+
+fn note_of(task: &Task) -> Option<TaskNote> {
+    match task {
+        Task::Lesson(mark) => Some(TaskNote::Lesson(mark.clone())),
+        Task::OwnLesson(own) => own.read.clone().map(|(step, answers)| TaskNote::OwnLesson(step, answers)),
+        Task::Challenge(posed) => posed.card.map(TaskNote::Challenge),
+        Task::Question(posed) if posed.traced.is_empty() => {
+            Some(TaskNote::Questions(posed.series.clone(), posed.length))
+        }
+        Task::Question(_) | Task::Solution(_) => None,
     }
 }

@@ -1,47 +1,97 @@
-//! What a script says to its readers, whatever panels are shown: the steps of a lesson, or of a challenge's solution.
+//! The card of a lesson's step or of a challenge's solution, and its view model.
 
-use super::{CardFrame, Enter, Marks, StepContent, StepView, Verdict, card_place, goal, shows_links};
-use crate::practice::Wanted;
+use super::Marks;
+use super::card::{Card, EnterKey, goal, next_challenge, practise, shows_links};
+use crate::script::Failure;
 use crate::text::challenges::{self, ChallengeCard};
 use crate::text::lessons::{self, Lesson};
 use crate::text::{first_minute, practice, scripts as words};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::learning::{LearnMsg, LearnTab, TaskMsg};
-use crate::ui::kit::elements::part::Part;
 use crate::ui::kit::elements::why::reason;
-use yew::{Callback, Html, html};
+use crate::ui::kit::why::Card as Why;
+use std::rc::Rc;
+use yew::{AttrValue, Callback, Html, html};
 
-#[derive(PartialEq)]
-pub struct LessonCard {
-    pub step: Option<StepView>,
-    pub on: Callback<Msg>,
+#[derive(Clone, PartialEq, Debug)]
+pub struct Verdict {
+    /// `None` if the reader gave no answer.
+    pub correct: Option<bool>,
+    pub right: String,
+    /// Why the chosen answer is wrong.
+    pub because: Option<String>,
+    /// The decision that settled it.
+    pub why: Option<Why>,
 }
 
-impl Part for LessonCard {
-    fn view(&self) -> Html {
-        card_place(words::LESSON, true, self.step.as_ref().map(|step| self.card(step)), &self.on)
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct StepView {
+    pub title: Option<AttrValue>,
+    /// The step's number and the total; `None` for a text that is no step.
+    pub step: Option<(usize, usize)>,
+    pub has_previous: bool,
+    /// Whether the reader has gone back to it; its answers are then disabled.
+    pub revisited: bool,
+    /// Whether the reader has changed the run.
+    pub diverged: bool,
+    pub between_steps: bool,
+    pub verdict: Option<Rc<Verdict>>,
+    pub content: StepContent,
+    /// Whether the run was shared, so that the card offers to play its script from the beginning.
+    pub offers_replay: bool,
+    pub marks: Option<Marks>,
+    pub lesson: Option<&'static Lesson>,
+    /// The actions of a challenge's solution, and whether each is done; otherwise empty.
+    pub solution: Vec<(String, bool)>,
+    pub next_challenge: Option<&'static ChallengeCard>,
+    /// Whether the cluster is restored at the end.
+    pub recovers: bool,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub enum StepContent {
+    #[default]
+    Nothing,
+    Note(String),
+    /// A question, and its answers with their lines.
+    Question(String, Vec<(usize, String)>),
+    /// The answer that was given, while the run shows whether it is right.
+    Guessed(String),
+    /// The end of a lesson, with its take-home sentence or an empty one.
+    End(String),
+    /// An action could not run, or an expectation did not hold.
+    Failed(Failure),
+    Stopped,
+}
+
+impl StepView {
+    /// Whether Enter and a button continue to the next step.
+    pub fn can_continue(&self) -> bool {
+        match &self.content {
+            StepContent::Note(_) | StepContent::Guessed(_) => true,
+            StepContent::Question(_, answers) => self.revisited || answers.is_empty(),
+            _ => false,
+        }
     }
-}
 
-impl LessonCard {
-    fn card(&self, step: &StepView) -> CardFrame {
-        let (on, solves) = (&self.on, !step.solution.is_empty());
-        let says = html! {
+    pub fn card(&self, on: &Callback<Msg>) -> Card {
+        let solves = !self.solution.is_empty();
+        let body = html! {
             <>
-                { step.verdict.as_ref().map(|verdict| verdict.view()).unwrap_or_default() }
-                if step.offers && step.says == StepContent::Nothing {
+                { self.verdict.as_ref().map(|verdict| verdict.view()).unwrap_or_default() }
+                if self.offers_replay && self.content == StepContent::Nothing {
                     <p>{ words::MADE_BY_A_SCRIPT }</p>
                 } else {
-                    { step.says.view(step, on) }
+                    { self.content.view(self, on) }
                 }
                 if solves {
                     <ol class="solution" aria-label={challenges::SOLUTION}>
-                        { for step.solution.iter().map(|(text, done)| goal(html! { <code>{ text }</code> }, *done)) }
+                        { for self.solution.iter().map(|(text, done)| goal(html! { <code>{ text }</code> }, *done)) }
                     </ol>
                 }
-                { step.marks.as_ref().map(Marks::view).unwrap_or_default() }
-                if step.strayed {
+                { self.marks.as_ref().map(Marks::view).unwrap_or_default() }
+                if self.diverged {
                     <p class="hint">{ lessons::STRAYED }</p>
                 }
             </>
@@ -49,59 +99,46 @@ impl LessonCard {
         let button = |word, msg: TaskMsg| Button::new(word, msg.into()).view(on);
         let buttons = html! {
             <>
-                if step.offers { { button(words::FROM_THE_BEGINNING, TaskMsg::Again) } }
-                if step.strayed { { button(lessons::RETURN, TaskMsg::Return) } }
-                if step.back { { button(lessons::BACK, TaskMsg::Back) } }
-                { self.onward(step) }
+                if self.offers_replay { { button(words::FROM_THE_BEGINNING, TaskMsg::Again) } }
+                if self.diverged { { button(lessons::RETURN, TaskMsg::Return) } }
+                if self.has_previous { { button(lessons::BACK, TaskMsg::Back) } }
+                { self.next_buttons(on) }
                 if solves { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::RunBefore) } }
             </>
         };
-        CardFrame {
-            class: step.passing.then_some("passing").into(),
-            title: step.title.clone(),
-            place: step.step.map(|(step, all)| first_minute::progress(step, all)).unwrap_or_default(),
-            says,
+        Card {
+            class: self.between_steps.then_some("passing").into(),
+            title: self.title.clone(),
+            subtitle: self.step.map(|(step, all)| first_minute::progress(step, all)).unwrap_or_default(),
+            body,
             buttons,
-            over: step.is_over(),
-            enter: step.leads_on().then_some(Enter { msg: TaskMsg::GoOn, on_answers: false }),
+            over: self.content == StepContent::Nothing || self.content.is_last(),
+            enter: self.can_continue().then_some(EnterKey { msg: TaskMsg::GoOn, on_answers: false }),
         }
     }
 
-    /// What leads on from there.
-    fn onward(&self, step: &StepView) -> Html {
-        let on = &self.on;
-        if step.leads_on() {
+    fn next_buttons(&self, on: &Callback<Msg>) -> Html {
+        if self.can_continue() {
             return Button::new(words::GO_ON, TaskMsg::GoOn.into()).main().view(on);
         }
-        if !matches!(step.says, StepContent::End(_)) || !shows_links() {
+        if !matches!(self.content, StepContent::End(_)) || !shows_links() {
             return Html::default();
         }
-        let next_challenge = step.next_challenge.map(next_challenge);
+        let next_lesson =
+            |lesson| Button::new(lessons::next_lesson(lesson), LearnMsg::Open(lesson, 1).into()).main();
+        let next =
+            self.lesson.and_then(Lesson::next).map(next_lesson).or(self.next_challenge.map(next_challenge));
         html! {
             <>
-                if let Some(lesson) = step.lesson {
+                if let Some(lesson) = self.lesson {
                     { Button::new(lessons::ALL_LESSONS, LearnMsg::Show(LearnTab::Lessons).into()).view(on) }
-                    { asked_about(lesson).view(on) }
+                    { Button { tooltip: practice::kind(lesson.questions).say(),
+                        ..Button::new(lessons::EXAM_QUESTIONS, practise(lesson.questions)) }.view(on) }
                 }
-                { for step.lesson.and_then(Lesson::next).map(next_lesson).or(next_challenge).map(|next| next.view(on)) }
+                { for next.map(|next| next.view(on)) }
             </>
         }
     }
-}
-
-fn next_lesson(lesson: &'static Lesson) -> Button {
-    Button::new(lessons::next_lesson(lesson), LearnMsg::Open(lesson, 1).into()).main()
-}
-
-/// The button that leads from a challenge to the next one.
-pub fn next_challenge(card: &'static ChallengeCard) -> Button {
-    Button::new(challenges::next_challenge(card), LearnMsg::Try(card).into()).main()
-}
-
-fn asked_about(lesson: &Lesson) -> Button {
-    let wanted = Wanted { kind: Some(lesson.questions), ..Wanted::default() };
-    let ask = Button::new(lessons::EXAM_QUESTIONS, LearnMsg::Practise(wanted).into());
-    Button { tooltip: practice::kind(lesson.questions).say(), ..ask }
 }
 
 impl Verdict {
@@ -136,6 +173,19 @@ impl Verdict {
 }
 
 impl StepContent {
+    pub fn is_last(&self) -> bool {
+        matches!(self, StepContent::Failed(_) | StepContent::Stopped | StepContent::End(_))
+    }
+
+    /// Whether it counts as a numbered step.
+    pub fn is_step(&self) -> bool {
+        match self {
+            StepContent::Note(_) | StepContent::Question(..) | StepContent::Guessed(_) => true,
+            StepContent::End(sentence) => !sentence.is_empty(),
+            _ => false,
+        }
+    }
+
     fn view(&self, step: &StepView, on: &Callback<Msg>) -> Html {
         match self {
             StepContent::Nothing => Html::default(),
@@ -144,7 +194,7 @@ impl StepContent {
                 <>
                     <p class="question">{ question }</p>
                     if !answers.is_empty() {
-                        <ul aria-label={words::ANSWERS}>{ for answers.iter().map(|answer| choice(answer, step.again, on)) }</ul>
+                        <ul aria-label={words::ANSWERS}>{ for answers.iter().map(|answer| choice(answer, step.revisited, on)) }</ul>
                     }
                 </>
             },
@@ -165,15 +215,15 @@ impl StepContent {
                     <p>{ words::failure(failure) }</p>
                 </div>
             },
-            StepContent::Left => html! { <p>{ words::SCRIPT_LEFT }</p> },
+            StepContent::Stopped => html! { <p>{ words::SCRIPT_LEFT }</p> },
         }
     }
 }
 
-fn choice((line, text): &(usize, String), again: bool, on: &Callback<Msg>) -> Html {
+fn choice((line, text): &(usize, String), revisited: bool, on: &Callback<Msg>) -> Html {
     html! {
         <li key={*line}>
-            { Button { enabled: !again, ..Button::new(text.clone(), TaskMsg::Choose(*line).into()) }.view(on) }
+            { Button { enabled: !revisited, ..Button::new(text.clone(), TaskMsg::Choose(*line).into()) }.view(on) }
         </li>
     }
 }

@@ -1,21 +1,36 @@
-//! Orders that open the run of a lesson, of a challenge, or of the script that the page's address names.
+//! Opens a lesson, a challenge, or the script that the page's URL names: fetches and parses its file, and makes the order.
 
-use super::{ScriptNotRead, fetch_script, page_address, parsed, progress_storage, question_orders};
+use super::{page_address, progress_storage, question_orders};
 use crate::browser;
 use crate::embed::{Options, PRACTICE, Persist, SCRIPT_END, ScriptSource};
 use crate::run::RunId;
 use crate::run::result::name_of_file;
-use crate::script::Challenge;
+use crate::run::share::ShareError;
+use crate::script::{Challenge, Script, ScriptError};
 use crate::sim::Micros;
-use crate::text::challenges::ChallengeCard;
-use crate::text::lessons::Lesson;
+use crate::text::challenges::{self, ChallengeCard};
+use crate::text::lessons::{self, Lesson};
+use crate::text::{self, scripts as words};
+use crate::typed;
 use crate::ui::kit::bookmark::Bookmark;
+use crate::ui::kit::elements::address::options;
+use crate::ui::kit::elements::message::ScriptProblem;
 use crate::ui::kit::elements::order::{Fetching, Order, OrderOptions, OrderResult, RunSource};
-use crate::ui::kit::elements::script_start::{OwnLesson, PosedChallenge, ScriptStart, Task, asks};
-use crate::ui::learn::task_note::TaskNote;
+use crate::ui::kit::elements::script_start::{OwnLesson, PosedChallenge, ScriptStart, Task, has_questions};
+use crate::ui::learn::progress::TaskNote;
+use js_sys::Uint8Array;
 use std::rc::Rc;
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Response, Url, window};
 
-/// Reads the script or the exam question that the options name: it says itself how the run begins.
+/// The maximum length of a script, in bytes.
+const MAX_LENGTH: usize = 1_000_000;
+
+/// Why a script could not be loaded, as sentences for the user.
+type Problems = Vec<ScriptProblem>;
+
+/// Loads the script or the exam question that the URL's options name.
 pub fn read(options: &Options) -> Fetching {
     if let Some(ScriptSource::Url(url)) = &options.script
         && let Some(wanted) = url.strip_prefix(PRACTICE)
@@ -23,38 +38,40 @@ pub fn read(options: &Options) -> Fetching {
         return question_orders::read(wanted, options.seed);
     }
     let options = options.clone();
-    Box::pin(async move { ordered(ordered_by(&options).await) })
+    Box::pin(async move { order_of(&options).await.map_or_else(OrderResult::Nothing, OrderResult::Order) })
 }
 
-async fn ordered_by(options: &Options) -> Result<Order, ScriptNotRead> {
+async fn order_of(options: &Options) -> Result<Order, Problems> {
     let url = match &options.script {
         Some(ScriptSource::Url(url)) => url.as_str(),
         _ => "",
     };
     let (lesson, card) = (Lesson::at(url), ChallengeCard::at(url));
-    // The page was loaded again while somebody read or tried it.
+    // After a reload, the task of this tab's last run resumes.
     let here = browser::last_here().filter(|_| !options.embed && options.persist.is_none());
-    let noted = here.as_ref().and_then(progress_storage::noted);
+    let noted = here.as_ref().and_then(progress_storage::open_task);
     if let (Some(TaskNote::Challenge(tried)), Some(run)) = (&noted, &here)
         && card == Some(tried)
     {
         return Ok(Order::of(RunSource::Saved(run.clone())));
     }
-    let listed = lesson.map(Lesson::path).or_else(|| card.map(ChallengeCard::path));
     let script = match &options.script {
-        Some(ScriptSource::Url(url)) => fetch_script(&listed.unwrap_or_else(|| url.clone())).await?,
-        Some(ScriptSource::Text(text)) => parsed(text)?,
-        None => parsed("")?,
+        Some(ScriptSource::Url(url)) => {
+            let built_in = lesson.map(Lesson::path).or_else(|| card.map(ChallengeCard::path));
+            fetch_script(built_in.as_ref().unwrap_or(url)).await?
+        }
+        Some(ScriptSource::Text(text)) => parse_script(text)?,
+        None => parse_script("")?,
     };
     let setup = Rc::new(script.setup());
     let mark = match noted {
         Some(TaskNote::Lesson(mark)) if lesson == Some(mark.lesson) => Some(mark),
         _ => None,
     };
-    // Somebody's own begins again in the one run that this page keeps.
+    // A custom lesson restarts in the one run that this page keeps.
     let keeps = options.persist.is_some_and(|persist| persist != Persist::None);
-    let kept = options.id.as_ref().filter(|_| keeps && lesson.is_none() && asks(&script));
-    let own = match kept.and_then(progress_storage::noted) {
+    let kept = options.id.as_ref().filter(|_| keeps && lesson.is_none() && has_questions(&script));
+    let own = match kept.and_then(progress_storage::open_task) {
         Some(TaskNote::OwnLesson(step, answers)) => Some((step, answers)),
         _ => None,
     };
@@ -65,7 +82,7 @@ async fn ordered_by(options: &Options) -> Result<Order, ScriptNotRead> {
     };
     let task = match lesson {
         Some(lesson) => Some(Task::Lesson(mark.unwrap_or_else(|| Bookmark::at(lesson, 0)))),
-        None => asks(&script).then(|| {
+        None => has_questions(&script).then(|| {
             Task::OwnLesson(OwnLesson {
                 file: name_of_file(url).map(Rc::from),
                 read: own,
@@ -73,53 +90,45 @@ async fn ordered_by(options: &Options) -> Result<Order, ScriptNotRead> {
             })
         }),
     };
-    let beginning = match Challenge::of(&script) {
-        Some(challenge) => posing(Rc::new(PosedChallenge { challenge, card }), None),
+    let start = match Challenge::of(&script) {
+        Some(challenge) => challenge_start(Rc::new(PosedChallenge { challenge, card }), None),
         None => ScriptStart {
             at: options.at.unwrap_or(Micros::ZERO),
             plays: !options.paused,
-            shows: options.panels.is_none() && lesson.is_none(),
+            shows_panel: options.panels.is_none() && lesson.is_none(),
             task,
             ..ScriptStart::watch(Rc::new(script), None)
         },
     };
-    Ok(Order { source, options: OrderOptions { plays: !options.paused, ..beginning.order_options() } })
+    Ok(Order { source, options: OrderOptions { plays: !options.paused, ..start.order_options() } })
 }
 
-/// What has come of reading a script.
-fn ordered(read: Result<Order, ScriptNotRead>) -> OrderResult {
-    match read {
-        Ok(order) => OrderResult::Order(order),
-        Err(unread) => OrderResult::Nothing(unread.wrong()),
-    }
-}
-
-/// A lesson from there on, in a run of its own, or in the place of one.
-pub fn lesson(mark: Bookmark, before: Option<RunId>, place: Option<RunId>) -> Order {
-    let shown = ("lesson", mark.lesson.name, place.is_none());
-    fetched(shown, move || {
-        let (mark, before, place) = (mark.clone(), before.clone(), place.clone());
+/// Opens a lesson at a bookmark: in a new run, or in place of the run `replaced`.
+pub fn lesson(mark: Bookmark, before: Option<RunId>, replaced: Option<RunId>) -> Order {
+    after_fetch("lesson", mark.lesson.name, replaced.is_none(), move || {
+        let (mark, before, replaced) = (mark.clone(), before.clone(), replaced.clone());
         async move {
             let script = Rc::new(fetch_script(&mark.lesson.path()).await?);
             let task = Some(Task::Lesson(mark));
-            let beginning = ScriptStart { shows: false, task, ..ScriptStart::watch(script, before) };
-            Ok(beginning.order().in_place_of(place))
+            let start = ScriptStart { shows_panel: false, task, ..ScriptStart::watch(script, before) };
+            Ok(start.order().in_place_of(replaced))
         }
     })
 }
 
-/// A challenge of the list that somebody tries in a run of its own.
+/// Opens a built-in challenge in a new run.
 pub fn challenge(card: &'static ChallengeCard, before: Option<RunId>) -> Order {
-    fetched(("challenge", card.name, true), move || {
+    after_fetch("challenge", card.name, true, move || {
         let before = before.clone();
-        async move { Ok(posing(posed(card).await?, before).order()) }
+        async move { Ok(challenge_start(fetch_challenge(card).await?, before).order()) }
     })
 }
 
-/// An order that is known once a script was read. Then the page's address says this: the parameter, the name, and whether that has
-/// a run of its own.
-fn fetched<F: Future<Output = Result<Order, ScriptNotRead>> + 'static>(
-    (parameter, name, anew): (&'static str, &'static str, bool),
+/// An order that has to fetch a script first. If that succeeds, the URL gets `parameter=name`.
+fn after_fetch<F: Future<Output = Result<Order, Problems>> + 'static>(
+    parameter: &'static str,
+    name: &'static str,
+    push: bool,
     read: impl Fn() -> F + 'static,
 ) -> Order {
     Order::fetched(move |ticket| {
@@ -127,32 +136,108 @@ fn fetched<F: Future<Output = Result<Order, ScriptNotRead>> + 'static>(
         async move {
             let read = read.await;
             if read.is_ok() && ticket.is_wanted() {
-                page_address::show(parameter, name, anew);
+                page_address::show(parameter, name, push);
             }
-            ordered(read)
+            read.map_or_else(OrderResult::Nothing, OrderResult::Order)
         }
     })
 }
 
-/// A challenge of the list.
-///
-/// # Errors
-/// [`ScriptNotRead`].
-pub async fn posed(card: &'static ChallengeCard) -> Result<Rc<PosedChallenge>, ScriptNotRead> {
+pub async fn fetch_challenge(card: &'static ChallengeCard) -> Result<Rc<PosedChallenge>, Problems> {
     let script = fetch_script(&card.path()).await?;
-    let challenge =
-        Challenge::of(&script).ok_or_else(|| ScriptNotRead::NotFetched(card.path(), String::new()))?;
+    let challenge = Challenge::of(&script).ok_or_else(|| not_fetched(&card.path(), ""))?;
     Ok(Rc::new(PosedChallenge { challenge, card: Some(card) }))
 }
 
-/// What leads to where somebody takes over who tries a challenge. Time stands still there.
-pub fn posing(posed: Rc<PosedChallenge>, before: Option<RunId>) -> ScriptStart {
+/// Fast-forwards to where the learner takes over, and pauses there.
+pub fn challenge_start(posed: Rc<PosedChallenge>, before: Option<RunId>) -> ScriptStart {
     let start = Rc::new(posed.challenge.start());
     ScriptStart {
         at: SCRIPT_END,
         plays: false,
-        shows: false,
+        shows_panel: false,
         task: Some(Task::Challenge(posed)),
         ..ScriptStart::watch(start, before)
     }
+}
+
+fn problem(sentence: String) -> ScriptProblem {
+    ScriptProblem { place: None, sentence }
+}
+
+fn not_fetched(url: &str, reason: &str) -> Problems {
+    let mut problems = vec![problem(words::script_not_fetched(url, reason))];
+    problems.extend(known_names(url).map(problem));
+    problems
+}
+
+fn syntax_errors(mistakes: &[ScriptError]) -> Problems {
+    let located = |mistake: &ScriptError| ScriptProblem {
+        place: Some((mistake.line, mistake.error.column)),
+        sentence: format!("{}: {}", words::mistake_at(mistake), words::mistake(mistake)),
+    };
+    let total = (mistakes.len() > Script::MOST_MISTAKES).then(|| problem(words::mistakes(mistakes.len())));
+    mistakes.iter().take(Script::MOST_MISTAKES).map(located).chain(total).collect()
+}
+
+/// The list of lessons or challenges, if the URL names one that does not exist.
+fn known_names(url: &str) -> Option<String> {
+    if lessons::name_at(url).is_some() && Lesson::at(url).is_none() {
+        Some(lessons::names())
+    } else if challenges::name_at(url).is_some() && ChallengeCard::at(url).is_none() {
+        Some(challenges::names())
+    } else {
+        None
+    }
+}
+
+/// Only the page's own origin is allowed: a file on another host may be anything.
+pub async fn fetch_script(address: &str) -> Result<Script, Problems> {
+    match options().script {
+        // The page is part of a package for a learning platform that contains the script.
+        Some(ScriptSource::Url(url)) if lessons::is_packed(&url) => {
+            parse_script(&fetch_text(&lessons::packed(address)).await?)
+        }
+        _ => parse_script(&fetch_text(address).await?),
+    }
+}
+
+/// Parses a script, and checks that its cluster can be set up.
+fn parse_script(text: &str) -> Result<Script, Problems> {
+    if text.len() > MAX_LENGTH {
+        return Err(vec![problem(words::script_too_long(MAX_LENGTH))]);
+    }
+    let script = Script::parse(text).map_err(|mistakes| syntax_errors(&mistakes))?;
+    script.world().map_err(|failure| {
+        vec![ScriptProblem { place: Some((script.setup_line(), 1)), sentence: words::failure(&failure) }]
+    })?;
+    Ok(script)
+}
+
+async fn fetch_text(address: &str) -> Result<String, Problems> {
+    let failed = |error: JsValue| not_fetched(address, &message(&error));
+    let window = window().ok_or_else(|| not_fetched(address, ""))?;
+    let location = window.location();
+    let url = Url::new_with_base(address, &location.href().unwrap_or_default()).map_err(failed)?;
+    if location.origin() != Ok(url.origin()) {
+        return Err(vec![problem(words::script_elsewhere(address))]);
+    }
+    let response = JsFuture::from(window.fetch_with_str(&url.href())).await;
+    let response: Response = response.and_then(|response| response.dyn_into()).map_err(failed)?;
+    if !response.ok() {
+        return Err(not_fetched(address, &format!("HTTP {}", response.status())));
+    }
+    // A redirect may have led to another origin.
+    if Url::new(&response.url()).map(|url| url.origin()) != Ok(url.origin()) {
+        return Err(vec![problem(words::script_elsewhere(&response.url()))]);
+    }
+    let bytes = JsFuture::from(response.array_buffer().map_err(failed)?).await.map_err(failed)?;
+    match typed::decode(&Uint8Array::new(&bytes).to_vec()) {
+        Ok(text) => Ok(text.into_owned()),
+        Err(why) => Err(vec![problem(text::share_error(&ShareError::from(why)))]),
+    }
+}
+
+fn message(error: &JsValue) -> String {
+    error.dyn_ref::<js_sys::Error>().map(|error| String::from(error.message())).unwrap_or_default()
 }

@@ -1,16 +1,14 @@
-//! The page's address while a lesson or a challenge is open: a bookmark opens it again, and *Back* leads to the run before.
+//! The page's URL while a lesson or a challenge is open: a bookmark opens it again, and *Back* leads to the run before.
 
 use crate::browser;
-use crate::embed::Part;
-use crate::ui::kit::elements::address::options;
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::order::{Order, RunSource};
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
 use web_sys::window;
 
-/// The parameters that say what is open. The others say how the page looks, and stay.
-const OPENS: [&str; 11] = [
+/// The query parameters that say what is open. The others say how the page looks, and stay.
+const CONTENT_PARAMETERS: [&str; 11] = [
     "lesson",
     "challenge",
     "practice",
@@ -24,23 +22,18 @@ const OPENS: [&str; 11] = [
     "autoplay",
 ];
 
-/// What is open, as its parameter and its name; in a run of its own it has a place of its own in the tab's history.
-pub fn show(parameter: &str, name: &str, anew: bool) {
-    _ = change(&OPENS, Some(format!("{parameter}={name}")), anew);
+/// Puts `parameter=name` into the URL; with `push`, as a new entry of the tab's history.
+pub fn show(parameter: &str, name: &str, push: bool) {
+    _ = change(&CONTENT_PARAMETERS, Some(format!("{parameter}={name}")), push);
 }
 
-/// Removes the lesson, challenge or question from the address.
+/// Removes the lesson, challenge or question from the URL.
 pub fn forget() {
-    _ = change(&OPENS[..3], None, false);
+    _ = change(&CONTENT_PARAMETERS[..3], None, false);
 }
 
-/// Whether there are links to other lessons; a host page can hide them.
-pub fn shows_links() -> bool {
-    !options().hide.has(Part::Links)
-}
-
-/// Leaves out some parameters, and adds one. The address of a frame is that of the page around it.
-fn change(without: &[&str], with: Option<String>, anew: bool) -> Option<()> {
+/// Removes some parameters, and adds one. Does nothing in an iframe.
+fn change(without: &[&str], with: Option<String>, push: bool) -> Option<()> {
     let window = window().filter(|window| window.parent().ok().flatten().as_ref() == Some(window))?;
     let (location, history) = (window.location(), window.history().ok()?);
     let (path, query) = (location.pathname().ok()?, location.search().ok()?);
@@ -50,14 +43,14 @@ fn change(without: &[&str], with: Option<String>, anew: bool) -> Option<()> {
     let query = with.into_iter().chain(before).collect::<Vec<_>>().join("&");
     let address = if query.is_empty() { path } else { format!("{path}?{query}") };
     // Where that is not allowed, the address stays.
-    if anew {
+    if push {
         history.push_state_with_url(&JsValue::NULL, "", Some(&address)).ok()
     } else {
         history.replace_state_with_url(&history.state().ok()?, "", Some(&address)).ok()
     }
 }
 
-/// Opens the run that was open at another place of the tab's history, when somebody goes there.
+/// Opens the run of a history entry when the browser's *Back* or *Forward* leads there.
 pub fn listen(reach: &Reach) -> Option<EventListener> {
     let (window, run, on) = (window()?, reach.session.run().cloned(), reach.on.clone());
     Some(EventListener::new(&window, "popstate", move |_| match browser::last_here() {

@@ -1,332 +1,391 @@
-//! The player of scripts: somebody's own, lessons, solutions of challenges, and the runs that answer exam questions.
+//! The script player: for users' scripts, lessons, solutions of challenges, and the runs of exam questions.
 
-mod running;
-
-use super::{Conversation, Marks, StepContent, StepView, Trail, lesson, questions};
+use super::lesson::{Conversation, StepHistory, question_lines};
 use crate::browser::PageSession;
 use crate::embed::SCRIPT_END;
 use crate::run::Pace;
 use crate::run::share::standing_at;
-use crate::script::{Line, Performance, PerformanceState, Script, Step};
-use crate::sim::{BranchId, Micros, Place};
-use crate::text::challenges::ChallengeCard;
+use crate::script::{Line, Performance, PerformanceState, Script};
+use crate::sim::{BranchId, Invariant, Micros, Place};
 use crate::text::lessons::Lesson;
 use crate::ui::kit::bookmark::Bookmark;
-use crate::ui::kit::elements::script_start::{OwnLesson, PosedChallenge, ScriptStart, Task, asks};
+use crate::ui::kit::elements::clock::clock;
+use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::script_start::{
+    OwnLesson, PlayMode, PosedChallenge, ScriptStart, Task, has_questions,
+};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// A script, played in the run that is open.
+/// How long a line is highlighted before it runs, in milliseconds of real time.
+const DWELL: f64 = 350.0;
+
+/// The time budget of fast-forwarding per frame, in milliseconds, so that the page stays responsive.
+const SLICE: f64 = 12.0;
+
+/// The number of steps between two reads of the clock.
+const STEPS: u64 = 200;
+
+/// The most virtual time between two flushes.
+const LEAP: Micros = Micros::from_millis(1_000);
+
 pub struct Player {
     pub performance: Performance,
-    pub begun: ScriptStart,
+    pub start: ScriptStart,
     pace: Pace,
-    /// How long the next line is seen yet.
+    /// The rest of [`DWELL`] for the next line.
     dwell: f64,
-    /// What it has said to its readers, and they have answered.
     pub conversation: Conversation,
-    /// Whether somebody has ended it before its end.
-    pub left: bool,
-    /// Where it has left the run: the place, and how many actions there were.
-    place: (Place, usize),
-    /// The branch that it plays in; `None` before the past is open.
+    /// Whether the user has stopped it before its end.
+    pub stopped: bool,
+    /// Where the script left the run, and the number of actions up to there.
+    position: (Place, usize),
+    /// The branch that it plays in; `None` until the timeline has loaded the history.
     branch: Option<BranchId>,
-    /// Whether it has yet to come to where it is run at once.
-    ahead: bool,
-    /// The step to which it is run at once; 0 once it is there.
+    /// Whether it is fast-forwarding to [`ScriptStart::at`].
+    before_start: bool,
+    /// The lesson step that it is fast-forwarding to; 0 once it is there.
     skips_to: usize,
-    /// The steps that it has come to.
-    pub trail: Trail,
+    pub history: StepHistory,
 }
 
-/// How a script stands that plays, for the panel that shows its lines.
+/// The view model of a playing script, for the script panel.
 #[derive(Clone)]
 pub struct PlayedScript {
     pub lines: Arc<[Line]>,
-    /// The line that is being done.
+    /// The current line, from 0.
     pub line: usize,
     pub standing: PerformanceState,
-    /// The expectations that were met, of how many.
+    /// How many expectations were met, and how many there are.
     pub met: (usize, usize),
     pub left: bool,
     /// Whether there is a run to go back to.
     pub before: bool,
-    /// When it ended; the beginning while it has not.
+    /// When it ended; zero until then.
     pub end: Micros,
-    /// Whether it explains its questions in the lines after them.
+    /// Whether later lines would reveal the answers to its questions.
     pub is_lesson: bool,
 }
 
 impl PlayedScript {
-    /// Whether nothing more will come of it.
     pub fn is_over(&self) -> bool {
         self.left || matches!(self.standing, PerformanceState::Failed(_) | PerformanceState::Done)
     }
 }
 
 impl Player {
-    fn new(performance: Performance, begun: ScriptStart) -> Player {
+    fn new(performance: Performance, start: ScriptStart) -> Player {
         Player {
             performance,
-            ahead: begun.at > Micros::ZERO,
-            skips_to: read_before(&begun).map_or(0, |(step, _)| step),
-            begun,
+            before_start: start.at > Micros::ZERO,
+            skips_to: resume_point(&start).map_or(0, |(step, _)| step),
+            start,
             pace: Pace::default(),
             dwell: 0.0,
             conversation: Conversation::default(),
-            left: false,
-            place: (Place::default(), 0),
+            stopped: false,
+            position: (Place::default(), 0),
             branch: None,
-            trail: Trail::default(),
+            history: StepHistory::default(),
         }
     }
 
-    /// The script that was ordered with this run, at its beginning, and whether time passes there.
-    pub fn begin(session: &PageSession, ordered: &ScriptStart) -> (Player, bool) {
-        let mut beginning = ordered.clone();
-        // A frame has one run, whatever is done in it.
-        beginning.before.take_if(|before| session.run() == Some(before));
-        let plays = beginning.plays || beginning.at > Micros::ZERO;
-        (Player::new(Performance::new(&beginning.script), beginning), plays)
+    /// A player at the script's beginning.
+    pub fn begin(session: &PageSession, ordered: &ScriptStart) -> Player {
+        let mut start = ordered.clone();
+        // An embed has only one run, so there is none to go back to.
+        start.before.take_if(|before| session.run() == Some(before));
+        Player::new(Performance::new(&start.script), start)
     }
 
-    /// The script that has made a run which was shared, where that has left it.
+    /// A player for the script of a shared run, at the line that the run has reached.
     pub fn resume(script: &Script, session: &PageSession) -> Option<Player> {
         let own = OwnLesson { file: None, read: None, recovers: true };
-        let begun = ScriptStart {
-            shows: false,
-            task: asks(script).then_some(Task::OwnLesson(own)),
+        let start = ScriptStart {
+            shows_panel: false,
+            task: has_questions(script).then_some(Task::OwnLesson(own)),
             ..ScriptStart::watch(Rc::new(script.clone()), None)
         };
-        let mut play = Player::new(standing_at(script, session.world())?, begun);
-        play.settle(session);
-        Some(play)
+        let mut player = Player::new(standing_at(script, session.world())?, start);
+        player.record_state(session);
+        Some(player)
     }
 
     pub fn script(&self) -> Script {
         Script { lines: self.performance.lines().to_vec() }
     }
 
-    /// Whether the run is where the script has left it. Where somebody has gone on in another way, the script cannot. What
-    /// readers do at a pause may be what an exercise asks for; a lesson has it done by itself.
+    /// Whether the run is where the script left it, so that the script can continue. A custom script allows the reader's
+    /// actions during a pause, since it may ask for them; a built-in one does not.
     pub fn fits(&self, session: &PageSession) -> bool {
-        let ((place, actions), (left, done)) = (place(session), self.place);
+        let ((place, actions), (left, done)) = (position(session), self.position);
         place == left && if self.is_built_in() { actions == done } else { actions >= done }
     }
 
-    /// Notes in which branch it plays.
+    /// Records the branch that it plays in.
     pub fn look(&mut self, session: &PageSession, active: Option<BranchId>) {
         if !session.is_past() && self.fits(session) {
             self.branch = active;
         }
     }
 
-    /// Where its reader has left it to try something else: the branch, the place, and the number of actions there.
-    pub fn left_at(&self, session: &PageSession) -> Option<(BranchId, Place, usize)> {
-        let (place, actions) = self.place;
-        let strayed = !self.is_over() && !session.is_past() && !self.fits(session);
-        self.branch.filter(|_| strayed).map(|branch| (branch, place, actions))
+    /// Where to return to if the reader has changed the run: the branch, the place, and the number of actions there.
+    pub fn diverged_at(&self, session: &PageSession) -> Option<(BranchId, Place, usize)> {
+        let (place, actions) = self.position;
+        let diverged = !self.is_over() && !session.is_past() && !self.fits(session);
+        self.branch.filter(|_| diverged).map(|branch| (branch, place, actions))
     }
 
-    /// The run is where it has left it again.
-    pub fn returned(&mut self, session: &PageSession) {
-        self.place = place(session);
+    /// Records the run's current position as the script's.
+    pub fn mark_position(&mut self, session: &PageSession) {
+        self.position = position(session);
     }
 
-    /// Whether somebody learns with it, and the cluster lives again when that is over.
+    /// Whether it plays a task, after which the cluster is restored.
     pub fn teaches(&self) -> bool {
-        match &self.begun.task {
+        match &self.start.task {
             None => false,
-            // One that begins at its end is there to be looked at.
-            Some(Task::Lesson(_)) => self.begun.at != SCRIPT_END,
-            Some(Task::OwnLesson(own)) => own.recovers && self.begun.at != SCRIPT_END,
+            // A lesson that starts at its end only shows its final state.
+            Some(Task::Lesson(_)) => self.start.at != SCRIPT_END,
+            Some(Task::OwnLesson(own)) => own.recovers && self.start.at != SCRIPT_END,
             Some(Task::Challenge(_) | Task::Solution(_) | Task::Question(_)) => true,
         }
     }
 
-    /// Whether it was left, or has come to its end and said so: the last answer of a script without a title is still read.
+    /// Whether it was stopped, or is done and shows no question or verdict that is still being read.
     pub fn has_ended(&self) -> bool {
-        let done = *self.performance.standing() == PerformanceState::Done;
-        self.left
-            || done && (self.is_lesson() || self.conversation.view(&self.performance, false, false).is_none())
+        self.stopped || self.is_done() && (self.is_lesson() || self.conversation.is_idle())
     }
 
-    /// The actions of a challenge's solution, and whether each is done.
-    fn solution(&self) -> Vec<(String, bool)> {
-        let lines = self.performance.lines();
-        let Some(goal) = lines.iter().rposition(|line| matches!(line, Line::Goal { .. })) else {
-            return Vec::new();
-        };
-        let done = if self.performance.is_over() { lines.len() } else { self.performance.line() };
-        let acts = |(place, line): (usize, &Line)| match line {
-            Line::Step { step: Step::Wait(_) | Step::Mark(_) | Step::Expect(_), .. } => None,
-            Line::Step { step, .. } => Some((step.to_string(), place < done)),
-            _ => None,
-        };
-        lines.iter().enumerate().skip(goal).filter_map(acts).collect()
-    }
-
-    /// Whether nothing more will come of it.
     pub fn is_over(&self) -> bool {
-        self.left || self.performance.is_over()
+        self.stopped || self.performance.is_over()
     }
 
-    /// How its run begins when it is begun again.
+    /// The options for restarting it.
     pub fn beginning(&self) -> ScriptStart {
-        let ScriptStart { at, until, plays, shows, ref script, ref task, .. } = self.begun;
+        let ScriptStart { at, until, plays, shows_panel, ref script, ref task, .. } = self.start;
         let task = task.clone().map(|task| match task {
             Task::Lesson(mark) => Task::Lesson(Bookmark::at(mark.lesson, 0)),
             Task::OwnLesson(own) => Task::OwnLesson(OwnLesson { read: None, ..own }),
             task => task,
         });
         let again = ScriptStart { task, ..ScriptStart::watch(script.clone(), None) };
-        if at == SCRIPT_END { ScriptStart { at, until, plays, shows, ..again } } else { again }
+        if at == SCRIPT_END { ScriptStart { at, until, plays, shows_panel, ..again } } else { again }
     }
 
     pub fn goes_ahead(&self) -> bool {
-        (self.ahead || self.skips_to > 0) && !self.is_over()
+        (self.before_start || self.skips_to > 0) && !self.is_over()
     }
 
+    /// Whether the script has reached its end without a failure.
+    pub fn is_done(&self) -> bool {
+        *self.performance.standing() == PerformanceState::Done
+    }
+
+    /// Whether the script is not advancing: at a note, a question, a violation, or its end.
     pub fn waits(&self) -> bool {
         *self.performance.standing() != PerformanceState::Going
     }
 
     pub fn view(&self, now: Micros) -> PlayedScript {
-        let (performance, standing) = (&self.performance, self.performance.standing());
         PlayedScript {
-            lines: performance.lines().clone(),
-            line: performance.line(),
-            standing: standing.clone(),
-            met: performance.expectations(),
-            left: self.left,
-            before: self.begun.before.is_some(),
-            end: if *standing == PerformanceState::Done { now } else { Micros::ZERO },
+            lines: self.performance.lines().clone(),
+            line: self.performance.line(),
+            standing: self.performance.standing().clone(),
+            met: self.performance.expectations(),
+            left: self.stopped,
+            before: self.start.before.is_some(),
+            end: if self.is_done() { now } else { Micros::ZERO },
             is_lesson: self.is_lesson(),
         }
     }
 
-    /// What it says to its readers now.
-    pub fn step_view(&self) -> Option<StepView> {
-        let view = self.conversation.view(&self.performance, self.left, self.is_lesson())?;
-        let marks = if let StepContent::End(_) = view.says { self.marks() } else { None };
-        let (lesson, solved) = (self.lesson(), self.solved().and_then(|posed| posed.card));
-        let listed = lesson.map(|lesson| lesson.title).or_else(|| Some(solved?.title));
-        let own = || Some(self.begun.script.title().filter(|_| self.is_lesson())?.to_owned().into());
-        Some(StepView {
-            title: listed.map(Into::into).or_else(own),
-            marks,
-            recovers: self.teaches(),
-            lesson,
-            solution: self.solved().map(|_| self.solution()).unwrap_or_default(),
-            next_challenge: solved.and_then(ChallengeCard::next),
-            ..view
-        })
-    }
-
     /// The challenge whose solution it shows.
-    pub fn solved(&self) -> Option<&Rc<PosedChallenge>> {
-        match &self.begun.task {
+    pub fn solution_of(&self) -> Option<&Rc<PosedChallenge>> {
+        match &self.start.task {
             Some(Task::Solution(posed)) => Some(posed),
             _ => None,
         }
     }
 
-    /// Whether it is one of the page's own lessons, or the solution of one of its challenges.
+    /// Whether it is a built-in lesson, or the solution of a built-in challenge.
     fn is_built_in(&self) -> bool {
-        self.lesson().is_some() || self.solved().is_some_and(|posed| posed.card.is_some())
+        self.lesson().is_some() || self.solution_of().is_some_and(|posed| posed.card.is_some())
     }
 
-    /// Whether it has an end with marks: it asks questions that have answers.
+    /// Whether it is built in, or has questions with answers. A lesson ends with a score.
     pub fn is_lesson(&self) -> bool {
-        self.is_built_in() || questions(self.performance.lines()).next().is_some()
+        self.is_built_in() || question_lines(self.performance.lines()).next().is_some()
     }
 
-    /// The lesson of the page that it is.
+    /// The built-in lesson that it plays.
     pub fn lesson(&self) -> Option<&'static Lesson> {
-        match &self.begun.task {
+        match &self.start.task {
             Some(Task::Lesson(mark)) => Some(mark.lesson),
             _ => None,
         }
     }
 
-    /// What the code of its result calls it.
-    fn name(&self) -> Option<&str> {
-        match &self.begun.task {
-            Some(Task::OwnLesson(own)) => own.file.as_deref(),
-            _ => self.lesson().map(|lesson| lesson.name),
-        }
-    }
-
-    /// Where its reader is, if it is a lesson.
-    pub fn bookmark(&self) -> Option<Bookmark> {
-        Some(Bookmark { answers: self.choices(), ..Bookmark::at(self.lesson()?, self.step().0) })
-    }
-
-    /// The answers so far: the number of each, question by question, or 0.
-    pub fn choices(&self) -> Vec<usize> {
-        self.conversation.given.choices(self.performance.lines())
-    }
-
-    /// Somebody has chosen the answer on this line; `true` if the run has waited for it.
-    pub fn answer(&mut self, line: usize) -> bool {
-        let chosen = self.conversation.choose(self.performance.lines(), line);
-        let waits = chosen && matches!(self.performance.standing(), PerformanceState::Asks { .. });
-        if waits {
-            self.performance.go_on();
-        }
-        waits
-    }
-
-    /// What the answers of its reader are worth: from the last one on, nothing changes that.
-    pub fn marks(&self) -> Option<Marks> {
-        let lines = self.performance.lines();
-        let is_over =
-            *self.performance.standing() == PerformanceState::Done || self.conversation.given.has_last(lines);
-        self.conversation.given.marks(lines, self.name()).filter(|_| is_over)
-    }
-
-    /// The step that it has come to, of how many.
-    pub fn step(&self) -> (usize, usize) {
-        lesson::step(self.performance.lines(), self.performance.line())
-    }
-
-    /// Somebody has read the last thing that it says.
-    pub fn close(&mut self) {
-        let over = self.is_over();
-        self.conversation.close(over);
-    }
-
-    /// Goes on to the next step at once, if it is a lesson on its way there.
-    pub fn hurry(&mut self) -> bool {
-        let hurries = self.is_lesson() && *self.performance.standing() == PerformanceState::Going;
-        if hurries {
+    /// Fast-forwards to the next step; `false` unless this is a lesson between two steps.
+    pub fn skip_to_next_step(&mut self) -> bool {
+        let skips = self.is_lesson() && !self.waits();
+        if skips {
             self.skips_to = self.step().0 + 1;
         }
-        hurries
+        skips
     }
 
-    /// What was to be read has been, or what was broken has been seen.
+    /// Continues after a note, a question or a violation.
     pub fn go_on(&mut self) {
         self.conversation.go_on(self.performance.standing());
         self.performance.go_on();
     }
 
-    /// Notes where it has left the run, and what it says there.
-    fn settle(&mut self, session: &PageSession) {
-        self.place = place(session);
-        self.conversation.hear(&self.performance);
-        self.trail.keep(self.step_view(), session.world());
+    /// Records the run's position, and what the script says there.
+    fn record_state(&mut self, session: &PageSession) {
+        self.mark_position(session);
+        self.conversation.follow(&self.performance);
+        self.history.record(self.step_view(), session.world());
+    }
+
+    /// Plays for one frame, in which `passed` milliseconds of real time have passed.
+    pub fn advance(&mut self, reach: &mut Reach, passed: f64) {
+        if self.waits() {
+            self.go_on();
+        }
+        match self.start.way {
+            _ if self.skips_to > 0 => self.skip_steps(reach.session),
+            _ if self.before_start => self.fast_forward(reach),
+            PlayMode::Watch => self.watch(reach, passed),
+            PlayMode::ToTheEnd => self.run(reach.session),
+        }
+        let tolerates =
+            self.is_built_in() || self.start.breach.is_some_and(|breach| !is_broken(breach, reach));
+        if tolerates {
+            // A lesson explains its violations itself. The frame's last event may cause one, which the script sees in the next frame.
+            reach.session.condone();
+            if *self.performance.standing() == PerformanceState::Broken {
+                self.performance.go_on();
+            }
+        }
+        self.skip_last_pause(reach.session);
+        self.record_state(reach.session);
+        if self.waits() && !self.goes_ahead() {
+            // A run that starts at the script's end keeps playing, unless it was to start paused.
+            let at_end = self.is_done() && self.start.at == SCRIPT_END;
+            reach.playback.playing = at_end && self.start.until.is_none() && self.start.plays;
+        }
+    }
+
+    /// Fast-forwards to the start time, past all notes and questions.
+    fn fast_forward(&mut self, reach: &mut Reach) {
+        let ScriptStart { at, until, plays, .. } = self.start;
+        let is_at =
+            |play: &Performance, line| play.line() >= line && *play.standing() == PerformanceState::Going;
+        let is_there = |play: &Performance| play.is_over() || until.is_some_and(|line| is_at(play, line));
+        let end = clock() + SLICE;
+        let session = &mut *reach.session;
+        while session.now() < at && !is_there(&self.performance) && clock() < end {
+            self.performance.go_on();
+            self.performance.watch(at.min(session.now().plus(LEAP)), session);
+            session.flush();
+        }
+        if self.is_done() && at != SCRIPT_END {
+            session.pass(at.since(session.now()));
+        }
+        if session.now() >= at || is_there(&self.performance) {
+            self.before_start = false;
+            reach.jumped |= at > Micros::ZERO;
+            self.conversation = Conversation::starting_at(&self.performance);
+            reach.playback.playing = plays;
+        }
+    }
+
+    /// Fast-forwards to the step `skips_to`.
+    fn skip_steps(&mut self, session: &mut PageSession) {
+        let end = clock() + SLICE;
+        while self.skips_to > 0 && clock() < end {
+            session.condone();
+            self.repeat_answer();
+            self.go_on();
+            self.performance.watch(session.now().plus(LEAP), session);
+            self.skip_last_pause(session);
+            self.record_state(session);
+            session.flush();
+            if self.is_over() || self.waits() && self.step().0 >= self.skips_to {
+                self.skips_to = 0;
+            }
+        }
+    }
+
+    fn watch(&mut self, reach: &mut Reach, passed: f64) {
+        if self.dwell > 0.0 {
+            self.dwell -= passed;
+            return;
+        }
+        let time = self.pace.pass(passed * self.start.speed_factor, reach.playback.speed.millionths());
+        if self.performance.watch(reach.session.now().plus(time), reach.session) {
+            self.dwell = DWELL;
+        }
+    }
+
+    fn run(&mut self, session: &mut PageSession) {
+        let end = clock() + SLICE;
+        let mut flushed = session.now();
+        while self.performance.run(STEPS, session) && clock() < end {
+            if session.now().since(flushed) >= LEAP {
+                session.flush();
+                flushed = session.now();
+            }
+        }
+    }
+
+    /// Steps to the next event, action or line.
+    pub fn one_step(&mut self, session: &mut PageSession) {
+        self.go_on();
+        self.dwell = 0.0;
+        let line = self.performance.line();
+        // The start of a line alone shows nothing, so it takes a second step.
+        if self.performance.step(session) && self.performance.line() != line {
+            self.performance.step(session);
+        }
+        self.record_state(session);
+    }
+
+    /// Runs to the next line, however long that takes.
+    pub fn next_line(&mut self, session: &mut PageSession) {
+        self.go_on();
+        self.dwell = 0.0;
+        // A line that is already highlighted runs first.
+        self.performance.watch(Micros(u64::MAX), session);
+        self.record_state(session);
+    }
+
+    /// A lesson's last note belongs on its end card, so the script does not pause for it.
+    fn skip_last_pause(&mut self, session: &mut PageSession) {
+        let lines = self.performance.lines().len();
+        if self.is_lesson()
+            && matches!(self.performance.standing(), PerformanceState::Speaks(range) if range.end == lines)
+        {
+            self.conversation.follow(&self.performance);
+            self.performance.go_on();
+            self.performance.watch(session.now(), session);
+        }
     }
 }
 
-fn place(session: &PageSession) -> (Place, usize) {
+fn is_broken(invariant: Invariant, reach: &Reach) -> bool {
+    reach.session.world().violations().iter().any(|violation| violation.invariant == invariant)
+}
+
+fn position(session: &PageSession) -> (Place, usize) {
     let world = session.world();
     (Place::of(world), world.record().actions().len())
 }
 
-/// How far its reader had come before: the step, from 1 on, and the answers.
-fn read_before(begun: &ScriptStart) -> Option<(usize, &[usize])> {
-    match &begun.task {
+/// Where a lesson resumes: the step, from 1, and the answers given before.
+pub fn resume_point(start: &ScriptStart) -> Option<(usize, &[usize])> {
+    match &start.task {
         Some(Task::Lesson(mark)) => Some((mark.step.max(1), &mark.answers)),
         Some(Task::OwnLesson(own)) => own.read.as_ref().map(|(step, answers)| (*step, answers.as_slice())),
         _ => None,

@@ -3,30 +3,28 @@
 use crate::browser;
 use crate::practice::{Learner, Series};
 use crate::run::RunId;
-use crate::ui::learn::progress::Progress;
-use crate::ui::learn::task_note::TaskNote;
+use crate::ui::learn::progress::{Progress, TaskNote};
 
-/// The lessons that were read and the challenges that were solved. Links and older tabs have them apart from exam questions.
+/// The key of [`Progress`]. Links and tabs with older versions expect it apart from exam questions.
 const PROGRESS: &str = "lessons";
-/// How exam questions went.
+/// The key of [`Learner`]: how exam questions went.
 const LEARNER: &str = "practice";
 
-/// Beside a run, the [`TaskNote`] of what is learned in it.
+/// The key of the [`TaskNote`] beside a run.
 const TASK: &str = "task";
-/// What follows the note once that is over. The list of runs still has its title.
+/// The suffix of a finished task's note. The note stays, for the title in the list of runs.
 const OVER: &str = " over";
 
-/// Where earlier versions have noted what is under way, as `RUN=TASK` for each run.
-const EARLIER: [&str; 3] = ["lesson-runs", "practice-runs", "challenge-runs"];
+/// The keys of earlier versions, with `RUN=TASK` for each run. Only read.
+const LEGACY_KEYS: [&str; 3] = ["lesson-runs", "practice-runs", "challenge-runs"];
 
 pub fn progress() -> Progress {
     Progress::read(&browser::preference(PROGRESS).unwrap_or_default())
 }
 
-/// Remembers what was reached in lessons and challenges.
-pub fn add_progress(add: impl FnOnce(&mut Progress)) {
+pub fn update_progress(change: impl FnOnce(&mut Progress)) {
     let mut progress = progress();
-    add(&mut progress);
+    change(&mut progress);
     browser::prefer(PROGRESS, &progress.to_string());
 }
 
@@ -34,49 +32,45 @@ pub fn learner() -> Learner {
     Learner::read(&browser::preference(LEARNER).unwrap_or_default())
 }
 
-/// Remembers how exam questions went.
-pub fn add_practice(add: impl FnOnce(&mut Learner)) {
+pub fn update_learner(change: impl FnOnce(&mut Learner)) {
     let mut learner = learner();
-    add(&mut learner);
+    change(&mut learner);
     browser::prefer(LEARNER, &learner.to_string());
 }
 
-/// Notes what is under way in a run.
-pub fn note(run: &RunId, task: &TaskNote) {
+pub fn save_task(run: &RunId, task: &TaskNote) {
     browser::note(run, TASK, &task.to_string());
 }
 
-/// Notes that what was under way in a run is over.
-pub fn end(run: &RunId) {
-    if let Some(task) = noted(run) {
+pub fn finish_task(run: &RunId) {
+    if let Some(task) = open_task(run) {
         browser::note(run, TASK, &format!("{task}{OVER}"));
     }
 }
 
-/// What is under way in a run.
-pub fn noted(run: &RunId) -> Option<TaskNote> {
-    TaskNote::read(&text(run).filter(|text| !text.ends_with(OVER))?)
+/// The task of a run, unless it is finished.
+pub fn open_task(run: &RunId) -> Option<TaskNote> {
+    TaskNote::read(&note_text(run).filter(|text| !text.ends_with(OVER))?)
 }
 
-/// The title of the lesson or challenge that has begun in a run.
+/// The title of a run's lesson or challenge, finished or not.
 pub fn title_of(run: &RunId) -> Option<String> {
-    TaskNote::read(text(run)?.trim_end_matches(OVER))?.title()
+    TaskNote::read(note_text(run)?.trim_end_matches(OVER))?.title()
 }
 
-fn text(run: &RunId) -> Option<String> {
-    let earlier = || {
-        let lists = EARLIER.into_iter().filter_map(browser::preference);
-        lists.into_iter().find_map(|list| {
+fn note_text(run: &RunId) -> Option<String> {
+    let legacy = || {
+        LEGACY_KEYS.into_iter().filter_map(browser::preference).find_map(|list| {
             let mut notes = list.split(' ').filter_map(|note| note.split_once('='));
             notes.find(|(name, _)| *name == run.to_string()).map(|(_, task)| task.to_owned())
         })
     };
-    browser::noted(run, TASK).or_else(earlier)
+    browser::noted(run, TASK).or_else(legacy)
 }
 
-/// The exam questions that are under way in a run, and how many there are.
+/// The unfinished series of exam questions in a run, and its length.
 pub fn questions_in(run: &RunId) -> Option<(Series, usize)> {
-    match noted(run)? {
+    match open_task(run)? {
         TaskNote::Questions(series, length) => Some((series, length)),
         _ => None,
     }

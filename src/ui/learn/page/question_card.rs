@@ -1,104 +1,90 @@
-//! The card of an exam question.
+//! The card of an exam question, and the result after the last question of a series.
 
-mod series_result;
-
-use super::{CardFrame, Enter, QuestionView, card_place};
+use super::card::{Card, EnterKey, lesson_button, practise, shows_links};
+use super::question::QuestionView;
 use crate::exam::Table;
-use crate::practice::{Answer, Answers, Claim, Kind, Prompt};
-use crate::text::{exams, practice as words, practising, scripts, traces};
+use crate::practice::{Answer, Answers, Claim, Kind, Prompt, Wanted, Weak};
+use crate::text::{exams, practice as words, practising, scripts, study, traces};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::cited::cited;
-use crate::ui::kit::elements::message::learning::TaskMsg;
-use crate::ui::kit::elements::part::{Part, tell, tell_if};
+use crate::ui::kit::elements::message::learning::{LearnMsg, TaskMsg};
+use crate::ui::kit::elements::part::{tell, tell_if};
 use crate::ui::kit::elements::script_start::PosedQuestion;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, classes, html};
 
-#[derive(PartialEq)]
-pub struct QuestionCard {
-    pub view: QuestionView,
-    pub on: Callback<Msg>,
-}
+/// The result names at most this many weak kinds: a longer list does not say where to begin.
+const MAX_WEAK_KINDS: usize = 4;
 
-impl Part for QuestionCard {
-    fn view(&self) -> Html {
-        let QuestionView { posed, answer, weak, .. } = &self.view;
+impl QuestionView {
+    pub fn card(&self, on: &Callback<Msg>) -> Card {
+        let QuestionView { posed, answer, weak, .. } = self;
         let question = &posed.question;
         let number = (posed.length > 1).then(|| (posed.series.given().count(), posed.length));
-        let (asks, watched) = (answer.is_none(), posed.watched);
-        // A leader that is shown alone would have committed all that it has.
+        let (unanswered, watched) = (answer.is_none(), posed.watched);
+        // Hides the commit marks: a leader that is shown alone would have committed all its entries.
         let hides = match question.name.kind {
-            Kind::Committed | Kind::Statements => asks,
+            Kind::Committed | Kind::Statements => unanswered,
             Kind::Possible => !watched,
             _ => false,
         };
-        // Without servers in the question, the cluster has nothing to do with it.
+        // Without servers in the question, the cluster is irrelevant.
         let alone = question.name.kind == Kind::Study
             || matches!(question.asked, Prompt::Possible(_)) && question.scene.servers.is_empty();
         let class = classes!(
             "practice",
             (!watched).then_some("unwatched"),
             (alone && !watched).then_some("alone"),
-            asks.then_some("asks"),
+            unanswered.then_some("asks"),
             hides.then_some("asks-commit"),
         );
-        let enter = Enter { msg: if asks { TaskMsg::Answer } else { TaskMsg::GoOn }, on_answers: asks };
-        let frame = CardFrame { class, enter: Some(enter), ..CardFrame::default() };
-        let frame = if let Some(weak) = weak {
-            CardFrame {
-                title: Some(practising::TITLE.into()),
-                says: series_result::view(&self.view, weak, &self.on),
-                buttons: series_result::again(posed, &self.on),
-                ..frame
-            }
-        } else {
-            let reasons = answer.as_ref().map(|_| words::reasons(question)).unwrap_or_default();
-            let at_options = answer.as_ref().map(|answer| self.told(answer, &reasons)).unwrap_or_default();
-            CardFrame {
-                title: Some(words::kind(question.name.kind).into()),
-                place: practising::place(
-                    number,
-                    (question.name.kind != Kind::Study).then(|| words::level(question.name.level)),
-                ),
-                says: self.question(&at_options),
-                buttons: html! {
-                    <>
-                        <div class="verdict" tabindex="-1">
-                            <div aria-live="polite">{ self.seen_in_cluster(&reasons) }</div>
-                            { self.verdict(!at_options.iter().any(Option::is_some)) }
-                        </div>
-                        { self.buttons() }
-                    </>
-                },
-                ..frame
-            }
-        };
-        // The focus is led to what is new.
-        card_place(practising::TITLE, false, Some(frame), &self.on)
+        let msg = if unanswered { TaskMsg::Answer } else { TaskMsg::GoOn };
+        let frame = Card { class, enter: Some(EnterKey { msg, on_answers: unanswered }), ..Card::default() };
+        if let Some(weak) = weak {
+            let (body, buttons) = (self.result(weak, on), self.after_result(on));
+            return Card { title: Some(practising::TITLE.into()), body, buttons, ..frame };
+        }
+        let reasons = answer.as_ref().map(|_| words::reasons(question)).unwrap_or_default();
+        let at_options =
+            answer.as_ref().map(|answer| self.option_reasons(answer, &reasons)).unwrap_or_default();
+        let level = (question.name.kind != Kind::Study).then(|| words::level(question.name.level));
+        Card {
+            title: Some(words::kind(question.name.kind).into()),
+            subtitle: practising::place(number, level),
+            body: self.question(&at_options, on),
+            buttons: html! {
+                <>
+                    <div class="verdict" tabindex="-1">
+                        <div aria-live="polite">{ self.observation(&reasons) }</div>
+                        { self.verdict(!at_options.iter().any(Option::is_some)) }
+                    </div>
+                    { self.buttons(on) }
+                </>
+            },
+            ..frame
+        }
     }
-}
 
-impl QuestionCard {
-    fn question(&self, reasons: &[Option<String>]) -> Html {
-        let PosedQuestion { question, instead, .. } = &*self.view.posed;
+    fn question(&self, reasons: &[Option<String>], on: &Callback<Msg>) -> Html {
+        let PosedQuestion { question, instead, .. } = &*self.posed;
         html! {
             <key={question.name.to_string()}>
                 { for instead.iter().map(|why| html! { <p class="bad">{ why }</p> }) }
                 <p class="needed">
-                    { for self.view.posed.of_trace().map(|traced| html! { <>{ &traced.about }{" "}</> }) }
+                    { for self.posed.of_trace().map(|traced| html! { <>{ &traced.about }{" "}</> }) }
                     { words::assumed(question) }
                 </p>
                 { self.state() }
                 <p class="question" id="question">{ words::asked(question) }</p>
-                { self.answers(reasons) }
+                { self.answers(reasons, on) }
             </>
         }
     }
 
-    /// The story, and the servers; where there is little room, their table is scrolled.
+    /// The story and the table of servers, which scroll where there is little room.
     fn state(&self) -> Html {
-        let QuestionView { posed, answer, .. } = &self.view;
+        let QuestionView { posed, answer, .. } = self;
         let cells =
             |texts: Vec<String>| texts.into_iter().map(|text| html! { <td>{ text }</td> }).collect::<Html>();
         let table = |Table { heads, rows }| {
@@ -111,26 +97,26 @@ impl QuestionCard {
         };
         let story = words::story(&posed.question);
         let event = |(place, event): (usize, String)| {
-            let current = (Some(place) == self.view.step).then_some("step");
+            let current = (Some(place) == self.step).then_some("step");
             html! { <li aria-current={current}>{ event }</li> }
         };
-        let stands = self.view.step.filter(|_| answer.is_none() && !story.is_empty());
+        let current_step = self.step.filter(|_| answer.is_none() && !story.is_empty());
         html! {
             <div class="state" tabindex="0" role="group" aria-label={crate::text::STATE}>
                 if !story.is_empty() {
                     <ol>{ for story.into_iter().enumerate().map(event) }</ol>
                 }
-                { for stands.map(|step| html! { <p class="hint">{ practising::stands_at(step + 1) }</p> }) }
+                { for current_step.map(|step| html! { <p class="hint">{ practising::stands_at(step + 1) }</p> }) }
                 { for Table::of(&posed.question).map(table) }
             </div>
         }
     }
 
-    fn answers(&self, reasons: &[Option<String>]) -> Html {
-        let QuestionView { posed, typed, answer, .. } = &self.view;
+    fn answers(&self, reasons: &[Option<String>], on: &Callback<Msg>) -> Html {
+        let QuestionView { posed, typed, answer, .. } = self;
         let question = &posed.question;
         if let Answers::Number { .. } = question.answers {
-            let types = tell_if(&self.on, |event: InputEvent| {
+            let types = tell_if(on, |event: InputEvent| {
                 let field = event.target_dyn_into::<HtmlInputElement>()?;
                 Some(TaskMsg::Type(field.value()))
             });
@@ -150,34 +136,35 @@ impl QuestionCard {
         html! {
             <ol class={classes!(short.then_some("short"), one.then_some("one"))} aria-label={scripts::ANSWERS}>
                 { for (0..question.options().len()).map(|place| {
-                    self.option(place, reasons.get(place).cloned().flatten())
+                    self.option(place, reasons.get(place).cloned().flatten(), on)
                 }) }
             </ol>
         }
     }
 
-    /// Of all reasons those that stand at their options: of those that were judged wrongly, and of the one that the run shows. Where each
-    /// option is a question of its own, it has its reason.
-    fn told(&self, answer: &Answer, reasons: &[String]) -> Vec<Option<String>> {
-        let QuestionView { posed, .. } = &self.view;
-        let question = &posed.question;
+    /// The reason to show below each option: for those judged wrongly, for the one that the run demonstrates, and for all
+    /// if each option is a question of its own.
+    fn option_reasons(&self, answer: &Answer, reasons: &[String]) -> Vec<Option<String>> {
+        let PosedQuestion { question, watched, .. } = &*self.posed;
         let each = matches!(question.asked, Prompt::Statements(_) | Prompt::Possible(_));
-        let shown = question.shown_option(answer).filter(|_| posed.watched);
+        let shown = question.shown_option(answer).filter(|_| *watched);
         if question.is_right(answer) && !each && shown.is_none() {
             return Vec::new();
         }
-        let is_told = |place: usize| each || shown == Some(place) || !question.judges_rightly(answer, place);
-        // Of one right answer and the wrong one that was chosen, the reason is often the same.
+        let is_explained =
+            |place: usize| each || shown == Some(place) || !question.judges_rightly(answer, place);
+        // The right answer and the chosen wrong one often have the same reason.
         let one = matches!(question.answers, Answers::One(_));
         let is_new = |place: usize| {
-            !one || !(0..place).any(|other| is_told(other) && reasons.get(other) == reasons.get(place))
+            !one || !(0..place).any(|other| is_explained(other) && reasons.get(other) == reasons.get(place))
         };
-        let told = |(place, why): (usize, &String)| (is_told(place) && is_new(place)).then(|| why.clone());
-        reasons.iter().enumerate().map(told).collect()
+        let show =
+            |(place, why): (usize, &String)| (is_explained(place) && is_new(place)).then(|| why.clone());
+        reasons.iter().enumerate().map(show).collect()
     }
 
-    fn option(&self, place: usize, reason: Option<String>) -> Html {
-        let QuestionView { posed, chosen, answer, .. } = &self.view;
+    fn option(&self, place: usize, reason: Option<String>, on: &Callback<Msg>) -> Html {
+        let QuestionView { posed, chosen, answer, .. } = self;
         let Some(option) = posed.question.options().get(place) else { return Html::default() };
         let is_chosen = chosen.contains(&place);
         let word = |word| html! { <b>{ word }</b> };
@@ -195,7 +182,7 @@ impl QuestionCard {
         html! {
             <li data-taken={taken} class={classes!(is_shown.then_some("shown"))}>
                 <button type="button" aria-pressed={if is_chosen { "true" } else { "false" }} disabled={answer.is_some()}
-                    onclick={tell(&self.on, TaskMsg::Choose(place).into())}>
+                    onclick={tell(on, TaskMsg::Choose(place).into())}>
                     <kbd>{ place + 1 }</kbd>
                     <span>{ words::claim(&option.claim) }</span>
                     { sign }
@@ -205,10 +192,10 @@ impl QuestionCard {
         }
     }
 
-    /// Whether it is right, what the learner has overlooked, and the numbers that decide, unless these stand at the options.
+    /// Right or wrong, the learner's misconception, and with `whole` the deciding numbers (otherwise shown at the options).
     fn verdict(&self, whole: bool) -> Html {
-        let question = &self.view.posed.question;
-        let Some(answer) = &self.view.answer else {
+        let question = &self.posed.question;
+        let Some(answer) = &self.answer else {
             return match question.answers {
                 Answers::One(_) => exams::ONE.into(),
                 Answers::All(_) => exams::ALL.into(),
@@ -235,40 +222,90 @@ impl QuestionCard {
         }
     }
 
-    /// What the run has shown, once it stops.
-    fn seen_in_cluster(&self, reasons: &[String]) -> Html {
-        let QuestionView { posed, answer, .. } = &self.view;
-        let Some(answer) = answer.as_ref().filter(|_| posed.watched && self.view.over) else {
+    /// What the demonstration has shown, once it stops.
+    fn observation(&self, reasons: &[String]) -> Html {
+        let QuestionView { posed, answer, .. } = self;
+        let Some(answer) = answer.as_ref().filter(|_| posed.watched && self.over) else {
             return Html::default();
         };
         let of_option = || reasons.get(posed.question.shown_option(answer)?).cloned();
-        let seen = words::shown(&posed.question, answer).or_else(of_option);
-        let told = |seen| html! { <p class="seen"><b>{ practising::WATCHED }</b>{" "}{ seen }</p> };
-        seen.map(told).unwrap_or_default()
+        let observed = words::shown(&posed.question, answer).or_else(of_option);
+        let show = |observed| html! { <p class="seen"><b>{ practising::WATCHED }</b>{" "}{ observed }</p> };
+        observed.map(show).unwrap_or_default()
     }
 
-    fn buttons(&self) -> Html {
-        let on = &self.on;
-        let Some(answer) = &self.view.answer else {
-            let enabled = self.view.given().is_some();
-            return Button { enabled, ..Button::new(practising::ANSWER, TaskMsg::Answer.into()) }
-                .main()
-                .view(on);
+    fn buttons(&self, on: &Callback<Msg>) -> Html {
+        let Some(answer) = &self.answer else {
+            let submit = Button::new(practising::ANSWER, TaskMsg::Answer.into()).main();
+            return Button { enabled: self.draft().is_some(), ..submit }.view(on);
         };
-        let posed = &self.view.posed;
+        let posed = &self.posed;
         let place = posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, traced.show().into()));
         let watch = Button::new(practising::WATCH, TaskMsg::Solution.into());
-        let next = if self.view.ends() { practising::TO_RESULT } else { practising::NEXT };
+        let next = if self.result_is_next() { practising::TO_RESULT } else { practising::NEXT };
         html! {
             <>
                 if posed.question.is_shown(answer) {
                     { Button { tooltip: practising::WATCH_ABOUT.say(), ..watch }.view(on) }
                 }
                 { for place.map(|place| place.view(on)) }
-                if self.view.ends() || posed.goes_on() {
+                if self.result_is_next() || posed.has_next() {
                     { Button::new(next, TaskMsg::GoOn.into()).main().view(on) }
                 }
             </>
         }
+    }
+
+    fn result(&self, weak: &[Weak], on: &Callback<Msg>) -> Html {
+        // Questions about a trace have no result code.
+        let traced = !self.posed.traced.is_empty();
+        let named = self.posed.series.given().any(|(name, answer)| {
+            name.study() == Some(2) && answer.is_some_and(|answer| name.question().is_right(answer))
+        });
+        html! {
+            <div class="result" tabindex="-1">
+                <h2>{ practising::RESULT }</h2>
+                { for self.marks.iter().map(|marks| if traced { marks.view_points() } else { marks.view() }) }
+                if self.posed.wanted.kind == Some(Kind::Study) {
+                    <p>{ study::yardstick() }{" "}if named { { study::SO_DID_YOU } }</p>
+                }
+                if weak.is_empty() {
+                    <p>{ practising::ALL_RIGHT }</p>
+                } else {
+                    <h3>{ practising::WEAK }</h3>
+                    <ul>{ for weak.iter().take(MAX_WEAK_KINDS).map(|weak| weak_kind(weak, on)) }</ul>
+                }
+            </div>
+        }
+    }
+
+    /// The button that begins the next series, or leads back to the trace that was asked about.
+    fn after_result(&self, on: &Callback<Msg>) -> Html {
+        if let Some(traced) = self.posed.of_trace() {
+            return Button::new(traces::BACK_TO_TRACE, traced.show().into()).main().view(on);
+        }
+        // The quiz has no other questions.
+        let more = match self.posed.wanted.kind {
+            Some(Kind::Study) => LearnMsg::Practise(Wanted::default()).into(),
+            _ => TaskMsg::GoOn.into(),
+        };
+        Button::new(practising::AGAIN, more).main().view(on)
+    }
+}
+
+fn weak_kind(weak: &Weak, on: &Callback<Msg>) -> Html {
+    let Weak { kind, right, of, why } = *weak;
+    let more = Button::new(practising::MORE, practise(kind));
+    html! {
+        <li>
+            <p><b>{ words::kind(kind) }</b>{" "}{ practising::right_of(right, of) }</p>
+            { for why.map(|why| html! { <p>{ words::misconception(why) }</p> }) }
+            if shows_links() {
+                <div class="bar">
+                    { for practising::lesson(kind).map(|lesson| lesson_button(lesson).view(on)) }
+                    { Button { name: practising::more_of(words::kind(kind)).into(), ..more }.view(on) }
+                </div>
+            }
+        </li>
     }
 }

@@ -1,53 +1,53 @@
-//! Orders that open the run of an exam question.
+//! Generates exam questions without blocking the page, and makes the orders that open their runs.
 
-use super::{QuestionMaker, progress_storage};
-use crate::browser;
+use super::progress_storage;
+use crate::browser::{self, pause};
 use crate::embed::{PRACTICE, SCRIPT_END, ScriptSource, Speed};
-use crate::practice::{Name, Prompt, Question, Series, Wanted};
+use crate::practice::{self, Kind, Name, NextQuestion, Prompt, Question, Seed, Series, Wanted};
 use crate::run::RunId;
 use crate::script::{Condition, Line, Script, Step};
-use crate::sim::Invariant;
+use crate::sim::{Generator, Invariant};
 use crate::text::exams;
 use crate::ui::kit::elements::address::options;
+use crate::ui::kit::elements::clock::clock;
 use crate::ui::kit::elements::order::{Fetching, Order, OrderResult, RunSource};
 use crate::ui::kit::elements::script_start::{PosedQuestion, ScriptStart, Task, TracedQuestion};
 use std::rc::Rc;
 
-/// How fast somebody watches why an answer is right, whatever the speed of the page: a message takes a second.
-const WATCHED: f64 = 1.0 / 100.0;
-/// The same for a story: each step takes two or three.
-const STORY: f64 = 1.0 / 30.0;
+/// The speed of a demonstration, whatever the page's speed is: a message takes a second.
+const DEMONSTRATION_SPEED: f64 = 1.0 / 100.0;
+/// The same for a story: each step takes two or three seconds.
+const STORY_SPEED: f64 = 1.0 / 30.0;
 
-/// The order for a run that comes to the moment of a question; if it was answered, the run goes on from there, at a pace of its own
-/// on a page of this speed.
-pub fn order(posed: Rc<PosedQuestion>, run: Option<&RunId>, speed: Speed) -> Order {
+/// Opens a run at the moment of a question. For a demonstration, the run plays on from there; `speed` is the page's.
+pub fn order(posed: PosedQuestion, run: Option<&RunId>, speed: Speed) -> Order {
     let (question, answered) =
         (&posed.question, posed.series.last().and_then(|(_, answer)| answer).filter(|_| posed.watched));
     let shown = answered.map(|answer| question.demonstrate(answer));
     let until = shown.as_ref().map(|shown| shown.from);
     let lines = shown.map_or_else(|| question.shown(), |shown| shown.script.lines);
-    let breach = broken(&lines);
+    let breach = violated_at_end(&lines);
     let is_long = !question.story.is_empty() || matches!(question.asked, Prompt::Possible(_) | Prompt::Study);
-    let pace = if is_long { STORY } else { WATCHED };
-    // A question takes the place of the one before: nobody wants to find hundreds of them among the saved runs.
+    let pace = if is_long { STORY_SPEED } else { DEMONSTRATION_SPEED };
+    // A question replaces the run of the previous one: nobody wants hundreds of them among the saved runs.
     let is_next = !posed.traced.is_empty() && (posed.watched || posed.series.given().count() > 1);
-    let place = run.filter(|run| is_next || progress_storage::questions_in(run).is_some()).cloned();
-    let before = run.filter(|_| place.is_none()).cloned();
-    let beginning = ScriptStart {
+    let replaced = run.filter(|run| is_next || progress_storage::questions_in(run).is_some()).cloned();
+    let before = run.filter(|_| replaced.is_none()).cloned();
+    let start = ScriptStart {
         at: SCRIPT_END,
         until,
         plays: answered.is_some(),
-        shows: false,
-        haste: pace * 1e6 / f64::from(speed.millionths()),
+        shows_panel: false,
+        speed_factor: pace * 1e6 / f64::from(speed.millionths()),
         breach,
-        task: Some(Task::Question(posed)),
+        task: Some(Task::Question(Rc::new(posed))),
         ..ScriptStart::watch(Rc::new(Script { lines }), before)
     };
-    beginning.order().in_place_of(place)
+    start.order().in_place_of(replaced)
 }
 
 /// The property that a script violates at its end.
-fn broken(lines: &[Line]) -> Option<Invariant> {
+fn violated_at_end(lines: &[Line]) -> Option<Invariant> {
     match lines.last()? {
         Line::Step { step: Step::Expect(Condition::Violated(invariant, _)), .. } => Some(*invariant),
         _ => None,
@@ -55,7 +55,7 @@ fn broken(lines: &[Line]) -> Option<Invariant> {
 }
 
 impl PosedQuestion {
-    /// A question after others. A series that is over is followed by a new one.
+    /// The next question of a series, or the first of a new series if that one is complete.
     pub fn after(series: Series, length: usize, question: Question, wanted: Wanted) -> PosedQuestion {
         let (mut series, length) =
             if series.answered() < length { (series, length) } else { (Series::default(), wanted.length()) };
@@ -86,36 +86,36 @@ pub fn about_trace(
     let question = traced.get(series.given().count())?.question.clone();
     series.ask(question.name);
     let posed = PosedQuestion::new(question, Wanted::default(), series, traced.len());
-    Some(order(Rc::new(PosedQuestion { traced, ..posed }), run, speed))
+    Some(order(PosedQuestion { traced, ..posed }, run, speed))
 }
 
-/// The order for one of the questions that are wanted, after those of a series, to be asked instead of what is in this run.
+/// Generates and opens the next question of a series; `run` is the open run.
 pub fn ask(wanted: Wanted, series: Series, length: usize, run: Option<RunId>) -> Order {
     Order::fetched(move |_| {
         let (series, run) = (series.clone(), run.clone());
         async move {
-            let question = QuestionMaker::new(wanted, None).made().await;
+            let question = QuestionGenerator::new(wanted, None).finish().await;
             let posed = PosedQuestion::after(series, length, question, wanted);
-            OrderResult::Order(order(Rc::new(posed), run.as_ref(), Speed::START))
+            OrderResult::Order(order(posed, run.as_ref(), Speed::START))
         }
     })
 }
 
-/// The order for a question that was asked in this run, answered or not.
-pub fn ask_again((series, length): (Series, usize), run: RunId) -> Order {
+/// Opens the last question of this run again, answered or not.
+pub fn ask_again(series: Series, length: usize, run: RunId) -> Order {
     Order::fetched(move |_| {
         let (series, run) = (series.clone(), run.clone());
         async move {
             let last = series.last().map(|(name, _)| name);
             let wanted =
-                last.map_or_else(Wanted::default, |name| addressed(&name).unwrap_or_else(|| name.into()));
-            OrderResult::Order(order(Rc::new(again(series, length, wanted).await), Some(&run), Speed::START))
+                last.map_or_else(Wanted::default, |name| filter_in_url(&name).unwrap_or_else(|| name.into()));
+            OrderResult::Order(order(last_or_new(series, length, wanted).await, Some(&run), Speed::START))
         }
     })
 }
 
-/// The questions that the page's address asks for, if this is one of them.
-fn addressed(name: &Name) -> Option<Wanted> {
+/// The filter in the page's URL, if this question matches it.
+fn filter_in_url(name: &Name) -> Option<Wanted> {
     let ScriptSource::Url(url) = options().script? else { return None };
     url.strip_prefix(PRACTICE)?.parse().ok().filter(|wanted| is_one_of(name, wanted))
 }
@@ -126,38 +126,92 @@ fn is_one_of(name: &Name, wanted: &Wanted) -> bool {
         && wanted.seed.is_none_or(|seed| seed == name.seed)
 }
 
-/// The last question of a series once more, with its answer; the first one that is wanted if there is no series.
-async fn again(series: Series, length: usize, wanted: Wanted) -> PosedQuestion {
+/// The last question of a series again, with its answer; a new question if the series is empty.
+async fn last_or_new(series: Series, length: usize, wanted: Wanted) -> PosedQuestion {
     let Some((name, _)) = series.last() else {
-        let question = QuestionMaker::new(wanted, None).made().await;
+        let question = QuestionGenerator::new(wanted, None).finish().await;
         return PosedQuestion::after(series, length, question, wanted);
     };
-    let question = QuestionMaker::new(name.into(), None).made().await;
+    let question = QuestionGenerator::new(name.into(), None).finish().await;
     PosedQuestion::new(question, wanted, series, length)
 }
 
-/// Reads which questions an address asks for, and begins with the first. If there are none of them, others are asked.
+/// Opens the first of the questions that a URL names. If the name is invalid, others are asked.
 pub fn read(wanted: &str, seed: Option<u64>) -> Fetching {
     let wanted = wanted.parse::<Wanted>().and_then(|wanted| wanted.with_seed(seed));
     let instead = wanted.as_ref().err().map(exams::unwanted);
     Box::pin(async move { OrderResult::Order(visit(wanted.unwrap_or_default(), instead).await) })
 }
 
-/// What a visit begins with. One that was loaded again goes on with its question.
+/// The first question of a visit. After a reload, that is the question that was open.
 async fn visit(wanted: Wanted, instead: Option<String>) -> Order {
     let run = browser::last_here();
     let asked = run.as_ref().and_then(progress_storage::questions_in);
     let asked = asked.filter(|(series, _)| series.last().is_some_and(|(name, _)| is_one_of(&name, &wanted)));
     let is_asked = asked.is_some();
     let (series, length) = asked.unwrap_or_else(|| (Series::default(), wanted.length()));
-    let posed = again(series, length, wanted).await;
-    let order =
-        order(Rc::new(PosedQuestion { instead, ..posed }), run.as_ref().filter(|_| is_asked), Speed::START);
-    match &order.source {
-        RunSource::New(setup) => {
-            let setup = setup.clone();
-            Order { source: RunSource::Own(setup), ..order }
-        }
-        _ => order,
+    let posed = last_or_new(series, length, wanted).await;
+    let mut order =
+        order(PosedQuestion { instead, ..posed }, run.as_ref().filter(|_| is_asked), Speed::START);
+    if let RunSource::New(setup) = order.source {
+        order.source = RunSource::Own(setup);
     }
+    order
+}
+
+/// The time budget of one slice of generating, in milliseconds: less than half a frame.
+const SLICE: f64 = 6.0;
+
+/// How many questions are tried to find one about the learner's misconception; then the last one is taken.
+const TRIES: usize = 30;
+
+pub struct QuestionGenerator {
+    wanted: Wanted,
+    random: Generator,
+    next: NextQuestion,
+    making: practice::Making,
+    tries: usize,
+}
+
+impl QuestionGenerator {
+    /// Picks a question that matches the filter and suits the learner; `last` is the kind of the previous one.
+    pub fn new(wanted: Wanted, last: Option<Kind>) -> QuestionGenerator {
+        let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
+        let next = progress_storage::learner().next(wanted, last, &mut random);
+        let making = practice::Making::new(draw_name(next, wanted, &mut random));
+        QuestionGenerator { wanted, random, next, making, tries: 0 }
+    }
+
+    pub fn run_slice(&mut self) -> Option<Question> {
+        let end = clock() + SLICE;
+        loop {
+            if let Some(question) = self.making.attempt() {
+                let tests = |about| question.mistakes.iter().any(|(why, _)| *why == about);
+                if self.next.about.is_none_or(tests) || self.tries >= TRIES || self.wanted.seed.is_some() {
+                    return Some(question);
+                }
+                self.tries += 1;
+                self.making = practice::Making::new(draw_name(self.next, self.wanted, &mut self.random));
+            }
+            if clock() >= end {
+                return None;
+            }
+        }
+    }
+
+    /// Runs slices until the question is ready, and yields to the browser between them.
+    pub async fn finish(mut self) -> Question {
+        loop {
+            if let Some(question) = self.run_slice() {
+                return question;
+            }
+            pause().await;
+        }
+    }
+}
+
+fn draw_name(next: NextQuestion, wanted: Wanted, random: &mut Generator) -> Name {
+    let first = (next.kind == Kind::Study).then(Seed::default);
+    let seed = wanted.seed.or(first).unwrap_or_else(|| Seed::draw(random));
+    Name { kind: next.kind, level: next.level, seed }
 }

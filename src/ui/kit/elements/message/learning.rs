@@ -1,4 +1,4 @@
-//! What is done with lessons, challenges, exam questions and scripts.
+//! The messages of the Learn dialog, and of a task's card.
 
 use super::super::script_start::PosedChallenge;
 use crate::practice::Wanted;
@@ -8,21 +8,20 @@ use crate::text::lessons::Lesson;
 use crate::text::questions::Question;
 use std::rc::Rc;
 
-/// What is done in the dialog *Learn*.
+/// Messages of the Learn dialog.
 #[derive(Debug)]
 pub enum LearnMsg {
-    /// A lesson is opened at this step, from 1 on.
+    /// Opens a lesson at this step, from 1; 0 for its beginning.
     Open(&'static Lesson, usize),
-    /// A short answer is asked for.
+    /// Shows the short answer to a frequent question.
     Answer(&'static Question),
-    /// The rules lab is opened.
+    /// Opens the rules lab.
     Rules,
     Try(&'static ChallengeCard),
-    /// One of these exam questions is asked.
+    /// Starts a series of exam questions.
     Practise(Wanted),
-    /// Something is done with the exam to print.
     Print(PrintMsg),
-    /// The lessons, the challenges or the practice are shown.
+    /// Opens the dialog at this tab.
     Show(LearnTab),
 }
 
@@ -38,44 +37,42 @@ pub enum LearnTab {
 pub enum PrintMsg {
     Questions(usize),
     Versions(usize),
-    /// The exam is saved: a file for each version, which can be printed on both sides.
+    /// Downloads the exam: one file for each version, so that it can be printed on both sides.
     Sheet,
     Key,
 }
 
-/// What is done on the card of a task, or in the panel that shows the lines of a script.
+/// Messages of a task's card, and of the script panel's buttons.
 #[derive(Clone, Debug)]
 pub enum TaskMsg {
-    /// On to the next step of a lesson, or to the next exam question.
+    /// Continues to the next step of a lesson, or to the next exam question.
     GoOn,
-    /// The step before is looked at again.
+    /// Shows the previous step again.
     Back,
-    /// The run is to be again as the script has left it.
+    /// Returns the run to where the script left it.
     Return,
-    /// An answer is chosen: in a lesson by its line, in an exam question by its place.
+    /// Selects an answer: in a lesson by its line, in an exam question by its index.
     Choose(usize),
-    /// This stands in the field for a number.
+    /// The text in the number field has changed.
     Type(String),
-    /// The answer to an exam question is given.
+    /// Submits the answer to an exam question.
     Answer,
-    /// The next hint for a challenge is shown.
     Hint,
-    /// The run shows how a challenge is solved, or what the right answer is.
+    /// Plays the solution of a challenge, or the demonstration of the right answer.
     Solution,
-    /// The task or the script begins again.
+    /// Restarts the task or the script.
     Again,
-    /// Back to the run that was open before, or to the challenge whose solution was shown.
+    /// Opens the previous run, or the challenge whose solution was shown.
     RunBefore,
-    /// The card is closed. What is under way is left.
+    /// Closes the card, and stops its task.
     Close,
-    /// The script is left where it is, and says so.
+    /// Stops the script; its card stays and says so.
     Stop,
-    /// On to the next line of the script.
     NextLine,
-    /// The challenge that was tried in this run has been fetched.
+    /// The file of this run's challenge has been fetched.
     Pose(Rc<PosedChallenge>),
-    /// This run is that of a lesson or an exercise which is over.
+    /// This run belongs to a finished lesson or exam question, so its cluster is to be restored.
     Recover(RunId),
-    /// There is time to judge more of the run, or to make the next question.
+    /// Does the next slice of background work: judging the run, or generating the next question.
     Work,
 }

@@ -1,4 +1,4 @@
-//! An exam to print: its sheet and its key, made from one seed.
+//! The form that downloads a printable exam and its answer key.
 
 use crate::browser;
 use crate::exam::{Exam, key, sheet, sheets};
@@ -12,19 +12,19 @@ use crate::ui::kit::elements::part::tell_if;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
-/// The exam. Sheet and key have the same seed, as long as the list is open.
-pub struct Printing {
+/// Sheet and answer key share one random seed.
+pub struct PrintableExam {
     exam: Exam,
 }
 
-impl Default for Printing {
-    fn default() -> Printing {
+impl Default for PrintableExam {
+    fn default() -> PrintableExam {
         let seed = browser::random::seed().and_then(|number| Seed::new(number % Seed::LIMIT));
-        Printing { exam: Exam::new(seed.unwrap_or_default()) }
+        PrintableExam { exam: Exam::new(seed.unwrap_or_default()) }
     }
 }
 
-impl Printing {
+impl PrintableExam {
     pub fn react(&mut self, msg: PrintMsg, on: &Callback<Msg>) {
         let save = |name: &str, text: String| {
             let content = Content::Text(text.into(), "text/html");

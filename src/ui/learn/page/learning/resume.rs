@@ -1,0 +1,64 @@
+//! Resumes the task of a saved run that is opened again.
+
+use crate::run::{OpenResult, RunId};
+use crate::script::Script;
+use crate::sim::{Micros, Setup, Span, World};
+use crate::text::challenges::ChallengeCard;
+use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::address::options;
+use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::message::learning::TaskMsg;
+use crate::ui::learn::page::{orders, progress_storage, question_orders};
+use crate::ui::learn::progress::TaskNote;
+use wasm_bindgen_futures::spawn_local;
+use yew::Callback;
+
+pub(super) fn resume_task(run: &RunId, reach: &mut Reach) {
+    let order = match progress_storage::open_task(run) {
+        Some(TaskNote::Challenge(card)) => return reload_challenge(card, reach.on),
+        // If the URL asks for the Learn dialog, that stays open.
+        _ if options().learn => return recover_if_abandoned(run, reach),
+        Some(TaskNote::Lesson(mark)) => orders::lesson(mark, None, Some(run.clone())),
+        Some(TaskNote::Questions(series, length)) => question_orders::ask_again(series, length, run.clone()),
+        _ => return recover_if_abandoned(run, reach),
+    };
+    reach.playback.playing = false;
+    reach.on.emit(order.into());
+}
+
+pub(super) fn reload_challenge(card: &'static ChallengeCard, on: &Callback<Msg>) {
+    let on = on.clone();
+    spawn_local(async move {
+        // Without the challenge's file, the run is an ordinary one.
+        if let Ok(posed) = orders::fetch_challenge(card).await {
+            on.emit(TaskMsg::Pose(posed).into());
+        }
+    });
+}
+
+/// A resumed run without a task note may be an abandoned lesson or exam question, whose timers take a minute.
+/// If it is, its cluster is restored.
+fn recover_if_abandoned(run: &RunId, reach: &Reach) {
+    let world = reach.session.world();
+    if *reach.session.how() != OpenResult::Resumed || world.dials().election_timeout.min < Setup::LONGEST {
+        return;
+    }
+    let (run, record, on) = (run.clone(), world.record().clone(), reach.on.clone());
+    let mut found = is_exam_question(world);
+    spawn_local(async move {
+        for mark in progress_storage::progress().read_so_far() {
+            let led_here = |script: Script| script.led_to(mark.step, &record);
+            found = found || orders::fetch_script(&mark.lesson.path()).await.is_ok_and(led_here);
+        }
+        if found {
+            on.emit(TaskMsg::Recover(run).into());
+        }
+    });
+}
+
+/// Exam questions of all versions have this latency and disk time, and no other run has.
+fn is_exam_question(world: &World) -> bool {
+    let dials = world.dials();
+    let always = |millis| Span::always(Micros::from_millis(millis));
+    (dials.latency, dials.disk) == (always(10), always(2))
+}
