@@ -1,7 +1,7 @@
-//! What there is to draw of a stretch of a run.
+//! The diagram's model for a time range: lanes, arrows for messages, marks for other events.
 
 use crate::raft::{Index, ServerId};
-use crate::sim::{Gist, HappeningKind, LossReason, MessageId, Micros, Trip, Violation};
+use crate::sim::{Gist, Happening, HappeningKind, LossReason, MessageId, Micros, Trip, Violation};
 use std::collections::VecDeque;
 
 pub use crate::ui::timeline::{State, Stretch};
@@ -9,12 +9,12 @@ pub use crate::ui::timeline::{State, Stretch};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lane {
     pub server: ServerId,
-    /// What it is when, in order; never empty.
+    /// The server's states and terms, oldest first; never empty.
     pub stretches: VecDeque<Stretch>,
 }
 
 impl Lane {
-    /// What the server is at a moment; what is known first for one before.
+    /// The stretch at a moment; the first one for an earlier moment.
     #[must_use]
     pub fn at(&self, moment: Micros) -> Option<&Stretch> {
         let after = self.stretches.partition_point(|stretch| stretch.from <= moment);
@@ -25,61 +25,44 @@ impl Lane {
 /// How a message ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum End {
-    /// It is on its way.
     Flying,
-    /// It is held where it is.
-    Held {
-        /// Since when.
-        since: Micros,
-    },
-    Received {
-        /// When.
-        at: Micros,
-    },
-    /// It will not arrive.
-    Lost {
-        /// Since when.
-        at: Micros,
-        why: LossReason,
-    },
+    Held { since: Micros },
+    Received { at: Micros },
+    Lost { at: Micros, why: LossReason },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Arrow {
-    /// Whose way it is, from where to where.
     pub trip: Trip,
-    /// When it was sent.
     pub sent: Micros,
-    /// With which event; `None` if that was before all that is known here.
+    /// The event that sent it; `None` if that was before the chart starts.
     pub event: Option<u64>,
-    /// When it arrives if nothing comes between.
+    /// The planned time of arrival.
     pub arrives: Micros,
     pub end: End,
-    /// Whether it is a heartbeat, or answers one: what can be folded.
+    /// Whether it is a heartbeat or the reply to one, which can be hidden.
     pub routine: bool,
 }
 
 impl Arrow {
-    /// The arrow of a message that has just been sent.
     #[must_use]
     pub fn new(trip: Trip, sent: Micros, event: Option<u64>) -> Arrow {
         let routine = trip.gist == Gist::Heartbeat;
         Arrow { trip, sent, event, arrives: trip.arrives, end: End::Flying, routine }
     }
 
-    /// How long it takes if nothing comes between.
+    /// The planned latency.
     #[must_use]
     pub fn planned(&self) -> Micros {
         self.arrives.since(self.sent)
     }
 
-    /// Whether it will not arrive.
     #[must_use]
     pub fn is_lost(&self) -> bool {
         matches!(self.end, End::Lost { .. })
     }
 
-    /// When it is over: nothing of it is drawn after that. `now` for one that is on its way.
+    /// The time at which the arrow ends; `now` for a message in flight.
     #[must_use]
     pub fn over(&self, now: Micros) -> Micros {
         match self.end {
@@ -89,41 +72,35 @@ impl Arrow {
     }
 }
 
-/// What a mark stands for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Sign {
     /// A safety property was violated.
     Violation,
     Crash,
-    /// A server was made anew from its disk.
+    /// A server restarted from its disk.
     Restart,
-    /// A leader was elected.
     Elected,
     /// An election timeout elapsed.
     TimedOut,
-    /// A vote was given.
     Granted,
-    /// A vote was refused.
     Refused,
-    /// A leader leads no more, or a candidate gives up, because of a newer term or for lack of a majority.
+    /// A leader or candidate stepped down, because of a newer term or for lack of a majority.
     Deposed,
     /// A server was cut off, or its disk changed.
     CutOff,
-    /// A server was connected again.
     Connected,
-    /// Something was done to the cluster as a whole.
+    /// An action on the whole cluster.
     Done,
-    /// A client's command came into the log.
+    /// A client's command was appended to the log.
     Proposed,
     Commit,
-    /// A write became durable.
     Durable,
-    /// A leader is due to send heartbeats.
+    /// A leader's heartbeat timer fired.
     Beat,
 }
 
 impl Sign {
-    /// All of them, the weightiest first.
+    /// The most important first.
     pub const ALL: [Sign; 15] = [
         Sign::Violation,
         Sign::Crash,
@@ -143,101 +120,107 @@ impl Sign {
     ];
 }
 
-/// Something that happened at a moment.
+/// An icon on a lane.
 #[derive(Clone, Debug)]
 pub struct Mark {
-    /// The number of its happening; what was broken has none.
+    /// The number of its happening; 0 for a violation that the checker found.
     pub number: u64,
-    /// When.
     pub at: Micros,
-    /// With which event, or right after it.
+    /// The event in which, or right after which, it happened.
     pub event: u64,
-    /// On whose lane; `None` for all of them.
+    /// `None` for the whole cluster.
     pub server: Option<ServerId>,
     pub sign: Sign,
-    /// The index that was committed, where one was.
+    /// The new commit index, for a commit.
     pub index: Option<Index>,
-    /// What happened, for a sentence.
-    pub told: MarkSubject,
+    pub subject: MarkSubject,
 }
 
-/// What a mark is about.
+impl Mark {
+    pub(super) fn new(happening: &Happening, server: Option<ServerId>, sign: Sign) -> Mark {
+        let Happening { number, event, at, ref what } = *happening;
+        Mark { number, at, event, server, sign, index: None, subject: MarkSubject::Happening(what.clone()) }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub enum MarkSubject {
     Happening(HappeningKind),
-    /// Something that was broken.
     Violation(Violation),
 }
 
-/// Lanes, arrows and marks of a stretch of a run. Its room is bounded: of what is too much, the oldest goes.
+/// Lanes, arrows and marks of a time range. Its size is bounded: the oldest items are dropped.
 #[derive(Clone, Debug)]
 pub struct Chart {
-    /// A lane for each server, S1 first.
+    /// S1 first.
     pub lanes: Vec<Lane>,
-    /// The messages, in the order in which they were sent.
+    /// In the order of sending.
     pub(super) arrows: VecDeque<Arrow>,
-    /// What happened, in order.
+    /// Oldest first.
     pub(super) marks: VecDeque<Mark>,
     pub(super) violations: Vec<Mark>,
-    /// All that has happened since then is here.
+    /// The chart is complete from `from` to `to`.
     pub from: Micros,
-    /// And up to there.
     pub to: Micros,
-    /// The longest way of a message.
+    /// The longest latency of a message.
     pub(super) longest: Micros,
 }
 
 impl Chart {
-    /// How many messages it has at most.
+    /// The maximum number of arrows.
     pub const ARROWS: usize = 16_000;
-    /// How many marks, and stretches of each lane.
+    /// The maximum number of marks, and of stretches in a lane.
     pub const MARKS: usize = 16_000;
 
-    /// The messages of which something is in sight between two moments, in the order in which they were sent.
+    /// A server's state and term at a moment.
+    pub(super) fn stretch(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
+        self.lanes.get(server.position())?.at(at)
+    }
+
+    /// The arrows that overlap a time range, in the order of sending.
     pub fn arrows(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Arrow> {
-        // None takes longer than the longest.
+        // A message sent before this has ended by `from`.
         let earliest = Micros(from.0.saturating_sub(self.longest.0));
         let first = self.arrows.partition_point(|arrow| arrow.sent < earliest);
         let last = self.arrows.partition_point(|arrow| arrow.sent <= to);
         self.arrows.range(first..last.max(first)).filter(move |arrow| arrow.over(self.to) >= from)
     }
 
-    /// What happened between two moments, in order; what was broken comes last.
+    /// The marks of a time range, oldest first; violations come last.
     pub fn marks(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Mark> {
         let first = self.marks.partition_point(|mark| mark.at < from);
         let last = self.marks.partition_point(|mark| mark.at <= to);
-        let broken = self.violations.iter().filter(move |mark| (from..=to).contains(&mark.at));
-        self.marks.range(first..last.max(first)).chain(broken)
+        let violations = self.violations.iter().filter(move |mark| (from..=to).contains(&mark.at));
+        self.marks.range(first..last.max(first)).chain(violations)
     }
 
-    /// A message by its name.
     #[must_use]
     pub fn arrow(&self, id: MessageId) -> Option<&Arrow> {
         self.arrows.get(self.arrows.binary_search_by_key(&id, |arrow| arrow.trip.id).ok()?)
     }
 
     pub(super) fn arrow_mut(&mut self, id: MessageId) -> Option<&mut Arrow> {
-        let place = self.arrows.binary_search_by_key(&id, |arrow| arrow.trip.id).ok()?;
-        self.arrows.get_mut(place)
+        let position = self.arrows.binary_search_by_key(&id, |arrow| arrow.trip.id).ok()?;
+        self.arrows.get_mut(position)
     }
 
-    /// Whether it has had to let the oldest go.
+    /// Whether it has reached a size limit.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.arrows.len() >= Chart::ARROWS || self.marks.len() >= Chart::MARKS
     }
 
-    /// Lets the oldest go where there is too much.
+    /// Drops the oldest items beyond the size limits.
     pub(super) fn trim(&mut self) {
-        let mut gone = None;
+        let mut dropped = None;
         while self.arrows.len() > Chart::ARROWS {
-            gone = self.arrows.pop_front().map(|arrow| arrow.sent).max(gone);
+            dropped = self.arrows.pop_front().map(|arrow| arrow.sent).max(dropped);
         }
         while self.marks.len() > Chart::MARKS {
-            gone = self.marks.pop_front().map(|mark| mark.at).max(gone);
+            dropped = self.marks.pop_front().map(|mark| mark.at).max(dropped);
         }
-        let Some(gone) = gone else { return };
-        self.from = self.from.max(gone);
+        let Some(dropped) = dropped else { return };
+        self.from = self.from.max(dropped);
         for lane in &mut self.lanes {
             while lane.stretches.get(1).is_some_and(|next| next.from <= self.from) {
                 lane.stretches.pop_front();

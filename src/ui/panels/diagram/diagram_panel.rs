@@ -1,17 +1,16 @@
-//! The space-time diagram: the model of `ui::diagram` on the page.
+//! The panel of the space-time diagram: its state, and how it reacts to messages.
 //!
-//! While it is in sight it listens to the world in each frame. The drawing is one text, made anew about ten times a second
-//! at most and whenever somebody looks elsewhere; in between it is only moved.
+//! While it is visible it reads new events in each frame. The SVG is one string, rebuilt about ten times a second at
+//! most and whenever the viewport jumps. In between it is only translated.
 
 mod canvas;
 mod controls;
-mod input;
+mod download;
 mod navigation;
 mod painting;
-mod reading;
-mod saving;
+mod tooltip;
 
-use super::{DiagramView, Overview, View, Weaver};
+use super::{DiagramView, DrawingArea, Key, Overview, View, Weaver};
 use crate::embed::Panel;
 use crate::sim::{BranchId, Micros};
 use crate::ui::kit::elements::Msg;
@@ -21,40 +20,70 @@ use crate::ui::kit::elements::part::part;
 use crate::ui::panels::panel::{Context, PanelState};
 use crate::ui::timeline::timeline_view::Timeline;
 use canvas::Canvas;
-use controls::Controls;
-use painting::Painter;
-use reading::{Name, Reading};
+use controls::{LaneLabel, LaneLabels, Toolbar};
+use painting::{Painter, Scene};
 use std::rc::Rc;
-use yew::{Callback, Html, html};
+use tooltip::{ScreenReaderList, Tooltip};
+use yew::{AttrValue, Callback, Html, html};
 
 #[derive(Default)]
 pub struct Diagram {
-    weaver: Weaver,
-    /// `None` until its size is known.
+    cache: Weaver,
+    /// `None` until the size is known.
     view: Option<View>,
     /// Width and height of the drawing, in CSS pixels.
     size: (f64, f64),
     painter: Painter,
-    reading: Reading,
-    controls: Controls,
-    names: Rc<[Name]>,
-    /// What was known of the whole run when it was last looked at from afar.
-    heard: Option<(BranchId, u64)>,
-    /// The moment that was followed last.
+    pointer: Option<(f64, f64)>,
+    /// The item that was clicked, or reached with the arrow keys.
+    chosen: Option<Key>,
+    focused: bool,
+    tooltip: Option<Tooltip>,
+    screen_reader_lines: Rc<[AttrValue]>,
+    labels: Rc<[LaneLabel]>,
+    /// The branch and the last happening of the overview: when they change, it is redrawn.
+    overview_version: Option<(BranchId, u64)>,
+    /// The moment that the viewport followed last.
     followed: Option<Micros>,
 }
 
 impl Diagram {
-    fn resize(&mut self, now: Micros, width: f64, height: f64) {
-        self.size = (width, height);
-        if width > 0.0 && self.view.is_none() {
-            self.view = Some(View::new(now, width));
+    pub fn react(&mut self, context: &mut Context, msg: &DiagramMsg) {
+        let Context { reach, timeline, .. } = context;
+        let now = reach.session.now();
+        match *msg {
+            DiagramMsg::Size(width, height) => {
+                self.size = (width, height);
+                if width > 0.0 && self.view.is_none() {
+                    self.view = Some(View::new(now, width));
+                }
+            }
+            DiagramMsg::Point(point) => self.point(reach, timeline, point),
+            DiagramMsg::Press(x, y) => self.click(reach, timeline, (x, y)),
+            DiagramMsg::Walk { onward } => self.choose_next(reach, timeline, onward),
+            DiagramMsg::Enter => self.go_to_chosen(reach, timeline),
+            DiagramMsg::Leave => (self.pointer, self.chosen) = (None, None),
+            DiagramMsg::Focus(true) => self.focused = true,
+            DiagramMsg::Focus(false) => (self.focused, self.chosen) = (false, None),
+            DiagramMsg::SaveSvg => self.save_svg(reach, timeline),
+            DiagramMsg::SavePng => self.save_png(reach, timeline),
+            _ => {
+                let Some(view) = &mut self.view else { return };
+                move_viewport(view, msg, now, timeline.way().head(reach.session).now(), self.size.0);
+            }
         }
     }
 
-    /// Hears what has happened, and goes on with what is not known yet.
-    fn work(&mut self, reach: &Reach, timeline: &mut Timeline) {
-        let way = timeline.way();
+    /// The pointer has moved or left. Repaints only the highlight and the tooltip.
+    pub fn point(&mut self, reach: &Reach, timeline: &Timeline, point: Option<(f64, f64)>) {
+        self.pointer = point;
+        self.tooltip = self.find_tooltip(reach, timeline);
+        let Some((painter, scene)) = self.scene(reach, timeline) else { return };
+        painter.paint_tooltip(reach, &scene);
+    }
+
+    /// Follows the current time, adds new events to the chart, and has the timeline replay those that are missing.
+    fn catch_up(&mut self, reach: &Reach, timeline: &mut Timeline) {
         let Some(view) = &mut self.view else { return };
         let now = reach.session.now();
         if self.followed != Some(now) {
@@ -62,61 +91,51 @@ impl Diagram {
             view.follow(now);
         }
         if view.is_far() {
-            // The timeline knows enough.
-            self.weaver.forget();
-            let heard = timeline.track().map(|track| (way.viewed(), track.heard()));
-            self.painter.stale |= self.heard != heard;
-            self.heard = heard;
+            // The overview needs only the timeline's track.
+            self.cache = Weaver::default();
+            let version = timeline.track().map(|track| (timeline.way().viewed(), track.heard()));
+            self.painter.stale |= self.overview_version != version;
+            self.overview_version = version;
             return;
         }
-        let around = painting::around(view);
+        let range = painting::drawn_range(view);
         self.painter.stale |= timeline.with_journal(reach.session, |journal, source| {
             journal.follow(source);
-            self.weaver.work(journal, source, (around.from, around.to))
+            self.cache.update(journal, source, (range.from, range.to))
         });
-        if let Some(number) = self.weaver.missing() {
+        if let Some(number) = self.cache.missing() {
             timeline.read(reach.session, number);
         }
     }
 
-    /// The pointer is here, or gone: only what is pointed at is shown anew.
-    pub fn point(&mut self, reach: &Reach, timeline: &Timeline, point: Option<(f64, f64)>) {
-        self.reading.point(point);
-        self.find(reach, timeline);
-        let Diagram { painter, weaver, view, size, reading, .. } = self;
-        let Some(scene) = scene(reach, timeline, weaver, view.as_ref(), *size, reading) else { return };
-        painter.show_pointed(reach, &scene);
+    /// The chart or overview, and the viewport's area on it.
+    fn visible<'a>(
+        &'a self,
+        reach: &Reach,
+        timeline: &'a Timeline,
+    ) -> Option<(DiagramView<'a>, DrawingArea)> {
+        let view = self.view.as_ref()?;
+        let diagram = chart_or_overview(reach, timeline, &self.cache, view)?;
+        Some((diagram, DrawingArea::new(view.window, self.size.0, self.size.1, diagram.lanes())))
     }
 
-    /// What is shown of the run.
-    fn shown<'a>(&'a self, reach: &Reach, timeline: &'a Timeline) -> Option<DiagramView<'a>> {
-        shown(reach, timeline, &self.weaver, self.view.as_ref()?)
+    fn scene<'a>(
+        &'a mut self,
+        reach: &Reach,
+        timeline: &'a Timeline,
+    ) -> Option<(&'a mut Painter, Scene<'a>)> {
+        let (view, tooltip) = (self.view.as_ref()?, self.tooltip.as_ref());
+        let diagram = chart_or_overview(reach, timeline, &self.cache, view)?;
+        let loading = if view.is_far() { timeline.is_at_work() } else { self.cache.missing().is_some() };
+        Some((&mut self.painter, Scene { diagram, view, size: self.size, tooltip, loading }))
     }
-}
 
-impl Diagram {
-    /// Reacts to what was done to it.
-    pub fn react(&mut self, context: &mut Context, msg: &DiagramMsg) {
-        let Context { reach, timeline, .. } = context;
-        let now = reach.session.now();
-        let end = timeline.way().head(reach.session).now();
-        let width = self.size.0;
-        match msg {
-            DiagramMsg::Size(width, height) => self.resize(now, *width, *height),
-            DiagramMsg::Point(point) => self.point(reach, timeline, *point),
-            DiagramMsg::Press(x, y) => self.press(reach, timeline, (*x, *y)),
-            DiagramMsg::Walk { onward } => self.walk(reach, timeline, *onward),
-            DiagramMsg::Enter => self.enter(reach, timeline),
-            DiagramMsg::Leave => self.reading.leave(),
-            DiagramMsg::Focus(on) => self.reading.focus(*on),
-            DiagramMsg::SaveSvg => self.save_svg(reach, timeline),
-            DiagramMsg::SavePng => self.save_png(reach, timeline),
-            of_the_view => {
-                if let Some(view) = &mut self.view {
-                    look_elsewhere(view, of_the_view, now, end, width);
-                }
-            }
-        }
+    fn folds(&self) -> bool {
+        self.view.is_some_and(|view| view.folds)
+    }
+
+    fn item_under(&self, point: (f64, f64)) -> Option<Key> {
+        self.painter.under(self.view.as_ref()?, self.size.0, point)
     }
 }
 
@@ -124,31 +143,29 @@ impl PanelState for Diagram {
     fn look(&mut self, context: &mut Context, in_sight: bool) {
         let Context { reach, timeline, .. } = context;
         if !in_sight {
-            // Nothing is kept for one that nobody sees.
-            self.weaver.forget();
-            self.painter.forget();
+            // A hidden panel keeps no memory.
+            self.cache = Weaver::default();
+            self.painter.reset();
             return;
         }
-        self.work(reach, timeline);
-        self.controls = Controls {
-            follows: self.view.is_some_and(|view| view.follows),
-            folds: self.view.is_some_and(|view| view.folds),
-        };
-        self.read(reach, timeline);
-        self.names = reading::names(reach, self.shown(reach, timeline), self.view.as_ref(), self.size.1);
+        self.catch_up(reach, timeline);
+        self.tooltip = self.find_tooltip(reach, timeline);
+        self.screen_reader_lines = self.describe_latest(reach, timeline).unwrap_or_default();
+        self.labels = controls::lane_labels(reach, self.visible(reach, timeline), self.size.1);
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
+        let (refs, follows) = (&self.painter.refs, self.view.is_some_and(|view| view.follows));
         html! {
             <div class="diagram">
-                { part(controls::Bar { controls: self.controls, told: self.painter.places.told.clone(), on: on.clone() }) }
+                { part(Toolbar { follows, folds: self.folds(), caption: refs.caption.clone(), on: on.clone() }) }
                 <div class="dg-frame">
-                    <div class="dg-inside" ref={self.painter.inside.clone()}>
-                        { part(reading::Names { names: self.names.clone(), on: on.clone() }) }
-                        { part(Canvas { places: self.painter.places.clone(), on: on.clone() }) }
+                    <div class="dg-inside" ref={refs.inside.clone()}>
+                        { part(LaneLabels { labels: self.labels.clone(), on: on.clone() }) }
+                        { part(Canvas { refs: refs.clone(), on: on.clone() }) }
                     </div>
                 </div>
-                { part(reading::LatestEvents { lines: self.reading.latest() }) }
+                { part(ScreenReaderList { lines: self.screen_reader_lines.clone() }) }
             </div>
         }
     }
@@ -159,11 +176,10 @@ impl PanelState for Diagram {
             return;
         }
         if reach.playback.playing {
-            self.work(reach, timeline);
+            self.catch_up(reach, timeline);
         }
-        self.painter.find(reach.on);
-        let Diagram { painter, weaver, view, size, reading, .. } = self;
-        let Some(scene) = scene(reach, timeline, weaver, view.as_ref(), *size, reading) else { return };
+        self.painter.attach(reach.on);
+        let Some((painter, scene)) = self.scene(reach, timeline) else { return };
         painter.paint(reach, &scene);
     }
 
@@ -172,70 +188,46 @@ impl PanelState for Diagram {
     }
 }
 
-/// What is shown of the run: from afar what the timeline knows, else what is woven.
-fn shown<'a>(
+fn chart_or_overview<'a>(
     reach: &Reach,
     timeline: &'a Timeline,
-    weaver: &'a Weaver,
+    cache: &'a Weaver,
     view: &View,
 ) -> Option<DiagramView<'a>> {
     if !view.is_far() {
-        return weaver.chart().map(DiagramView::Near);
+        return cache.chart().map(DiagramView::Near);
     }
     let head = timeline.way().head(reach.session);
     let (servers, now) = (head.members().len(), head.now());
     Some(DiagramView::Far(Overview { track: timeline.track()?, servers, now }))
 }
 
-fn scene<'a>(
-    reach: &Reach,
-    timeline: &'a Timeline,
-    weaver: &'a Weaver,
-    view: Option<&'a View>,
-    size: (f64, f64),
-    reading: &'a Reading,
-) -> Option<painting::Scene<'a>> {
-    let view = view?;
-    let shown = shown(reach, timeline, weaver, view)?;
-    let working = if view.is_far() { timeline.is_at_work() } else { weaver.missing().is_some() };
-    Some(painting::Scene { shown, view, size, reading, working })
-}
-
-/// What of the run is in sight changes.
-fn look_elsewhere(view: &mut View, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
+/// Zooms or pans. A viewport stops following when the current time leaves it.
+fn move_viewport(view: &mut View, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
     match msg {
         DiagramMsg::Zoom { percent, x } => {
             let middle = if view.window.shows(now) { now } else { view.window.at(0.5, 1.0) };
-            let about = x.map_or(middle, |x| view.window.at(x, width));
-            view.zoom(*percent, about, end);
-            view.follows &= view.can_follow(now);
+            view.zoom(*percent, x.map_or(middle, |x| view.window.at(x, width)), end);
+            view.follows &= view.window.shows(now);
         }
         DiagramMsg::Drag(pixels) => {
-            let by = pixels / width.max(1.0) * view.length().0 as f64;
-            view.pan(by as i64, end);
-            view.follows &= view.can_follow(now);
+            view.pan((pixels / width.max(1.0) * view.length().0 as f64) as i64, end);
+            view.follows &= view.window.shows(now);
         }
         DiagramMsg::Pan(percent) => {
-            // At most some seconds.
             view.pan(view.length().0 as i64 / 100 * percent, end);
-            view.follows &= view.can_follow(now);
+            view.follows &= view.window.shows(now);
         }
         DiagramMsg::Fit => view.fit(end),
         DiagramMsg::Beginning => {
             view.pan(i64::MIN / 2, end);
             view.follows = false;
         }
-        DiagramMsg::Present => {
+        DiagramMsg::Follow if view.follows => view.follows = false,
+        DiagramMsg::Follow | DiagramMsg::Present => {
             view.follows = true;
             view.show(now);
             view.follow(now);
-        }
-        DiagramMsg::Follow => {
-            view.follows = !view.follows;
-            if view.follows {
-                view.show(now);
-                view.follow(now);
-            }
         }
         DiagramMsg::Fold => view.folds = !view.folds,
         _ => {}

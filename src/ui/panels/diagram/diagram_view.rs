@@ -1,10 +1,10 @@
-//! What is shown of a run: near by each message, from afar how many.
+//! One interface for both zoom levels of the diagram: the chart with each message, and the overview.
 
-use super::chart::{Arrow, Chart, Mark, Sign, State};
+use super::chart::{Chart, Sign, State};
 use super::draw::{self, class_of};
 use super::drawing_area::DrawingArea;
+use super::hit_test::{Item, Key, Targets, all};
 use super::overview::{Overview, OverviewMark};
-use super::pick::{Item, Key, Targets, all};
 use super::visible_items::VisibleItems;
 use super::{draw_overview, tooltips};
 use crate::raft::{ServerId, Term};
@@ -14,64 +14,48 @@ use crate::ui::timeline::Window;
 
 #[derive(Clone, Copy, Debug)]
 pub enum DiagramView<'a> {
-    /// Lanes, arrows and marks.
     Near(&'a Chart),
-    /// What is left of them from afar.
     Far(Overview<'a>),
 }
 
 #[derive(Clone, Copy, Debug)]
 pub enum DiagramItem<'a> {
-    Arrow(&'a Arrow),
-    Mark(&'a Mark),
-    /// Something that happened, from afar.
-    OverviewMark(OverviewMark),
+    Near(Item<'a>),
+    Far(OverviewMark),
 }
 
 impl DiagramItem<'_> {
-    /// Whether something of it is in a window of a run that has come so far.
+    /// See [`Item::is_within`].
     #[must_use]
     pub fn is_within(&self, window: Window, now: Micros) -> bool {
         match self {
-            DiagramItem::Arrow(arrow) => Item::Arrow(arrow).is_within(window, now),
-            DiagramItem::Mark(mark) => Item::Mark(mark).is_within(window, now),
-            DiagramItem::OverviewMark(spot) => window.shows(spot.mark.place.at),
+            DiagramItem::Near(item) => item.is_within(window, now),
+            DiagramItem::Far(merged) => window.shows(merged.mark.place.at),
         }
     }
 
-    /// What tells it from all others.
     #[must_use]
     pub fn key(&self) -> Key {
         match self {
-            DiagramItem::Arrow(arrow) => Item::Arrow(arrow).key(),
-            DiagramItem::Mark(mark) => Item::Mark(mark).key(),
-            DiagramItem::OverviewMark(spot) => spot.key(),
-        }
-    }
-}
-
-impl<'a> From<Item<'a>> for DiagramItem<'a> {
-    fn from(item: Item<'a>) -> DiagramItem<'a> {
-        match item {
-            Item::Arrow(arrow) => DiagramItem::Arrow(arrow),
-            Item::Mark(mark) => DiagramItem::Mark(mark),
+            DiagramItem::Near(item) => item.key(),
+            DiagramItem::Far(merged) => merged.key(),
         }
     }
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Drawing {
-    /// The inside of an SVG element.
+    /// The content of an `<svg>`.
     pub svg: String,
     pub targets: Targets,
-    /// The signs that are in it.
+    /// The kinds of marks in it, for the legend.
     pub signs: Vec<Sign>,
-    /// Whether messages are lost in it.
+    /// Whether it shows lost messages, for the legend.
     pub loses: bool,
 }
 
 impl<'a> DiagramView<'a> {
-    /// As far as the run has come.
+    /// The time up to which there is data.
     #[must_use]
     pub fn now(&self) -> Micros {
         match self {
@@ -80,7 +64,6 @@ impl<'a> DiagramView<'a> {
         }
     }
 
-    /// How many lanes there are.
     #[must_use]
     pub fn lanes(&self) -> usize {
         match self {
@@ -89,98 +72,86 @@ impl<'a> DiagramView<'a> {
         }
     }
 
-    /// Their servers, S1 first.
     pub fn servers(&self) -> impl Iterator<Item = ServerId> + use<> {
         (1..=self.lanes()).filter_map(|number| ServerId::new(u8::try_from(number).ok()?))
     }
 
-    /// Draws what is on a place, with or without heartbeats; for a server that is selected, with its lane emphasised.
+    /// Renders the SVG. `folds` hides heartbeats; the lane of `selected` is highlighted.
     #[must_use]
-    pub fn draw(&self, place: &DrawingArea, folds: bool, selected: Option<ServerId>) -> Drawing {
+    pub fn draw(&self, area: &DrawingArea, folds: bool, selected: Option<ServerId>) -> Drawing {
         match self {
             DiagramView::Near(chart) => {
-                let sight = VisibleItems::new(chart, place, (place.window.from, place.window.to), folds);
+                let visible = VisibleItems::new(chart, area, (area.window.from, area.window.to), folds);
                 Drawing {
-                    svg: draw::content(chart, place, &sight, selected),
-                    targets: Targets::new(chart, place, &sight),
-                    signs: sight.marks.iter().map(|drawn| drawn.what.sign).collect(),
-                    loses: sight.arrows.iter().any(|drawn| drawn.what.is_lost()),
+                    svg: draw::content(chart, area, &visible, selected),
+                    targets: Targets::new(chart, area, &visible),
+                    signs: visible.marks.iter().map(|drawn| drawn.what.sign).collect(),
+                    loses: visible.arrows.iter().any(|drawn| drawn.what.is_lost()),
                 }
             }
             DiagramView::Far(overview) => {
-                let spots = overview.spots(place);
+                let marks = overview.marks(area);
                 let mut svg = String::with_capacity(32_768);
                 // Writing to a string never fails.
-                let _ = draw_overview::write(&mut svg, overview, place, &spots, folds, selected);
+                let _ = draw_overview::write(&mut svg, overview, area, &marks, folds, selected);
                 Drawing {
                     loses: svg.contains("dg-traffic lost"),
                     svg,
-                    targets: Targets::of_spots(place, &spots),
-                    signs: spots.iter().map(|spot| spot.sign).collect(),
+                    targets: Targets::of_overview(area, &marks),
+                    signs: marks.iter().map(|merged| merged.sign).collect(),
                 }
             }
         }
     }
 
-    /// What has this key, on this place.
     #[must_use]
-    pub fn thing(&self, key: Key, place: &DrawingArea) -> Option<DiagramItem<'a>> {
+    pub fn item(&self, key: Key, area: &DrawingArea) -> Option<DiagramItem<'a>> {
         match self {
-            DiagramView::Near(chart) => chart.item(key).map(DiagramItem::from),
-            DiagramView::Far(overview) => overview
-                .spots(place)
-                .into_iter()
-                .find(|spot| spot.key() == key)
-                .map(DiagramItem::OverviewMark),
+            DiagramView::Near(chart) => chart.item(key).map(DiagramItem::Near),
+            DiagramView::Far(overview) => {
+                overview.marks(area).into_iter().find(|merged| merged.key() == key).map(DiagramItem::Far)
+            }
         }
     }
 
-    /// Everything on a place, in the order of time.
+    /// All drawn items, sorted by time.
     #[must_use]
-    pub fn things(&self, place: &DrawingArea, folds: bool) -> Vec<DiagramItem<'a>> {
+    pub fn items(&self, area: &DrawingArea, folds: bool) -> Vec<DiagramItem<'a>> {
         match self {
             DiagramView::Near(chart) => {
-                let sight = VisibleItems::new(chart, place, (place.window.from, place.window.to), folds);
-                all(&sight).into_iter().map(DiagramItem::from).collect()
+                let visible = VisibleItems::new(chart, area, (area.window.from, area.window.to), folds);
+                all(&visible).into_iter().map(DiagramItem::Near).collect()
             }
-            DiagramView::Far(overview) => {
-                overview.spots(place).into_iter().map(DiagramItem::OverviewMark).collect()
-            }
+            DiagramView::Far(overview) => overview.marks(area).into_iter().map(DiagramItem::Far).collect(),
         }
     }
 
-    /// The outline of something, to show that it is chosen.
+    /// The path that highlights an item.
     #[must_use]
-    pub fn outline(&self, place: &DrawingArea, thing: &DiagramItem) -> String {
-        match (self, thing) {
-            (DiagramView::Near(chart), DiagramItem::Arrow(arrow)) => {
-                draw::outline(chart, place, &Item::Arrow(arrow))
-            }
-            (DiagramView::Near(chart), DiagramItem::Mark(mark)) => {
-                draw::outline(chart, place, &Item::Mark(mark))
-            }
-            (_, DiagramItem::OverviewMark(spot)) => {
-                draw::circle(place, spot.mark.place.at, spot.server, spot.sign)
+    pub fn outline(&self, area: &DrawingArea, item: &DiagramItem) -> String {
+        match (self, item) {
+            (DiagramView::Near(chart), DiagramItem::Near(item)) => draw::outline(chart, area, item),
+            (_, DiagramItem::Far(merged)) => {
+                draw::circle(area, merged.mark.place.at, merged.server, merged.sign)
             }
             (DiagramView::Far(_), _) => String::new(),
         }
     }
 
-    /// What a server is at a moment, as the class that it has here, and its term.
+    /// The class of a server's role and its term, for the lane's label: at the left edge, but in the overview at the
+    /// right edge, since no server has a role at the start of a run.
     #[must_use]
-    pub fn standing(&self, server: ServerId, at: Micros) -> (&'static str, Term) {
-        match self {
-            DiagramView::Near(chart) => chart.standing(server, at),
-            DiagramView::Far(overview) => {
-                let stretch = overview.at(server, at);
-                stretch.map_or(("", Term::ZERO), |stretch| (class_of(stretch.state), stretch.term))
-            }
-        }
+    pub fn lane_label(&self, server: ServerId, window: Window) -> (&'static str, Term) {
+        let stretch = match self {
+            DiagramView::Near(chart) => chart.stretch(server, window.from),
+            DiagramView::Far(overview) => overview.at(server, window.to),
+        };
+        stretch.map_or(("", Term::ZERO), |stretch| (class_of(stretch.state), stretch.term))
     }
 
-    /// What is told of a server's lane at a moment: from afar, what it was.
+    /// The tooltip of a lane at a moment. Only the overview has one.
     #[must_use]
-    pub fn lane(&self, server: ServerId, at: Micros) -> Option<String> {
+    pub fn lane_tooltip(&self, server: ServerId, at: Micros) -> Option<String> {
         let DiagramView::Far(overview) = self else { return None };
         let stretch = overview.at(server, at).filter(|_| at <= overview.known())?;
         let role = match stretch.state {
@@ -192,24 +163,18 @@ impl<'a> DiagramView<'a> {
         Some(text::lane(server, role, stretch.term, stretch.from, overview.until(server, at)))
     }
 
-    /// The whole of what is in sight between two moments, in a sentence.
+    /// One sentence about the visible range, for screen readers.
     #[must_use]
-    pub fn summary(&self, place: &DrawingArea) -> String {
-        let (from, to) = (place.window.from, place.window.to);
+    pub fn summary(&self, area: &DrawingArea) -> String {
+        let (from, to) = (area.window.from, area.window.to);
         match self {
             DiagramView::Near(chart) => tooltips::summary(chart, from, to),
             DiagramView::Far(overview) => {
-                let spots = overview.spots(place);
+                let marks = overview.marks(area);
                 let count =
-                    |sign| spots.iter().filter(|it| it.sign == sign).map(|it| u64::from(it.count)).sum();
-                let to = to.min(overview.now);
-                text::summary_from_afar(
-                    from,
-                    to,
-                    count(Sign::Elected),
-                    count(Sign::Crash),
-                    count(Sign::Commit),
-                )
+                    |sign| marks.iter().filter(|it| it.sign == sign).map(|it| u64::from(it.count)).sum();
+                let [elections, crashes, commits] = [Sign::Elected, Sign::Crash, Sign::Commit].map(count);
+                text::summary_from_afar(from, to.min(overview.now), elections, crashes, commits)
             }
         }
     }

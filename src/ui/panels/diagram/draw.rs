@@ -1,142 +1,133 @@
-//! Lanes, arrows and marks as SVG: classes say what everything is, style sheets how it looks. The page and the exported
-//! file share it.
+//! Renders lanes, arrows and marks as SVG, for the page and the exported file. Style sheets colour them by class.
 
-use super::chart::{Arrow, Chart, End, Lane, Mark, Sign, State, Stretch};
+use super::chart::{Arrow, Chart, End, Lane, Sign, State, Stretch};
 use super::drawing_area::{DrawingArea, MessageLine};
-use super::pick::Item;
+use super::hit_test::Item;
 use super::visible_items::{MergedItem, VisibleItems};
 use crate::raft::{Kind, ServerId, Term};
 use crate::sim::{Gist, Micros};
 use crate::text::diagram as text;
 use crate::ui::kit::views::term_colour;
-use std::fmt::Write as _;
+use std::fmt::{self, Write as _};
 
-/// The room that a term's number takes where its stretch begins, in CSS pixels.
-const TERM: f64 = 52.0;
-/// The room that a committed index takes.
-const INDEX: f64 = 22.0;
-/// How near to an edge the words of the scale would be cut off.
+/// The width of a term's label, in CSS pixels.
+const TERM_WIDTH: f64 = 52.0;
+/// The width of a commit index's label.
+const INDEX_WIDTH: f64 = 22.0;
+/// Axis labels nearer than this to an edge would be cut off.
 const EDGE: f64 = 28.0;
-/// After how many pixels a leader's bar names its term again.
-const AGAIN: f64 = 320.0;
-/// The room that a leader's crown takes in its bar.
+/// A leader's bar repeats its term's label at this distance.
+const TERM_REPEAT: f64 = 320.0;
+/// The width of the crown in a leader's bar.
 const CROWN: f64 = 22.0;
-/// The classes of arrows, each drawn in one path of heads.
+/// The classes of arrows, in drawing order. The arrowheads of a class share one path.
 const CLASSES: [&str; 6] =
     ["heartbeat asks", "heartbeat answers", "append answers", "append asks", "vote answers", "vote asks"];
 
-/// The drawing's inside: lines of the scale, lanes, arrows, marks; for a server that is selected, with its lane
-/// emphasised.
+/// The content of an `<svg>`: time axis, lanes, arrows, marks. The lane of `selected` is highlighted.
 #[must_use]
 pub fn content(
     chart: &Chart,
-    place: &DrawingArea,
-    sight: &VisibleItems,
+    area: &DrawingArea,
+    visible: &VisibleItems,
     selected: Option<ServerId>,
 ) -> String {
-    content_with(chart, place, sight, selected, text::tick)
+    content_with(chart, area, visible, selected, text::tick)
 }
 
-/// The same with other words for the moments on the scale.
+/// [`content`] with other labels on the time axis.
 #[must_use]
 pub fn content_with(
     chart: &Chart,
-    place: &DrawingArea,
-    sight: &VisibleItems,
+    area: &DrawingArea,
+    visible: &VisibleItems,
     selected: Option<ServerId>,
-    words: impl Fn(Micros) -> String,
+    label: impl Fn(Micros) -> String,
 ) -> String {
     let mut svg = String::with_capacity(32_768);
     // Writing to a string never fails.
-    let _ = write_axis(&mut svg, place, words);
-    let _ = write_content(&mut svg, chart, place, sight, selected);
+    let _ = write_axis(&mut svg, area, label);
+    let _ = write_content(&mut svg, chart, area, visible, selected);
     svg
 }
 
 fn write_content(
     svg: &mut String,
     chart: &Chart,
-    place: &DrawingArea,
-    sight: &VisibleItems,
+    area: &DrawingArea,
+    visible: &VisibleItems,
     selected: Option<ServerId>,
-) -> std::fmt::Result {
+) -> fmt::Result {
     for lane in &chart.lanes {
-        write_ground(svg, place, lane.server, selected)?;
-        write!(svg, "<path class=\"dg-base\" d=\"M0 {:.1}H{:.0}\"/>", place.y(lane.server), place.width)?;
+        write_highlight(svg, area, lane.server, selected)?;
+        write!(svg, "<path class=\"dg-base\" d=\"M0 {:.1}H{:.0}\"/>", area.y(lane.server), area.width)?;
     }
-    write_arrows(svg, chart, place, sight)?;
+    write_arrows(svg, chart, area, visible)?;
     for lane in &chart.lanes {
-        write_lane(svg, chart, place, lane)?;
+        write_lane(svg, chart, area, lane)?;
     }
-    write_marks(svg, chart, place, sight)
+    write_marks(svg, chart, area, visible)
 }
 
 pub(super) fn write_axis(
     svg: &mut String,
-    place: &DrawingArea,
-    words: impl Fn(Micros) -> String,
-) -> std::fmt::Result {
-    let bottom = place.bottom();
+    area: &DrawingArea,
+    label: impl Fn(Micros) -> String,
+) -> fmt::Result {
+    let bottom = area.bottom();
     svg.push_str("<g class=\"dg-scale\">");
-    for at in place.window.scale(place.width) {
-        let x = place.x(at).round();
-        // Words at an edge would be cut off.
+    for at in area.window.scale(area.width) {
+        let x = area.x(at).round();
         let anchor = match x {
             x if x < EDGE => " text-anchor=\"start\"",
-            x if x > place.width - EDGE => " text-anchor=\"end\"",
+            x if x > area.width - EDGE => " text-anchor=\"end\"",
             _ => "",
         };
         write!(svg, "<path d=\"M{x}.5 0V{}\"/>", bottom + 4.0)?;
-        write!(svg, "<text x=\"{x}\" y=\"{}\"{anchor}>{}</text>", bottom + 18.0, words(at))?;
+        write!(svg, "<text x=\"{x}\" y=\"{}\"{anchor}>{}</text>", bottom + 18.0, label(at))?;
     }
     svg.push_str("</g>");
     Ok(())
 }
 
-/// The lane of a server that is selected has another ground.
-pub(super) fn write_ground(
+/// Highlights the lane if its server is selected.
+pub(super) fn write_highlight(
     svg: &mut String,
-    place: &DrawingArea,
+    area: &DrawingArea,
     server: ServerId,
     selected: Option<ServerId>,
-) -> std::fmt::Result {
-    let (y, width) = (place.y(server), place.width);
-    if selected == Some(server) {
-        let half = place.lane() / 2.0;
-        write!(
-            svg,
-            "<rect class=\"dg-chosen\" x=\"0\" y=\"{:.1}\" width=\"{width:.0}\" height=\"{:.1}\"/>",
-            y - half,
-            place.lane()
-        )?;
+) -> fmt::Result {
+    if selected != Some(server) {
+        return Ok(());
     }
-    Ok(())
+    let (y, width, height) = (area.y(server) - area.lane() / 2.0, area.width, area.lane());
+    write!(
+        svg,
+        "<rect class=\"dg-chosen\" x=\"0\" y=\"{y:.1}\" width=\"{width:.0}\" height=\"{height:.1}\"/>"
+    )
 }
 
-/// The stretches of a lane that are in sight: each as far as the next one, or as all that is known.
+/// The visible stretches of a lane, each with its left and right x.
 fn stretches<'a>(
     chart: &'a Chart,
-    place: &'a DrawingArea,
+    area: &'a DrawingArea,
     lane: &'a Lane,
 ) -> impl Iterator<Item = (&'a Stretch, f64, f64)> {
-    let first = lane.stretches.partition_point(|stretch| stretch.from <= place.window.from).saturating_sub(1);
+    let first = lane.stretches.partition_point(|stretch| stretch.from <= area.window.from).saturating_sub(1);
     let begins = lane.stretches.iter().skip(first);
-    let ends = lane.stretches.iter().skip(first + 1).map(|next| next.from);
-    let ends = ends.chain([chart.to]);
+    let ends = lane.stretches.iter().skip(first + 1).map(|next| next.from).chain([chart.to]);
     begins
         .zip(ends)
-        .take_while(|(stretch, _)| stretch.from <= place.window.to)
-        .map(|(stretch, end)| {
-            (stretch, place.x(stretch.from).max(-20.0), place.x(end).min(place.width + 20.0))
-        })
+        .take_while(|(stretch, _)| stretch.from <= area.window.to)
+        .map(|(stretch, end)| (stretch, area.x(stretch.from).max(-20.0), area.x(end).min(area.width + 20.0)))
         .filter(|(_, from, to)| to > from)
 }
 
-fn write_lane(svg: &mut String, chart: &Chart, place: &DrawingArea, lane: &Lane) -> std::fmt::Result {
-    let y = place.y(lane.server);
+fn write_lane(svg: &mut String, chart: &Chart, area: &DrawingArea, lane: &Lane) -> fmt::Result {
+    let y = area.y(lane.server);
     let mut before: Option<Term> = None;
     write!(svg, "<g class=\"dg-lane\" data-lane=\"{}\">", lane.server)?;
-    for (stretch, from, to) in stretches(chart, place, lane) {
+    for (stretch, from, to) in stretches(chart, area, lane) {
         let Stretch { state, term, .. } = *stretch;
         let class = class_of(state);
         write!(svg, "<g class=\"{class} term-{}\">", term_colour(term))?;
@@ -152,7 +143,24 @@ fn write_lane(svg: &mut String, chart: &Chart, place: &DrawingArea, lane: &Lane)
             }
             State::Follower | State::Stopped => write!(svg, "<path d=\"M{from:.1} {y:.1}H{to:.1}\"/>")?,
         }
-        write_terms(svg, place, stretch, (from, to), y, before)?;
+        // A leader's bar repeats its term. Other stretches have a label where the term begins.
+        let is_new = before != Some(term) && area.x(stretch.from) >= 0.0;
+        match state {
+            _ if term == Term::ZERO => {}
+            State::Leader => write_leader_terms(svg, area, stretch, (from, to), y)?,
+            State::Candidate | State::Follower if is_new && to - from >= TERM_WIDTH => {
+                let (right, up) =
+                    if state == State::Candidate { (8.0, DrawingArea::BAR + 4.0) } else { (2.0, 7.0) };
+                write!(
+                    svg,
+                    "<text x=\"{:.1}\" y=\"{:.1}\">{}</text>",
+                    from + right,
+                    y - up,
+                    text::term(term)
+                )?;
+            }
+            _ => {}
+        }
         before = Some(term);
         svg.push_str("</g>");
     }
@@ -160,50 +168,26 @@ fn write_lane(svg: &mut String, chart: &Chart, place: &DrawingArea, lane: &Lane)
     Ok(())
 }
 
-/// A term is named where it begins. A leader's bar names it again and again, so that it is in sight wherever one looks.
-fn write_terms(
+/// Repeats the term along a leader's bar, so that it is visible at any scroll position.
+pub(super) fn write_leader_terms(
     svg: &mut String,
-    place: &DrawingArea,
+    area: &DrawingArea,
     stretch: &Stretch,
     (from, to): (f64, f64),
     y: f64,
-    before: Option<Term>,
-) -> std::fmt::Result {
-    let Stretch { state, term, .. } = *stretch;
-    let begins = place.x(stretch.from);
-    if term == Term::ZERO || state == State::Stopped {
-        return Ok(());
-    }
-    if state == State::Leader {
-        write_leads(svg, place, stretch, (from, to), y)?;
-    } else if before != Some(term) && begins >= 0.0 && to - from >= TERM {
-        let (right, up) = if state == State::Candidate { (8.0, DrawingArea::BAR + 4.0) } else { (2.0, 7.0) };
-        write!(svg, "<text x=\"{:.1}\" y=\"{:.1}\">{}</text>", from + right, y - up, text::term(term))?;
-    }
-    Ok(())
-}
-
-/// The term in a leader's bar, wherever one looks.
-pub(super) fn write_leads(
-    svg: &mut String,
-    place: &DrawingArea,
-    stretch: &Stretch,
-    (from, to): (f64, f64),
-    y: f64,
-) -> std::fmt::Result {
-    let begins = place.x(stretch.from);
-    // The first one that is in sight.
-    let mut x = begins + ((from - begins) / AGAIN).floor() * AGAIN + CROWN;
-    while x + TERM <= to {
+) -> fmt::Result {
+    let begins = area.x(stretch.from);
+    // The first visible label.
+    let mut x = begins + ((from - begins) / TERM_REPEAT).floor() * TERM_REPEAT + CROWN;
+    while x + TERM_WIDTH <= to {
         if x >= from {
             write!(svg, "<text x=\"{x:.1}\" y=\"{:.1}\">{}</text>", y + 4.0, text::term(stretch.term))?;
         }
-        x += AGAIN;
+        x += TERM_REPEAT;
     }
     Ok(())
 }
 
-/// The class of what a server is.
 pub(super) fn class_of(state: State) -> &'static str {
     match state {
         State::Follower => "dg-follows",
@@ -227,23 +211,14 @@ fn class(arrow: &Arrow) -> &'static str {
     CLASSES.get(number).copied().unwrap_or_default()
 }
 
-fn write_arrows(
-    svg: &mut String,
-    chart: &Chart,
-    place: &DrawingArea,
-    sight: &VisibleItems,
-) -> std::fmt::Result {
+fn write_arrows(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> fmt::Result {
     let mut heads: [String; CLASSES.len()] = Default::default();
     svg.push_str("<g class=\"dg-arrows\">");
-    for class_name in CLASSES {
-        for MergedItem { what, count } in sight.arrows.iter().filter(|drawn| class(drawn.what) == class_name)
-        {
-            let line = place.line(what, chart);
-            write_arrow(svg, what, *count, class_name, &line)?;
-            let number = CLASSES.iter().position(|name| *name == class_name).unwrap_or_default();
-            if let Some(heads) = heads.get_mut(number) {
-                write_head(heads, what, &line)?;
-            }
+    for (class_name, heads) in CLASSES.into_iter().zip(&mut heads) {
+        for drawn in visible.arrows.iter().filter(|drawn| class(drawn.what) == class_name) {
+            let line = area.line(drawn.what, chart);
+            write_arrow(svg, drawn.what, drawn.count, class_name, &line)?;
+            write_head(heads, drawn.what, &line)?;
         }
     }
     for (class, heads) in CLASSES.iter().zip(heads).filter(|(_, heads)| !heads.is_empty()) {
@@ -253,13 +228,7 @@ fn write_arrows(
     Ok(())
 }
 
-fn write_arrow(
-    svg: &mut String,
-    arrow: &Arrow,
-    count: u32,
-    class: &str,
-    line: &MessageLine,
-) -> std::fmt::Result {
+fn write_arrow(svg: &mut String, arrow: &Arrow, count: u32, class: &str, line: &MessageLine) -> fmt::Result {
     let ((x, y), (to_x, to_y)) = (line.from, line.to);
     let end = match arrow.end {
         End::Flying => "flying",
@@ -281,13 +250,10 @@ fn write_arrow(
 }
 
 /// The end of an arrow: a head where it arrives, a cross where it is lost, a bar where it is held.
-fn write_head(heads: &mut String, arrow: &Arrow, line: &MessageLine) -> std::fmt::Result {
+fn write_head(heads: &mut String, arrow: &Arrow, line: &MessageLine) -> fmt::Result {
     let ((x, y), (to_x, to_y)) = (line.from, line.to);
     match arrow.end {
-        End::Lost { .. } => {
-            let side = 4.0;
-            write!(heads, "M{:.1} {:.1}l8 8m0 -8l-8 8", to_x - side, to_y - side)
-        }
+        End::Lost { .. } => write!(heads, "M{:.1} {:.1}l8 8m0 -8l-8 8", to_x - 4.0, to_y - 4.0),
         End::Held { .. } => write!(heads, "M{:.1} {:.1}v10m4 -10v10", to_x - 2.0, to_y - 5.0),
         End::Flying | End::Received { .. } => {
             let length = (to_x - x).hypot(to_y - y).max(0.1);
@@ -299,30 +265,28 @@ fn write_head(heads: &mut String, arrow: &Arrow, line: &MessageLine) -> std::fmt
     }
 }
 
-fn write_marks(
-    svg: &mut String,
-    chart: &Chart,
-    place: &DrawingArea,
-    sight: &VisibleItems,
-) -> std::fmt::Result {
-    // Where a committed index can be written: not on a term's name, nor on another.
+fn write_marks(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> fmt::Result {
+    // The commit index labels so far. A label may overlap neither another one nor a term's.
     let mut taken: Vec<(Option<ServerId>, f64)> = Vec::new();
     svg.push_str("<g class=\"dg-marks\">");
-    // The weightiest are drawn last, over the others.
+    // The most important are drawn last, on top.
     for sign in Sign::ALL.into_iter().rev() {
-        for MergedItem { what: mark, .. } in sight.marks.iter().filter(|drawn| drawn.what.sign == sign) {
-            write_mark(svg, chart, place, mark)?;
+        for MergedItem { what: mark, .. } in visible.marks.iter().filter(|drawn| drawn.what.sign == sign) {
+            let stretch = mark.server.and_then(|server| chart.stretch(server, mark.at));
+            let term = stretch.map_or(Term::ZERO, |stretch| stretch.term);
+            write_sign(svg, area, sign, mark.at, mark.server, term)?;
             let Some(index) = mark.index else { continue };
-            let x = place.x(mark.at);
-            let beside = |at: f64, room: f64| x - at < room && x - at > -INDEX;
+            let x = area.x(mark.at);
+            let beside = |at: f64, room: f64| x - at < room && x - at > -INDEX_WIDTH;
             let lane = mark.server.and_then(|server| chart.lanes.get(server.position()));
             let by_term = lane.is_some_and(|lane| {
-                lane.stretches.iter().any(|stretch| beside(place.x(stretch.from), TERM + 4.0))
+                lane.stretches.iter().any(|stretch| beside(area.x(stretch.from), TERM_WIDTH + 4.0))
             });
-            let by_other = taken.iter().any(|(server, at)| *server == mark.server && beside(*at, INDEX));
+            let by_other =
+                taken.iter().any(|(server, at)| *server == mark.server && beside(*at, INDEX_WIDTH));
             if !by_term && !by_other {
                 taken.push((mark.server, x));
-                let y = mark.server.map_or(0.0, |server| place.y(server)) - 10.0;
+                let y = mark.server.map_or(0.0, |server| area.y(server)) - 10.0;
                 write!(svg, "<text class=\"dg-index\" x=\"{:.1}\" y=\"{y:.1}\">{index}</text>", x + 4.0)?;
             }
         }
@@ -331,25 +295,19 @@ fn write_marks(
     Ok(())
 }
 
-fn write_mark(svg: &mut String, chart: &Chart, place: &DrawingArea, mark: &Mark) -> std::fmt::Result {
-    let term = mark.server.and_then(|server| chart.lanes.get(server.position())?.at(mark.at));
-    let term = term.map_or(Term::ZERO, |stretch| stretch.term);
-    write_sign(svg, place, mark.sign, mark.at, mark.server, term)
-}
-
-/// A sign at its place, in the colour of a term.
+/// A mark's icon, in the colour of a term.
 pub(super) fn write_sign(
     svg: &mut String,
-    place: &DrawingArea,
+    area: &DrawingArea,
     sign: Sign,
     at: Micros,
     server: Option<ServerId>,
     term: Term,
-) -> std::fmt::Result {
-    let (x, y) = place.sign(sign, at, server);
+) -> fmt::Result {
+    let (x, y) = area.sign(sign, at, server);
     let ((name, shape), term) = (shape(sign), term_colour(term));
     if server.is_none() {
-        write!(svg, "<path class=\"dg-everywhere\" d=\"M{x:.1} 12V{:.1}\"/>", place.bottom())?;
+        write!(svg, "<path class=\"dg-everywhere\" d=\"M{x:.1} 12V{:.1}\"/>", area.bottom())?;
     }
     write!(
         svg,
@@ -357,7 +315,7 @@ pub(super) fn write_sign(
     )
 }
 
-/// The class of a sign, and its shape around its place.
+/// An icon's class, and its path around the origin.
 pub(super) fn shape(sign: Sign) -> (&'static str, &'static str) {
     match sign {
         Sign::Violation => ("violation", "M0-8 8 0 0 8-8 0ZM0-4V1M0 3V4"),
@@ -378,30 +336,20 @@ pub(super) fn shape(sign: Sign) -> (&'static str, &'static str) {
     }
 }
 
-/// The outline of something, to show that it is chosen.
+/// The path that highlights an item.
 #[must_use]
-pub fn outline(chart: &Chart, place: &DrawingArea, item: &Item) -> String {
+pub fn outline(chart: &Chart, area: &DrawingArea, item: &Item) -> String {
     match item {
         Item::Arrow(arrow) => {
-            let MessageLine { from, to } = place.line(arrow, chart);
+            let MessageLine { from, to } = area.line(arrow, chart);
             format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)
         }
-        Item::Mark(mark) => circle(place, mark.at, mark.server, mark.sign),
+        Item::Mark(mark) => circle(area, mark.at, mark.server, mark.sign),
     }
 }
 
-/// A circle around a sign.
-pub(super) fn circle(place: &DrawingArea, at: Micros, server: Option<ServerId>, sign: Sign) -> String {
-    let (x, y) = place.sign(sign, at, server);
+/// The path that highlights a mark.
+pub(super) fn circle(area: &DrawingArea, at: Micros, server: Option<ServerId>, sign: Sign) -> String {
+    let (x, y) = area.sign(sign, at, server);
     format!("M{:.1} {y:.1}a10 10 0 1 1 20 0a10 10 0 1 1 -20 0Z", x - 10.0)
-}
-
-/// The state of each server at a moment, for the names of the lanes.
-impl Chart {
-    /// What a server is at a moment, as the class that it has here, and its term.
-    #[must_use]
-    pub fn standing(&self, server: ServerId, at: Micros) -> (&'static str, Term) {
-        let stretch = self.lanes.get(server.position()).and_then(|lane| lane.at(at));
-        stretch.map_or(("", Term::ZERO), |stretch| (class_of(stretch.state), stretch.term))
-    }
 }

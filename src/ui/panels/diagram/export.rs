@@ -1,26 +1,27 @@
-//! The diagram as a file by itself: for slides and exam sheets, dark on white.
+//! Exports the diagram as a standalone SVG file with a legend: for slides and exam sheets, dark on white.
 
 use super::chart::Sign;
 use super::diagram_view::{DiagramView, Drawing};
 use super::draw;
 use super::drawing_area::DrawingArea;
-use super::view::View;
+use super::viewport::View;
 use crate::raft::Term;
 use crate::sim::Micros;
 use crate::text::diagram as text;
 use crate::text::diagram::Key;
-use std::fmt::Write as _;
+use crate::text::markup::escaped;
+use std::fmt::{self, Write as _};
 
-/// Which run it is of.
+/// The footer of the file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Origin {
-    /// The run, in a line: its seed, how many servers, how much was done.
+    /// The run's seed, and its numbers of servers and actions.
     pub run: String,
-    /// What there is to say of a cluster that is not Raft.
+    /// The warning for a cluster whose rules are not Raft's.
     pub modified: Option<String>,
 }
 
-/// The size of the drawing inside, and what is around it, in CSS pixels.
+/// The drawing's width, its margins and the heights of the parts, in CSS pixels.
 const WIDTH: f64 = 1_200.0;
 const LEFT: f64 = 72.0;
 const TOP: f64 = 56.0;
@@ -31,40 +32,32 @@ const FOOT: f64 = 28.0;
 
 const STYLE: &str = include_str!("export.css");
 
-/// What is in sight as a whole SVG file, which needs nothing else. Its size in CSS pixels stands in its `width` and
-/// `height`.
+/// The visible range as a standalone SVG file. Its `width` and `height` are in CSS pixels.
 #[must_use]
-pub fn export(shown: &DiagramView, view: &View, origin: &Origin) -> String {
-    let lanes = shown.lanes();
-    let inside = DrawingArea::new(view.window, WIDTH, LANE * lanes as f64 + DrawingArea::AXIS, lanes);
-    let drawing = shown.draw(&inside, view.folds, None);
+pub fn export(diagram: &DiagramView, view: &View, origin: &Origin) -> String {
     let mut svg = String::with_capacity(65_536);
     // Writing to a string never fails.
-    let _ = write_file(&mut svg, shown, view, origin, &inside, &drawing);
+    let _ = write_file(&mut svg, diagram, view, origin);
     svg
 }
 
-fn write_file(
-    svg: &mut String,
-    shown: &DiagramView,
-    view: &View,
-    origin: &Origin,
-    inside: &DrawingArea,
-    drawing: &Drawing,
-) -> std::fmt::Result {
+fn write_file(svg: &mut String, diagram: &DiagramView, view: &View, origin: &Origin) -> fmt::Result {
+    let lanes = diagram.lanes();
+    let area = DrawingArea::new(view.window, WIDTH, LANE * lanes as f64 + DrawingArea::AXIS, lanes);
+    let drawing = diagram.draw(&area, view.folds, None);
     let more = if origin.modified.is_some() { FOOT } else { 0.0 };
-    let (width, height) = (LEFT + WIDTH + RIGHT, TOP + inside.height + LEGEND + FOOT + more);
-    let title = text::title(view.window.from, view.window.to.min(shown.now()));
+    let (width, height) = (LEFT + WIDTH + RIGHT, TOP + area.height + LEGEND + FOOT + more);
+    let title = text::title(view.window.from, view.window.to.min(diagram.now()));
     write!(
         svg,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\"><title>{title}</title><style>{STYLE}</style>\
          <rect width=\"{width}\" height=\"{height}\" fill=\"#fff\"/><text class=\"title\" x=\"16\" y=\"32\">{title}</text>"
     )?;
-    for server in shown.servers() {
-        let y = TOP + inside.y(server);
+    for server in diagram.servers() {
+        let y = TOP + area.y(server);
         write!(svg, "<text class=\"name\" x=\"16\" y=\"{:.1}\">{}</text>", y + 1.0, server)?;
-        let (_, term) = shown.standing(server, if view.is_far() { view.window.to } else { view.window.from });
+        let (_, term) = diagram.lane_label(server, view.window);
         if term > Term::ZERO {
             write!(svg, "<text class=\"soft\" x=\"16\" y=\"{:.1}\">{}</text>", y + 16.0, text::term(term))?;
         }
@@ -72,12 +65,12 @@ fn write_file(
     write!(
         svg,
         "<svg x=\"{LEFT}\" y=\"{TOP}\" width=\"{WIDTH}\" height=\"{:.1}\">{}",
-        inside.height, drawing.svg
+        area.height, drawing.svg
     )?;
-    write_present(svg, shown.now(), inside)?;
+    write_present(svg, diagram.now(), &area)?;
     svg.push_str("</svg>");
-    let far = matches!(shown, DiagramView::Far(_));
-    write_legend(svg, TOP + inside.height + LEGEND / 2.0 + 4.0, drawing, far)?;
+    let far = matches!(diagram, DiagramView::Far(_));
+    write_legend(svg, TOP + area.height + LEGEND / 2.0 + 4.0, &drawing, far)?;
     let mut y = height - FOOT / 2.0 + 4.0;
     write!(svg, "<text class=\"soft\" x=\"16\" y=\"{y}\">{}</text>", escaped(&origin.run))?;
     if let Some(modified) = &origin.modified {
@@ -88,23 +81,21 @@ fn write_file(
     Ok(())
 }
 
-/// What comes after all that is known is empty.
-fn write_present(svg: &mut String, now: Micros, inside: &DrawingArea) -> std::fmt::Result {
-    let now = inside.x(now).max(0.0);
-    if now >= inside.width {
+/// Draws the line of the current time, and shades the future.
+fn write_present(svg: &mut String, now: Micros, area: &DrawingArea) -> fmt::Result {
+    let now = area.x(now).max(0.0);
+    if now >= area.width {
         return Ok(());
     }
+    let (width, height) = (area.width - now, area.bottom());
     write!(
         svg,
-        "<rect class=\"dg-after\" x=\"{now:.1}\" y=\"0\" width=\"{:.1}\" height=\"{:.1}\"/>\
-         <path class=\"dg-now\" d=\"M{now:.1} 0V{:.1}\"/>",
-        inside.width - now,
-        inside.bottom(),
-        inside.bottom()
+        "<rect class=\"dg-after\" x=\"{now:.1}\" y=\"0\" width=\"{width:.1}\" height=\"{height:.1}\"/>\
+         <path class=\"dg-now\" d=\"M{now:.1} 0V{height:.1}\"/>"
     )
 }
 
-/// What colours, dashes and signs mean: each as it is drawn, 32 px wide, and in words. `far` and `near` say of which drawings.
+/// The legend: pairs of an SVG sample, 32 px wide, and its label. `far` and `near` select the zoom levels.
 #[must_use]
 pub fn keys(
     (far, near): (bool, bool),
@@ -122,10 +113,11 @@ pub fn keys(
         let (class, shape) = draw::shape(sign);
         format!("<path class=\"dg-mark {class} term-1\" transform=\"translate(16 0)\" d=\"{shape}\"/>")
     };
-    let ground = |class: &str| format!("<path class=\"dg-traffic{class}\" d=\"M0 8V-2H8V-6H24V2H32V8Z\"/>");
-    let keys = [
-        (far, ground(""), Key::Traffic),
-        (far && loses, ground(" lost"), Key::Losses),
+    let histogram =
+        |class: &str| format!("<path class=\"dg-traffic{class}\" d=\"M0 8V-2H8V-6H24V2H32V8Z\"/>");
+    let rows = [
+        (far, histogram(""), Key::Traffic),
+        (far && loses, histogram(" lost"), Key::Losses),
         (near, line("vote asks"), Key::Vote),
         (near, line("append asks"), Key::Entries),
         (near, line("heartbeat asks"), Key::Heartbeat),
@@ -143,25 +135,19 @@ pub fn keys(
             Key::Commit,
         ),
     ];
-    let shown = keys.into_iter().filter(|(shown, ..)| *shown);
-    shown.map(|(_, shape, key)| (shape, text::key(key))).collect()
+    rows.into_iter().filter(|(used, ..)| *used).map(|(_, shape, key)| (shape, text::key(key))).collect()
 }
 
-/// Those that are in the drawing.
-fn write_legend(svg: &mut String, y: f64, drawing: &Drawing, far: bool) -> std::fmt::Result {
+/// Lists only what the drawing has.
+fn write_legend(svg: &mut String, y: f64, drawing: &Drawing, far: bool) -> fmt::Result {
     let mut x = 16.0;
-    for (shape, words) in keys((far, !far), |sign| drawing.signs.contains(&sign), drawing.loses) {
+    for (shape, label) in keys((far, !far), |sign| drawing.signs.contains(&sign), drawing.loses) {
         write!(
             svg,
-            "<g transform=\"translate({x:.0} {y:.1})\">{shape}<text x=\"40\" y=\"4\">{words}</text></g>"
+            "<g transform=\"translate({x:.0} {y:.1})\">{shape}<text x=\"40\" y=\"4\">{label}</text></g>"
         )?;
-        // About what the words take.
-        x += 56.0 + words.chars().map(|it| if it.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
+        // An estimate of the label's width.
+        x += 56.0 + label.chars().map(|it| if it.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
     }
     Ok(())
-}
-
-/// A text as XML has it.
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }

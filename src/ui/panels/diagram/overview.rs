@@ -1,38 +1,34 @@
-//! A stretch that is too long for arrows: what each server was, how many messages it sent, what happened. What that
-//! costs depends on the drawing's pixels, not on the run.
+//! The zoomed-out overview, for time ranges that are too long for arrows: roles, message histograms and marks. Its cost
+//! depends on the drawing's width, not on the run's length.
 
 use super::chart::{Sign, State, Stretch};
 use super::drawing_area::DrawingArea;
-use super::pick::Key;
+use super::hit_test::Key;
 use crate::raft::{ServerId, Term};
 use crate::sim::Micros;
 use crate::ui::timeline::{About, Counts, Kind, Mark, Track};
 
-/// What is known of a whole run, in little room.
+/// A whole run, as the timeline has summarized it.
 #[derive(Clone, Copy, Debug)]
 pub struct Overview<'a> {
-    /// What was heard of it.
     pub track: &'a Track,
-    /// How many servers there are.
     pub servers: usize,
-    /// As far as the run has come.
+    /// The time of the run's head.
     pub now: Micros,
 }
 
-/// Something that happened, for so many of its like.
+/// A drawn mark that represents `count` similar ones.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct OverviewMark {
     /// The first of them.
     pub mark: Mark,
     pub sign: Sign,
-    /// On whose lane; `None` for all of them.
+    /// `None` for the whole cluster.
     pub server: Option<ServerId>,
-    /// How many they are.
     pub count: u32,
 }
 
 impl OverviewMark {
-    /// What tells it from all others.
     #[must_use]
     pub fn key(&self) -> Key {
         let lane = self.server.map_or(0, |server| server.position() as u64 + 1);
@@ -40,55 +36,49 @@ impl OverviewMark {
     }
 }
 
-/// A piece of a lane, from one pixel to another.
+/// A piece of a lane, from one x to another.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LanePiece {
-    /// What the server is; where it is several things within a pixel, the weightiest.
+    /// Of several states within a pixel, the most important.
     pub stretch: Stretch,
-    /// Its left edge.
     pub from: f64,
-    /// Its right edge.
     pub to: f64,
 }
 
-/// How many messages of a server there are beside each other.
+/// A column of a server's message histogram, from one x to another.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Column {
-    /// Its left edge.
     pub from: f64,
-    /// Its right edge.
     pub to: f64,
-    /// How many in a cell of the track, on average.
+    /// The mean per cell of the track.
     pub messages: f64,
-    /// And how many of those are lost.
+    /// The lost ones among `messages`.
     pub lost: f64,
 }
 
 /// The narrowest column, in CSS pixels.
 const NARROWEST: f64 = 2.0;
-/// The least distance of two signs of a kind on a lane, in CSS pixels; of two commits.
-const ROOM: f64 = 12.0;
-const COMMITS: f64 = 3.0;
+/// The minimum distance of two marks of one kind on a lane, and of two commits, in CSS pixels.
+const MARK_GAP: f64 = 12.0;
+const COMMIT_GAP: f64 = 3.0;
 
 impl Overview<'_> {
-    /// The servers, S1 first.
     pub fn servers(&self) -> impl Iterator<Item = ServerId> + use<> {
         (1..=self.servers).filter_map(|number| ServerId::new(u8::try_from(number).ok()?))
     }
 
-    /// Up to which moment all is known: less than the run while its record is read.
+    /// The end of the summarized part: before `now` while the record is still replayed.
     #[must_use]
     pub fn known(&self) -> Micros {
         if self.track.is_behind() { self.track.until().min(self.now) } else { self.now }
     }
 
-    /// What a server was at a moment.
     #[must_use]
     pub fn at(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
         self.track.standings().at(server, at)
     }
 
-    /// When that ended, or as far as is known.
+    /// The end of a server's stretch at `at`, or of the summarized part.
     #[must_use]
     pub fn until(&self, server: ServerId, at: Micros) -> Micros {
         let all = self.track.standings().of(server);
@@ -98,39 +88,39 @@ impl Overview<'_> {
 
     /// A server's lane: no more pieces than there are pixels.
     #[must_use]
-    pub fn pieces(&self, server: ServerId, place: &DrawingArea) -> Vec<LanePiece> {
+    pub fn pieces(&self, server: ServerId, area: &DrawingArea) -> Vec<LanePiece> {
         let all = self.track.standings().of(server);
-        let first = all.partition_point(|stretch| stretch.from <= place.window.from).saturating_sub(1);
+        let first = all.partition_point(|stretch| stretch.from <= area.window.from).saturating_sub(1);
         let ends = all.iter().skip(first + 1).map(|next| next.from).chain([self.known()]);
         let mut pieces: Vec<LanePiece> = Vec::new();
         let mut left = 0.0;
         let mut small: Option<Stretch> = None;
         for (stretch, end) in all.iter().skip(first).zip(ends) {
-            if stretch.from > place.window.to {
+            if stretch.from > area.window.to {
                 break;
             }
-            let to = place.x(end).min(place.width);
+            let to = area.x(end).min(area.width);
             if to - left < 1.0 {
-                small = small.into_iter().chain([*stretch]).max_by_key(|it| weight(it.state));
+                small = small.into_iter().chain([*stretch]).max_by_key(|it| importance(it.state));
                 continue;
             }
             if let Some(stretch) = small.take() {
                 pieces.push(LanePiece { stretch, from: left, to: left + 1.0 });
                 left += 1.0;
             }
-            pieces.push(LanePiece { stretch: *stretch, from: left.max(place.x(stretch.from).min(to)), to });
+            pieces.push(LanePiece { stretch: *stretch, from: left.max(area.x(stretch.from).min(to)), to });
             left = to;
         }
         pieces
     }
 
-    /// A server's messages: no more columns than there are pixels.
+    /// A server's message histogram: no more columns than there are pixels.
     #[must_use]
-    pub fn columns(&self, server: ServerId, place: &DrawingArea, folds: bool) -> Vec<Column> {
+    pub fn columns(&self, server: ServerId, area: &DrawingArea, folds: bool) -> Vec<Column> {
         let traffic = self.track.traffic();
         let mut columns: Vec<(Column, f64)> = Vec::new();
-        for (at, counts) in traffic.of(server, place.window.from, place.window.to) {
-            let (from, to) = (place.x(at).max(0.0), place.x(at.plus(traffic.length())).min(place.width));
+        for (at, counts) in traffic.of(server, area.window.from, area.window.to) {
+            let (from, to) = (area.x(at).max(0.0), area.x(at.plus(traffic.length())).min(area.width));
             let Counts { routine, others, lost } = counts;
             let messages = f64::from(if folds { others } else { routine.saturating_add(others) });
             let lost = f64::from(lost).min(messages);
@@ -150,32 +140,32 @@ impl Overview<'_> {
         columns.into_iter().map(mean).collect()
     }
 
-    /// What happened, in the order of time: of those that are alike and would lie on each other the first stands for all.
+    /// The marks, oldest first. Similar ones that would overlap are merged.
     #[must_use]
-    pub fn spots(&self, place: &DrawingArea) -> Vec<OverviewMark> {
-        let mut spots: Vec<OverviewMark> = Vec::new();
+    pub fn marks(&self, area: &DrawingArea) -> Vec<OverviewMark> {
+        let mut marks: Vec<OverviewMark> = Vec::new();
         for (kind, sign) in SIGNS {
-            let marks = self.track.marks(kind);
-            let first = marks.partition_point(|mark| mark.place.at < place.window.from);
-            // Where the last sign of each lane stands; the first place is that of all lanes.
+            let all = self.track.marks(kind);
+            let first = all.partition_point(|mark| mark.place.at < area.window.from);
+            // The x and index of each lane's last mark. Slot 0 is for the whole cluster.
             let mut last: Vec<Option<(f64, usize)>> = vec![None; self.servers + 1];
-            for mark in marks.iter().skip(first).take_while(|mark| mark.place.at <= place.window.to) {
-                let (x, server) = (place.x(mark.place.at), self.lane(mark));
+            for mark in all.iter().skip(first).take_while(|mark| mark.place.at <= area.window.to) {
+                let (x, server) = (area.x(mark.place.at), self.lane(mark));
                 let Some(before) = last.get_mut(server.map_or(0, |server| server.position() + 1)) else {
                     continue;
                 };
-                let room = if kind == Kind::Commit { COMMITS } else { ROOM };
-                match before.filter(|(at, _)| x - at < room).and_then(|(_, number)| spots.get_mut(number)) {
-                    Some(spot) => spot.count = spot.count.saturating_add(mark.count),
+                let gap = if kind == Kind::Commit { COMMIT_GAP } else { MARK_GAP };
+                match before.filter(|(at, _)| x - at < gap).and_then(|(_, number)| marks.get_mut(number)) {
+                    Some(merged) => merged.count = merged.count.saturating_add(mark.count),
                     None => {
-                        *before = Some((x, spots.len()));
-                        spots.push(OverviewMark { mark: *mark, sign, server, count: mark.count });
+                        *before = Some((x, marks.len()));
+                        marks.push(OverviewMark { mark: *mark, sign, server, count: mark.count });
                     }
                 }
             }
         }
-        spots.sort_by_key(OverviewMark::key);
-        spots
+        marks.sort_by_key(OverviewMark::key);
+        marks
     }
 
     /// The lane of a mark: a commit is the leader's.
@@ -187,14 +177,13 @@ impl Overview<'_> {
         }
     }
 
-    /// The term of a server at a moment.
     #[must_use]
     pub fn term(&self, server: Option<ServerId>, at: Micros) -> Term {
         server.and_then(|server| self.at(server, at)).map_or(Term::ZERO, |stretch| stretch.term)
     }
 }
 
-/// What is told of a run by signs, the weightiest last.
+/// The kinds of marks in the overview, the most important last.
 const SIGNS: [(Kind, Sign); 6] = [
     (Kind::Commit, Sign::Commit),
     (Kind::Action, Sign::Done),
@@ -204,7 +193,7 @@ const SIGNS: [(Kind, Sign); 6] = [
     (Kind::Violation, Sign::Violation),
 ];
 
-fn weight(state: State) -> u8 {
+fn importance(state: State) -> u8 {
     match state {
         State::Follower => 0,
         State::Stopped => 1,

@@ -1,10 +1,10 @@
-//! The diagram of real worlds: what happened is what is drawn.
+//! Fixtures for the diagram's tests: simulated runs with their charts.
 
+mod chart_builder;
+mod chart_cache;
 mod drawing;
-mod gathering;
-mod looking;
 mod overviews;
-mod weaving;
+mod viewport;
 
 use super::{Arrow, Chart, Gatherer, Mark, Sign};
 use crate::raft::ServerId;
@@ -15,10 +15,10 @@ fn server(number: u8) -> ServerId {
     ServerId::new(number).expect("a server")
 }
 
-/// A run that is listened to all the time.
+/// A run whose chart is updated after each step.
 struct Run {
     world: World,
-    gatherer: Gatherer,
+    builder: Gatherer,
     journal: Journal,
     history: History,
 }
@@ -26,9 +26,9 @@ struct Run {
 impl Run {
     fn new(setup: Setup) -> Run {
         let world = World::new(setup).expect("a world");
-        let (gatherer, history) = (Gatherer::new(&world), History::new(&world));
-        let mut run = Run { gatherer, journal: Journal::default(), history, world };
-        run.listen();
+        let (builder, history) = (Gatherer::new(&world), History::new(&world));
+        let mut run = Run { builder, journal: Journal::default(), history, world };
+        run.catch_up();
         run
     }
 
@@ -36,11 +36,11 @@ impl Run {
         Source { history: Some(&self.history), branch: BranchId(1), head: &self.world }
     }
 
-    fn listen(&mut self) {
-        let Run { world, gatherer, journal, history } = self;
+    fn catch_up(&mut self) {
+        let Run { world, builder, journal, history } = self;
         journal.follow(Source { history: Some(history), branch: BranchId(1), head: world });
-        gatherer.listen(journal, world, world.now());
-        assert_eq!(gatherer.heard(), journal.last(), "it listens all the time");
+        builder.catch_up(journal, world, world.now());
+        assert_eq!(builder.last_number(), journal.last(), "it listens all the time");
     }
 
     fn pass(&mut self, millis: u64) {
@@ -48,15 +48,15 @@ impl Run {
         while self.world.next_event_at().is_some_and(|at| at <= end) {
             self.world.step();
             self.history.note(&self.world);
-            self.listen();
+            self.catch_up();
         }
         self.world.advance_to(end);
-        self.listen();
+        self.catch_up();
     }
 
     fn act(&mut self, action: Action) {
         self.world.act(action).expect("it can be done");
-        self.listen();
+        self.catch_up();
     }
 
     /// Waits for a leader.
@@ -70,13 +70,23 @@ impl Run {
         panic!("nobody is elected");
     }
 
+    fn crash_leader(&mut self) {
+        let server = self.leader();
+        self.act(Action::Crash { server });
+    }
+
+    fn restart_crashed(&mut self) {
+        let stopped = self.world.servers().find(|server| server.running().is_none());
+        self.act(Action::Restart { server: stopped.expect("one has crashed").id() });
+    }
+
     fn propose(&mut self, command: &str) {
         let server = self.leader();
         self.act(Action::Propose { server, command: command.to_owned() });
     }
 
     fn chart(&self) -> &Chart {
-        self.gatherer.chart()
+        self.builder.chart()
     }
 
     fn arrows(&self) -> Vec<Arrow> {
@@ -93,7 +103,7 @@ fn arrows(chart: &Chart) -> Vec<Arrow> {
     chart.arrows(Micros::ZERO, Micros(u64::MAX)).copied().collect()
 }
 
-/// Half a minute with loss, doubles, crashes, a partition and writes.
+/// Seven seconds with loss, duplicates, a crash, a partition and writes.
 fn troubled(seed: u64) -> Run {
     let mut setup = Setup::new(seed, 5);
     (setup.dials.loss_ppm, setup.dials.duplicate_ppm) = (50_000, 50_000);
@@ -102,15 +112,8 @@ fn troubled(seed: u64) -> Run {
         run.propose(&format!("set x {round}"));
         run.pass(200);
         match round {
-            2 => {
-                let server = run.leader();
-                run.act(Action::Crash { server });
-            }
-            4 => {
-                let stopped = run.world.servers().find(|server| server.running().is_none());
-                let server = stopped.map(|server| server.id()).expect("one has crashed");
-                run.act(Action::Restart { server });
-            }
+            2 => run.crash_leader(),
+            4 => run.restart_crashed(),
             6 => {
                 let groups = vec![[1, 2].map(server).into_iter().collect()];
                 run.act(Action::Partition { groups });

@@ -1,23 +1,22 @@
-//! The tooltips of the diagram, and its list for screen readers, in sentences.
+//! The text of the diagram's tooltips, and its summary for screen readers.
 
 use super::chart::{Arrow, Chart, End, MarkSubject};
-use super::pick::Item;
+use super::hit_test::Item;
 use crate::sim::Micros;
-use crate::text::diagram as text;
+use crate::text::{Sentence, diagram as text};
 
-/// What something in the diagram is.
 #[must_use]
-pub fn tooltip(item: &Item) -> crate::text::Sentence {
+pub fn tooltip(item: &Item) -> Sentence {
     match item {
         Item::Arrow(arrow) => message(arrow),
-        Item::Mark(mark) => match &mark.told {
+        Item::Mark(mark) => match &mark.subject {
             MarkSubject::Happening(what) => text::mark(what, mark.at),
             MarkSubject::Violation(violation) => text::broken(violation),
         },
     }
 }
 
-fn message(arrow: &Arrow) -> crate::text::Sentence {
+fn message(arrow: &Arrow) -> Sentence {
     let sent = arrow.sent;
     let ended = match arrow.end {
         End::Flying => text::Ended::Flying,
@@ -28,13 +27,13 @@ fn message(arrow: &Arrow) -> crate::text::Sentence {
     text::message(&arrow.trip, sent, ended)
 }
 
-/// The whole of what is in sight between two moments, in a sentence.
+/// One sentence that counts the messages between two moments.
 #[must_use]
 pub fn summary(chart: &Chart, from: Micros, to: Micros) -> String {
     let (mut messages, mut lost) = (0, 0);
     for arrow in chart.arrows(from, to) {
         messages += 1;
-        lost += usize::from(matches!(arrow.end, End::Lost { .. }));
+        lost += usize::from(arrow.is_lost());
     }
     text::summary(from, to.min(chart.to), messages, lost)
 }

@@ -1,98 +1,52 @@
-//! What a click or Enter does: a message on its way is selected, a moment of the past is gone to.
+//! Clicks and keyboard navigation in the diagram: select a message or a server, or seek to an event.
 
 use super::{Diagram, Reach};
-use crate::raft::ServerId;
-use crate::sim::MessageId;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
-use crate::ui::panels::diagram::{DiagramItem, DiagramView, DrawingArea};
+use crate::ui::panels::diagram::{DiagramItem, Item};
 use crate::ui::timeline::timeline_view::Timeline;
 
-enum Goal {
-    Message(MessageId, Option<u64>),
-    Event(u64),
-    Server(ServerId),
-}
-
-impl Goal {
-    fn of(thing: &DiagramItem) -> Goal {
-        match thing {
-            DiagramItem::Arrow(arrow) => Goal::Message(arrow.trip.id, arrow.event),
-            DiagramItem::Mark(mark) => Goal::Event(mark.event),
-            DiagramItem::OverviewMark(spot) => Goal::Event(spot.mark.place.events),
-        }
-    }
-}
-
 impl Diagram {
-    /// Something was clicked: an arrow or a sign, or else a lane.
-    pub(super) fn press(&mut self, reach: &Reach, timeline: &Timeline, point: (f64, f64)) {
-        let Some(key) = self.under(point) else {
-            let lane = self.with_sight(reach, timeline, |_, place| place.server(point.1));
-            return lane.flatten().into_iter().for_each(|server| go(reach, &Goal::Server(server)));
+    /// Goes to the clicked arrow or mark, or else selects the lane's server.
+    pub(super) fn click(&mut self, reach: &Reach, timeline: &Timeline, (x, y): (f64, f64)) {
+        if let Some(key) = self.item_under((x, y)) {
+            (self.chosen, self.pointer) = (Some(key), None);
+            self.go_to_chosen(reach, timeline);
+        } else if let Some(server) = self.visible(reach, timeline).and_then(|(_, area)| area.server(y)) {
+            reach.on.emit(Msg::Select(Selection::Server(server)));
+        }
+    }
+
+    /// Chooses the next or previous visible item; the last one if none is chosen.
+    pub(super) fn choose_next(&mut self, reach: &Reach, timeline: &Timeline, onward: bool) {
+        let Some((diagram, area)) = self.visible(reach, timeline) else { return };
+        let mut order = diagram.items(&area, self.folds()).into_iter().map(|item| item.key());
+        let next = match self.chosen {
+            None => order.next_back(),
+            Some(chosen) if onward => order.find(|key| *key > chosen),
+            Some(chosen) => order.rfind(|key| *key < chosen),
         };
-        self.reading.choose(Some(key));
-        self.enter(reach, timeline);
+        if next.is_some() {
+            (self.chosen, self.pointer) = (next, None);
+        }
     }
 
-    /// On to the next thing in sight, or back; at first the last there is.
-    pub(super) fn walk(&mut self, reach: &Reach, timeline: &Timeline, onward: bool) {
-        let (here, folds) = (self.reading.chosen(), self.folds());
-        let next = self.with_sight(reach, timeline, |shown, place| {
-            let mut keys = shown.things(place, folds).into_iter().map(|thing| thing.key());
-            match here {
-                None => keys.next_back(),
-                Some(here) if onward => keys.find(|key| *key > here),
-                Some(here) => keys.rfind(|key| *key < here),
+    pub(super) fn go_to_chosen(&self, reach: &Reach, timeline: &Timeline) {
+        let Some((diagram, area)) = self.visible(reach, timeline) else { return };
+        let seek = |event| reach.on.emit(TimelineMsg::Event(event).into());
+        match self.chosen.and_then(|key| diagram.item(key, &area)) {
+            Some(DiagramItem::Near(Item::Arrow(arrow))) => {
+                // Only a message in flight can be selected: seek to right after it was sent.
+                if !reach.session.world().in_flight().any(|flight| flight.id == arrow.trip.id) {
+                    let Some(event) = arrow.event else { return };
+                    seek(event);
+                }
+                reach.on.emit(Msg::Select(Selection::Message(arrow.trip.id)));
             }
-        });
-        if let Some(Some(key)) = next {
-            self.reading.choose(Some(key));
+            Some(DiagramItem::Near(Item::Mark(mark))) => seek(mark.event),
+            Some(DiagramItem::Far(merged)) => seek(merged.mark.place.events),
+            None => {}
         }
-    }
-
-    /// To what was walked to.
-    pub(super) fn enter(&mut self, reach: &Reach, timeline: &Timeline) {
-        let Some(key) = self.reading.chosen() else { return };
-        let goal =
-            self.with_sight(reach, timeline, |shown, place| shown.thing(key, place).as_ref().map(Goal::of));
-        if let Some(goal) = goal.flatten() {
-            go(reach, &goal);
-        }
-    }
-
-    /// Whether heartbeats are left out.
-    pub(super) fn folds(&self) -> bool {
-        self.view.is_some_and(|view| view.folds)
-    }
-
-    /// Does something with what is in sight.
-    pub(super) fn with_sight<T>(
-        &self,
-        reach: &Reach,
-        timeline: &Timeline,
-        act: impl FnOnce(&DiagramView, &DrawingArea) -> T,
-    ) -> Option<T> {
-        let (shown, view) = (self.shown(reach, timeline)?, self.view.as_ref()?);
-        let place = DrawingArea::new(view.window, self.size.0, self.size.1, shown.lanes());
-        Some(act(&shown, &place))
-    }
-}
-
-fn go(reach: &Reach, goal: &Goal) {
-    let select = |selection| reach.on.emit(Msg::Select(selection));
-    match *goal {
-        Goal::Message(id, _) if reach.session.world().in_flight().any(|flight| flight.id == id) => {
-            select(Selection::Message(id));
-        }
-        // Right after it was sent it is on its way.
-        Goal::Message(id, Some(event)) => {
-            reach.on.emit(TimelineMsg::Event(event).into());
-            select(Selection::Message(id));
-        }
-        Goal::Message(_, None) => {}
-        Goal::Event(event) => reach.on.emit(TimelineMsg::Event(event).into()),
-        Goal::Server(server) => select(Selection::Server(server)),
     }
 }

@@ -1,69 +1,60 @@
-//! The drawing, made as one text and moved in each frame.
+//! Paints the diagram into the DOM: sets its SVG as one string, throttled, and translates it in each frame.
 
-use super::canvas::Places;
-use super::input::wheeled;
-use super::reading::Reading;
+use super::canvas::{NodeRefs, on_wheel};
+use super::tooltip::Tooltip;
 use crate::raft::ServerId;
 use crate::sim::Micros;
 use crate::text::{Sentence, diagram as text};
 use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::clock::clock;
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::measure::Measured;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::panels::DiagramMsg;
 use crate::ui::kit::elements::wheel;
-use crate::ui::panels::diagram::{DiagramItem, DiagramView, DrawingArea, Key, Targets, View};
+use crate::ui::panels::diagram::{DiagramItem, DiagramView, DrawingArea, Item, Key, Targets, View};
 use crate::ui::timeline::Window;
 use gloo_events::EventListener;
 use web_sys::{Element, HtmlElement, SvgElement};
-use yew::{Callback, NodeRef};
+use yew::Callback;
 
-/// While time passes it is made anew this often: so many characters of it delay that by a millisecond, for what takes
-/// long to draw is drawn less often.
-const CHARACTERS: f64 = 250.0;
-/// After how many pixels of new time what is seen from afar is made anew, and after how many milliseconds at the latest.
-const FAR: f64 = 2.0;
-const FAR_EVERY: f64 = 1_000.0;
-/// How often it is told in a sentence what it is, in milliseconds.
-const TOLD_EVERY: f64 = 1_000.0;
+/// During playback the next redraw waits one millisecond for this many characters of SVG.
+const CHARS_PER_MS: f64 = 250.0;
+/// The overview is redrawn after this many pixels of new time, or this many milliseconds at the latest.
+const OVERVIEW_PIXELS: f64 = 2.0;
+const OVERVIEW_MS: f64 = 1_000.0;
+/// The time between updates of the `aria-label` during playback, in milliseconds.
+const LABEL_MS: f64 = 1_000.0;
 
-/// Draws, and moves what is drawn.
 #[derive(Default)]
 pub struct Painter {
-    pub places: Places,
-    /// What has the drawing's height.
-    pub inside: NodeRef,
-    /// Whether there is more to draw.
+    pub refs: NodeRefs,
+    /// Whether the data has changed since the last redraw.
     pub stale: bool,
-    found: Option<CanvasElements>,
+    elements: Option<CanvasElements>,
     drawn: Option<PaintedFrame>,
-    /// How many characters that took.
-    written: usize,
-    /// When it was drawn, and told, in milliseconds.
-    at: f64,
-    told_at: f64,
-    /// Whether it is not told yet what was drawn last.
-    untold: bool,
-    /// Where picture and present stand, in tenths of a pixel; and whether the past is looked at.
-    moved: Option<(i64, i64, bool)>,
-    pointed: String,
-    /// Where everything stands that is drawn.
+    svg_length: usize,
+    /// The clock at the last redraw, and at the last update of the `aria-label`, in milliseconds.
+    drawn_at: f64,
+    labelled_at: f64,
+    label_stale: bool,
+    /// The x of the picture and of the current time, in tenths of a pixel; and whether the past is shown.
+    offsets: Option<(i64, i64, bool)>,
+    highlight: String,
     targets: Targets,
-    /// What stands beside the buttons.
-    said: Option<Caption>,
+    caption: Option<Caption>,
 }
 
-/// A sentence, with its section of the paper; or a hint.
+/// The text beside the toolbar.
 #[derive(Clone, PartialEq)]
 enum Caption {
     Sentence(Sentence),
     Hint(&'static str),
 }
 
-#[derive(Clone, PartialEq)]
 struct PaintedFrame {
-    /// The moments that are in the picture: more than are in sight.
-    around: Window,
+    /// See [`drawn_range`].
+    range: Window,
     length: Micros,
     size: (f64, f64),
     folds: bool,
@@ -74,30 +65,26 @@ struct CanvasElements {
     field: HtmlElement,
     picture: SvgElement,
     content: Element,
-    pointed: Element,
+    highlight: Element,
     present: HtmlElement,
-    told: Element,
+    caption: Element,
     inside: HtmlElement,
     _measured: Option<Measured>,
     _wheel: EventListener,
 }
 
-/// What is to be painted.
 pub struct Scene<'a> {
-    pub shown: DiagramView<'a>,
-    /// What of it is in sight.
+    pub diagram: DiagramView<'a>,
     pub view: &'a View,
     pub size: (f64, f64),
-    /// What is pointed at.
-    pub reading: &'a Reading,
-    /// Whether something in sight is not known yet.
-    pub working: bool,
+    pub tooltip: Option<&'a Tooltip>,
+    /// Whether a part of the visible range is still replayed.
+    pub loading: bool,
 }
 
-/// The moments that are drawn: those in sight, and some on either side, so that it can be moved. What follows the
-/// present moves on only, and at real time so fast that it has to be prepared for more.
-pub fn around(view: &View) -> Window {
-    // Of all of a run there is nothing beside what is in sight.
+/// The visible time range plus margins, so that scrolling needs no redraw. A following viewport moves only forwards,
+/// but fast: it gets one large margin.
+pub fn drawn_range(view: &View) -> Window {
     if view.whole {
         return view.window;
     }
@@ -109,51 +96,47 @@ pub fn around(view: &View) -> Window {
 }
 
 impl Painter {
-    /// What was drawn is gone.
-    pub fn forget(&mut self) {
-        (self.found, self.drawn, self.moved, self.said) = (None, None, None, None);
-        self.pointed.clear();
+    pub fn reset(&mut self) {
+        (self.elements, self.drawn, self.offsets, self.caption) = (None, None, None, None);
+        self.highlight.clear();
     }
 
-    /// Finds the elements once they are there.
-    pub fn find(&mut self, on: &Callback<Msg>) {
-        let field = self.places.field.cast::<HtmlElement>();
-        if self.found.as_ref().map(|found| &found.field) == field.as_ref() {
+    /// Finds the elements once yew has rendered them, and attaches the resize and wheel listeners.
+    pub fn attach(&mut self, on: &Callback<Msg>) {
+        let field = self.refs.field.cast::<HtmlElement>();
+        if self.elements.as_ref().map(|elements| &elements.field) == field.as_ref() {
             return;
         }
-        self.forget();
-        self.found = field.and_then(|field| self.look_up(field, on));
+        self.reset();
+        self.elements = field.and_then(|field| self.look_up(field, on));
     }
 
     fn look_up(&self, field: HtmlElement, on: &Callback<Msg>) -> Option<CanvasElements> {
-        // The frame's height is what there is room for; the drawing may need more.
+        // The frame has the available height; the drawing may need more.
         let frame = field.closest(".dg-frame").ok()??;
         let width_of = field.clone();
-        let tell =
+        let resized =
             on.reform(move |(_, height)| DiagramMsg::Size(f64::from(width_of.client_width()), height).into());
         let turned = on.clone();
         Some(CanvasElements {
-            picture: self.places.picture.cast()?,
-            content: self.places.content.cast()?,
-            pointed: self.places.pointed.cast()?,
-            present: self.places.present.cast()?,
-            told: self.places.told.cast()?,
-            inside: self.inside.cast()?,
-            _measured: Measured::new(&frame, tell),
-            _wheel: wheel::listen(&field, move |turn| turned.emit(wheeled(turn).into())),
+            picture: self.refs.picture.cast()?,
+            content: self.refs.content.cast()?,
+            highlight: self.refs.highlight.cast()?,
+            present: self.refs.present.cast()?,
+            caption: self.refs.caption.cast()?,
+            inside: self.refs.inside.cast()?,
+            _measured: Measured::new(&frame, resized),
+            _wheel: wheel::listen(&field, move |turn| turned.emit(on_wheel(turn).into())),
             field,
         })
     }
 
-    /// Draws anew what has to be, and moves it to where it is now.
+    /// Redraws if necessary, and translates the picture to the viewport.
     pub fn paint(&mut self, reach: &Reach, scene: &Scene) {
-        let Some(found) = &self.found else { return };
-        if scene.size.0 <= 0.0 {
-            return;
-        }
-        let clock = web_sys::window().and_then(|window| window.performance()).map_or(0.0, |it| it.now());
+        let Some(elements) = self.elements.as_ref().filter(|_| scene.size.0 > 0.0) else { return };
+        let clock = clock();
         let wanted = PaintedFrame {
-            around: around(scene.view),
+            range: drawn_range(scene.view),
             length: scene.view.length(),
             size: scene.size,
             folds: scene.view.folds,
@@ -162,102 +145,102 @@ impl Painter {
                 _ => None,
             },
         };
-        // From afar a pixel is a long time.
-        let pixels =
-            if scene.view.is_far() { FAR * scene.view.length().0 as f64 / 1e3 / scene.size.0 } else { 0.0 };
-        let every = pixels.min(FAR_EVERY) + self.written as f64 / CHARACTERS;
-        let due = !reach.playback.playing || clock - self.at >= every;
-        let moved_on = self.drawn.as_ref().is_none_or(|drawn| drawn.is_past(&wanted, scene.view));
-        if moved_on || self.stale && due {
+        // In the overview a pixel is a long time.
+        let overview_wait = OVERVIEW_PIXELS * scene.view.length().0 as f64 / 1e3 / scene.size.0;
+        let wait = if scene.view.is_far() { overview_wait.min(OVERVIEW_MS) } else { 0.0 };
+        let every = wait + self.svg_length as f64 / CHARS_PER_MS;
+        let due = !reach.playback.playing || clock - self.drawn_at >= every;
+        let outdated = self.drawn.as_ref().is_none_or(|drawn| drawn.is_outdated(&wanted, scene.view));
+        if outdated || self.stale && due {
             self.stale = false;
-            self.at = clock;
-            (self.written, self.targets) = found.draw(scene, &wanted);
+            self.drawn_at = clock;
+            (self.svg_length, self.targets) = elements.draw(scene, &wanted);
             self.drawn = Some(wanted);
-            (self.moved, self.untold) = (None, true);
+            (self.offsets, self.label_stale) = (None, true);
         }
         self.move_picture(reach, scene);
-        if self.untold && (!reach.playback.playing || clock - self.told_at >= TOLD_EVERY) {
-            (self.told_at, self.untold) = (clock, false);
-            if let Some(found) = &self.found {
-                found.tell(scene);
+        if self.label_stale && (!reach.playback.playing || clock - self.labelled_at >= LABEL_MS) {
+            (self.labelled_at, self.label_stale) = (clock, false);
+            if let Some(elements) = &self.elements {
+                elements.set_label(scene);
             }
         }
-        self.show_pointed(reach, scene);
+        self.paint_tooltip(reach, scene);
     }
 
     fn move_picture(&mut self, reach: &Reach, scene: &Scene) {
-        let (Some(found), Some(drawn)) = (&self.found, &self.drawn) else { return };
+        let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
         let width = scene.size.0;
         let tenths = |x: f64| (x * 10.0).round() as i64;
-        let left = tenths(scene.view.window.x(drawn.around.from, width));
+        let left = tenths(scene.view.window.x(drawn.range.from, width));
         let now = tenths(scene.view.window.x(reach.session.now(), width).clamp(-20.0, width + 20.0));
-        let moved = (left, now, reach.session.is_past());
-        if self.moved == Some(moved) {
+        let offsets = (left, now, reach.session.is_past());
+        if self.offsets == Some(offsets) {
             return;
         }
-        self.moved = Some(moved);
-        self.untold = true;
+        self.offsets = Some(offsets);
+        self.label_stale = true;
         let shift = |tenths: i64| format!("translateX({}px)", tenths as f64 / 10.0);
-        found.picture.style().set_property("transform", &shift(left)).ok();
-        found.present.style().set_property("transform", &shift(now)).ok();
-        found.field.class_list().toggle_with_force("past", moved.2).ok();
+        elements.picture.style().set_property("transform", &shift(left)).ok();
+        elements.present.style().set_property("transform", &shift(now)).ok();
+        elements.field.class_list().toggle_with_force("past", offsets.2).ok();
     }
 
-    /// What is drawn under a point of a field of this width.
+    /// The item under a point of the field.
     pub fn under(&self, view: &View, width: f64, (x, y): (f64, f64)) -> Option<Key> {
-        let left = view.window.x(self.drawn.as_ref()?.around.from, width);
+        let left = view.window.x(self.drawn.as_ref()?.range.from, width);
         self.targets.under((x - left, y))
     }
 
-    /// Outlines what is pointed at, or the message that is selected, and tells of it.
-    pub fn show_pointed(&mut self, reach: &Reach, scene: &Scene) {
-        let (Some(found), Some(drawn)) = (&self.found, &self.drawn) else { return };
-        let (shown, place) = (&scene.shown, drawn.place(scene.shown.lanes()));
-        let selected = || match (*reach.selection, shown) {
-            (Selection::Message(id), DiagramView::Near(chart)) => chart.arrow(id).map(DiagramItem::Arrow),
+    /// Highlights the tooltip's item, or else the selected message, and writes the caption.
+    pub fn paint_tooltip(&mut self, reach: &Reach, scene: &Scene) {
+        let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
+        let (diagram, area) = (&scene.diagram, drawn.area(scene.diagram.lanes()));
+        let selected = || match (*reach.selection, diagram) {
+            (Selection::Message(id), DiagramView::Near(chart)) => chart.arrow(id).map(Item::Arrow),
             _ => None,
         };
-        let thing = scene.reading.key().and_then(|key| shown.thing(key, &place)).or_else(selected);
-        let path = thing.map(|thing| shown.outline(&place, &thing)).unwrap_or_default();
-        if path != self.pointed {
-            found.pointed.set_attribute("d", &path).ok();
-            self.pointed = path;
+        let item = scene.tooltip.and_then(|tooltip| diagram.item(tooltip.key?, &area));
+        let item = item.or_else(|| selected().map(DiagramItem::Near));
+        let path = item.map(|item| diagram.outline(&area, &item)).unwrap_or_default();
+        if path != self.highlight {
+            elements.highlight.set_attribute("d", &path).ok();
+            self.highlight = path;
         }
-        let said = match scene.reading.told() {
-            Some(told) => Caption::Sentence(told.clone()),
-            None if scene.working => Caption::Hint(text::GATHERING.say()),
+        let caption = match scene.tooltip {
+            Some(tooltip) => Caption::Sentence(tooltip.text.clone()),
+            None if scene.loading => Caption::Hint(text::GATHERING.say()),
             None if scene.view.is_far() => Caption::Hint(text::FAR_HINT.say()),
             None => Caption::Hint(text::HINT.say()),
         };
-        if self.said.as_ref() != Some(&said) {
-            found.say(&said);
-            self.said = Some(said);
+        if self.caption.as_ref() != Some(&caption) {
+            elements.set_caption(&caption);
+            self.caption = Some(caption);
         }
     }
 }
 
 impl PaintedFrame {
-    /// Whether what is wanted is not in it.
-    fn is_past(&self, wanted: &PaintedFrame, view: &View) -> bool {
+    /// Whether this frame cannot serve for `wanted` by translation alone.
+    fn is_outdated(&self, wanted: &PaintedFrame, view: &View) -> bool {
         let same = (self.length, self.size, self.folds, self.selected)
             == (wanted.length, wanted.size, wanted.folds, wanted.selected);
-        !same || view.window.from < self.around.from || view.window.to > self.around.to
+        !same || view.window.from < self.range.from || view.window.to > self.range.to
     }
 
-    /// The place of the whole picture.
-    fn place(&self, lanes: usize) -> DrawingArea {
-        let share = self.around.length().0 as f64 / self.length.0.max(1) as f64;
-        DrawingArea::new(self.around, self.size.0 * share, self.size.1, lanes)
+    fn area(&self, lanes: usize) -> DrawingArea {
+        let share = self.range.length().0 as f64 / self.length.0.max(1) as f64;
+        DrawingArea::new(self.range, self.size.0 * share, self.size.1, lanes)
     }
 }
 
 impl CanvasElements {
-    /// Draws it; says how many characters that took, and where everything stands.
+    /// Returns the length of the SVG, and its hit targets.
     fn draw(&self, scene: &Scene, wanted: &PaintedFrame) -> (usize, Targets) {
-        let place = wanted.place(scene.shown.lanes());
-        let drawing = scene.shown.draw(&place, wanted.folds, wanted.selected);
+        let area = wanted.area(scene.diagram.lanes());
+        let drawing = scene.diagram.draw(&area, wanted.folds, wanted.selected);
         self.content.set_inner_html(&drawing.svg);
-        let (width, height) = (format!("{:.1}", place.width), format!("{:.0}", place.height));
+        let (width, height) = (format!("{:.1}", area.width), format!("{:.0}", area.height));
         if self.picture.get_attribute("height").as_deref() != Some(&height) {
             self.inside.style().set_property("height", &format!("{height}px")).ok();
         }
@@ -266,28 +249,27 @@ impl CanvasElements {
         (drawing.svg.len(), drawing.targets)
     }
 
-    /// Says in a sentence what it is.
-    fn tell(&self, scene: &Scene) {
+    /// Sets the `aria-label`, and the attributes with the visible range.
+    fn set_label(&self, scene: &Scene) {
         let Window { from, to } = scene.view.window;
-        let place = DrawingArea::new(scene.view.window, scene.size.0, scene.size.1, scene.shown.lanes());
-        let words = scene.shown.summary(&place);
+        let area = DrawingArea::new(scene.view.window, scene.size.0, scene.size.1, scene.diagram.lanes());
+        let words = scene.diagram.summary(&area);
         self.picture.set_attribute("aria-label", &words).ok();
         self.field.set_attribute("data-from-us", &from.0.to_string()).ok();
         self.field.set_attribute("data-to-us", &to.0.to_string()).ok();
     }
 
-    /// Says something beside the buttons.
-    fn say(&self, said: &Caption) {
-        let (words, aside, class) = match said {
-            Caption::Sentence(told) => (format!("{} ", told.sentence), told.section, "section"),
+    fn set_caption(&self, caption: &Caption) {
+        let (words, aside, class) = match caption {
+            Caption::Sentence(text) => (format!("{} ", text.sentence), text.section, "section"),
             Caption::Hint(hint) => (String::new(), *hint, "hint"),
         };
-        self.told.set_text_content(Some(&words));
-        let made = self.told.owner_document().and_then(|document| document.create_element("span").ok());
+        self.caption.set_text_content(Some(&words));
+        let made = self.caption.owner_document().and_then(|document| document.create_element("span").ok());
         if let Some(span) = made.filter(|_| !aside.is_empty()) {
             span.set_class_name(class);
             span.set_text_content(Some(aside));
-            self.told.append_child(&span).ok();
+            self.caption.append_child(&span).ok();
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What is drawn is SVG by itself, and says what it is.
+//! The drawing and the exported file are valid, standalone SVG.
 
 use super::super::{DrawingArea, View, VisibleItems, content};
 use super::{Run, troubled};
@@ -54,7 +54,7 @@ mod as_xml {
         kinds.dedup();
         assert_eq!(kinds.len(), 4);
         assert!(kinds.into_iter().all(|kind| drawn(kind) > 0));
-        // It fetches nothing, and is told of by its words.
+        // It fetches nothing, and its labels are text.
         assert!(!file.contains("url(") && !file.contains("href"));
         let words: Vec<&str> = document.descendants().filter_map(|node| node.text()).collect();
         for expected in ["seed 7 <&> of 5 servers", "not Raft: <rules>", "S1", "S5", "term 1"] {
@@ -86,9 +86,9 @@ mod as_xml {
     fn on_the_page_lost_messages_and_signs_are_told_by_attributes() {
         let run = troubled(7);
         let view = view(&run, 0, 7_000);
-        let place = DrawingArea::new(view.window, 3_000.0, 300.0, 5);
-        let sight = VisibleItems::new(run.chart(), &place, (view.window.from, view.window.to), false);
-        let inside = content(run.chart(), &place, &sight, run.world.servers().next().map(|it| it.id()));
+        let area = DrawingArea::new(view.window, 3_000.0, 300.0, 5);
+        let visible = VisibleItems::new(run.chart(), &area, (view.window.from, view.window.to), false);
+        let inside = content(run.chart(), &area, &visible, run.world.servers().next().map(|it| it.id()));
         let file = format!("<svg>{inside}</svg>");
         let document = Document::parse(&file).expect("it is XML");
         let with = |name: &str, value: &str| {
@@ -107,9 +107,9 @@ mod as_xml {
 fn what_is_drawn_is_bounded() {
     let run = troubled(7);
     let view = view(&run, 0, 7_000);
-    let place = DrawingArea::new(view.window, 1_000.0, 300.0, 5);
-    let sight = VisibleItems::new(run.chart(), &place, (view.window.from, view.window.to), false);
-    let inside = content(run.chart(), &place, &sight, None);
+    let area = DrawingArea::new(view.window, 1_000.0, 300.0, 5);
+    let visible = VisibleItems::new(run.chart(), &area, (view.window.from, view.window.to), false);
+    let inside = content(run.chart(), &area, &visible, None);
     assert!(inside.len() < 200_000, "{} bytes", inside.len());
 }
 
@@ -121,7 +121,7 @@ fn pictures_that_leave_the_page_have_its_light_colours() {
     let tokens: Vec<(&str, &str)> =
         light.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": ")).collect();
     let print = include_str!("../export.css");
-    let named = print.match_indices('#').map(|(place, _)| &print[place..place + 7]);
+    let named = print.match_indices('#').map(|(area, _)| &print[area..area + 7]);
     for colour in named.clone() {
         assert!(tokens.iter().any(|(_, value)| *value == colour), "{colour} is no colour of the page");
     }
@@ -132,7 +132,7 @@ fn pictures_that_leave_the_page_have_its_light_colours() {
     }
 }
 
-/// The page takes the picture for markup, so nothing that comes from outside may stand in it.
+/// The page inserts the SVG as markup, so no user input may be in it.
 #[test]
 fn no_command_stands_in_the_picture() {
     let mut run = troubled(7);
@@ -140,8 +140,8 @@ fn no_command_stands_in_the_picture() {
     run.pass(1_000);
     let chart = run.chart();
     let view = View::new(run.world.now(), 1_000.0);
-    let place = DrawingArea::new(view.window, 1_000.0, 400.0, chart.lanes.len());
-    let sight = VisibleItems::new(chart, &place, (view.window.from, view.window.to), false);
-    let picture = content(chart, &place, &sight, None);
+    let area = DrawingArea::new(view.window, 1_000.0, 400.0, chart.lanes.len());
+    let visible = VisibleItems::new(chart, &area, (view.window.from, view.window.to), false);
+    let picture = content(chart, &area, &visible, None);
     assert!(picture.contains("dg-arrows") && !picture.contains("marked") && !picture.contains("<b"));
 }

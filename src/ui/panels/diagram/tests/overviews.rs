@@ -1,4 +1,4 @@
-//! From afar: as much is drawn as there are pixels, and it is what happened.
+//! The overview agrees with the chart, and its size depends on its pixels.
 
 use super::super::{DiagramView, DrawingArea, Overview, Sign, State, View};
 use super::{Run, server, troubled};
@@ -6,7 +6,7 @@ use crate::raft::ServerId;
 use crate::sim::{BranchId, Journal, Micros, Source};
 use crate::ui::timeline::{Counts, Track, Window};
 
-/// What is known of a run to somebody who goes all its way, or so many steps of it.
+/// The timeline's track of a run, or of its first `steps` steps.
 fn track_of(run: &Run, steps: u64) -> Track {
     let (mut track, mut journal) = (Track::default(), Journal::default());
     let source = Source { history: None, branch: BranchId(1), head: &run.world };
@@ -28,7 +28,7 @@ fn overview<'a>(run: &Run, track: &'a Track) -> Overview<'a> {
     Overview { track, servers: 5, now: run.world.now() }
 }
 
-fn place(run: &Run, width: f64) -> DrawingArea {
+fn area(run: &Run, width: f64) -> DrawingArea {
     DrawingArea::new(Window { from: Micros::ZERO, to: run.world.now() }, width, 240.0, 5)
 }
 
@@ -78,8 +78,8 @@ fn every_message_is_counted_once() {
         assert!(routine > 0 && lost > 0, "{id}");
         assert_eq!(sum, Counts { routine, others: mine().count() as u32 - routine, lost }, "{id}");
         // A column has the mean of its cells.
-        let place = place(&run, 40.0);
-        let columns = overview(&run, &track).columns(id, &place, false);
+        let area = area(&run, 40.0);
+        let columns = overview(&run, &track).columns(id, &area, false);
         let most = track.traffic().of(id, Micros::ZERO, end).map(|(_, it)| it.routine + it.others).max();
         assert!(
             columns
@@ -94,29 +94,33 @@ fn every_message_is_counted_once() {
 fn signs_stand_where_things_happened() {
     let run = troubled(7);
     let track = track(&run);
-    let (overview, place) = (overview(&run, &track), place(&run, 4_000.0));
-    let spots = overview.spots(&place);
-    for (sign, near) in [(Sign::Crash, Sign::Crash), (Sign::Elected, Sign::Elected)] {
-        let far: Vec<_> = spots
+    let (overview, area) = (overview(&run, &track), area(&run, 4_000.0));
+    let marks = overview.marks(&area);
+    for sign in [Sign::Crash, Sign::Elected] {
+        let far: Vec<_> = marks
             .iter()
-            .filter(|spot| spot.sign == sign)
-            .map(|spot| (spot.mark.place.at, spot.server))
+            .filter(|merged| merged.sign == sign)
+            .map(|merged| (merged.mark.place.at, merged.server))
             .collect();
-        let near: Vec<_> = run.marks(near).iter().map(|mark| (mark.at, mark.server)).collect();
+        let near: Vec<_> = run.marks(sign).iter().map(|mark| (mark.at, mark.server)).collect();
         assert_eq!(far, near, "{sign:?}");
     }
-    let commits = spots.iter().filter(|spot| spot.sign == Sign::Commit);
-    assert!(commits.clone().count() > 5 && commits.clone().all(|spot| spot.server.is_some()));
-    // What is drawn is found again, by its key and under the pointer.
-    let shown = DiagramView::Far(overview);
-    let drawing = shown.draw(&place, false, None);
-    for spot in &spots {
-        let key = spot.key();
-        assert_eq!(shown.thing(key, &place).map(|thing| thing.key()), Some(key));
-        let (x, y) = place.sign(spot.sign, spot.mark.place.at, spot.server);
+    let commits = marks.iter().filter(|merged| merged.sign == Sign::Commit);
+    assert!(commits.clone().count() > 5 && commits.clone().all(|merged| merged.server.is_some()));
+    // Each drawn mark is found by its key and by hit testing.
+    let diagram = DiagramView::Far(overview);
+    let drawing = diagram.draw(&area, false, None);
+    for merged in &marks {
+        let key = merged.key();
+        assert_eq!(diagram.item(key, &area).map(|item| item.key()), Some(key));
+        let (x, y) = area.sign(merged.sign, merged.mark.place.at, merged.server);
         assert!(drawing.targets.under((x, y)).is_some());
     }
-    assert!(shown.lane(server(1), Micros::from_millis(2_000)).is_some_and(|told| told.starts_with("S1: ")));
+    assert!(
+        diagram
+            .lane_tooltip(server(1), Micros::from_millis(2_000))
+            .is_some_and(|tooltip| tooltip.starts_with("S1: "))
+    );
 }
 
 #[test]
@@ -124,19 +128,19 @@ fn a_drawing_is_as_large_as_its_pixels_and_not_as_its_run() {
     let run = troubled(3);
     let track = track(&run);
     let size = |width: f64, end: Micros| {
-        let place = DrawingArea::new(Window { from: Micros::ZERO, to: end }, width, 240.0, 5);
+        let area = DrawingArea::new(Window { from: Micros::ZERO, to: end }, width, 240.0, 5);
         DiagramView::Far(Overview { track: &track, servers: 5, now: run.world.now() })
-            .draw(&place, false, None)
+            .draw(&area, false, None)
             .svg
             .len()
     };
     let narrow = size(100.0, run.world.now());
     assert!(narrow < 24_000, "{narrow} characters for 100 pixels");
     for id in servers() {
-        let place = place(&run, 100.0);
+        let area = area(&run, 100.0);
         let overview = overview(&run, &track);
-        let pieces = overview.pieces(id, &place);
-        assert!(pieces.len() <= 102 && overview.columns(id, &place, true).len() <= 100, "{id}");
+        let pieces = overview.pieces(id, &area);
+        assert!(pieces.len() <= 102 && overview.columns(id, &area, true).len() <= 100, "{id}");
         // They lie beside each other, from one edge to the other.
         assert!(pieces.windows(2).all(|pair| pair[0].to <= pair[1].from + 0.001), "{id}: {pieces:?}");
         assert!(pieces.first().is_some_and(|piece| piece.from <= 0.0), "{id}");
@@ -149,14 +153,14 @@ fn what_is_not_known_yet_is_not_drawn() {
     let run = troubled(7);
     let track = track_of(&run, 800);
     assert!(track.is_behind());
-    let (overview, place) = (overview(&run, &track), place(&run, 1_000.0));
+    let (overview, area) = (overview(&run, &track), area(&run, 1_000.0));
     let known = track.until();
     assert!(known > Micros::ZERO && known < run.world.now() && overview.known() == known);
     for id in servers() {
-        let end = overview.pieces(id, &place).last().map_or(0.0, |piece| piece.to);
-        assert!((end - place.x(known)).abs() < 1.5, "{id}: {end}");
-        assert_eq!(DiagramView::Far(overview).lane(id, run.world.now()), None);
-        assert!(DiagramView::Far(overview).lane(id, known).is_some());
+        let end = overview.pieces(id, &area).last().map_or(0.0, |piece| piece.to);
+        assert!((end - area.x(known)).abs() < 1.5, "{id}: {end}");
+        assert_eq!(DiagramView::Far(overview).lane_tooltip(id, run.world.now()), None);
+        assert!(DiagramView::Far(overview).lane_tooltip(id, known).is_some());
     }
 }
 

@@ -1,4 +1,4 @@
-//! Zoom, pan and follow; where things stand; what is under the pointer.
+//! Zoom, pan and follow; merged items; hit testing and keyboard order.
 
 use super::super::{DrawingArea, Item, Sign, Targets, View, VisibleItems, beside, tooltip};
 use super::{server, troubled};
@@ -64,63 +64,63 @@ fn crowds_become_one_and_nobody_is_forgotten() {
     let run = troubled(7);
     let mut view = View::new(run.world.now(), 800.0);
     view.fit(run.world.now());
-    let place = DrawingArea::new(view.window, 800.0, 240.0, 5);
+    let area = DrawingArea::new(view.window, 800.0, 240.0, 5);
     let window = (view.window.from, view.window.to);
-    let sight = VisibleItems::new(run.chart(), &place, window, false);
+    let visible = VisibleItems::new(run.chart(), &area, window, false);
     let all = run.arrows().len();
-    assert!(all > 1_000 && sight.arrows.len() <= 400, "{} of {all}", sight.arrows.len());
-    assert_eq!(sight.arrows.iter().map(|drawn| drawn.count as usize).sum::<usize>(), all);
+    assert!(all > 1_000 && visible.arrows.len() <= 400, "{} of {all}", visible.arrows.len());
+    assert_eq!(visible.arrows.iter().map(|drawn| drawn.count as usize).sum::<usize>(), all);
     // What comes seldom is never hidden by what comes often.
-    let crashes = sight.marks.iter().filter(|drawn| drawn.what.sign == Sign::Crash).count();
+    let crashes = visible.marks.iter().filter(|drawn| drawn.what.sign == Sign::Crash).count();
     assert_eq!(crashes, 1);
-    let folded = VisibleItems::new(run.chart(), &place, window, true);
+    let folded = VisibleItems::new(run.chart(), &area, window, true);
     let kept: usize = folded.arrows.iter().map(|drawn| drawn.count as usize).sum();
     assert!(kept < all / 2 && kept > 20, "{kept} of {all}");
     assert!(folded.marks.iter().any(|drawn| drawn.what.sign == Sign::Beat));
-    assert!(!sight.marks.iter().any(|drawn| drawn.what.sign == Sign::Beat));
+    assert!(!visible.marks.iter().any(|drawn| drawn.what.sign == Sign::Beat));
 }
 
 #[test]
 fn near_by_every_message_is_drawn_and_found_under_the_pointer() {
     let run = troubled(7);
     let (from, to) = (millis(2_000), millis(2_100));
-    let place = DrawingArea::new(crate::ui::timeline::Window { from, to }, 1_000.0, 300.0, 5);
-    let sight = VisibleItems::new(run.chart(), &place, (from, to), false);
+    let area = DrawingArea::new(crate::ui::timeline::Window { from, to }, 1_000.0, 300.0, 5);
+    let visible = VisibleItems::new(run.chart(), &area, (from, to), false);
     let expected = run.chart().arrows(from, to).count();
     assert!(expected > 10);
-    assert_eq!(sight.arrows.len(), expected);
-    assert!(sight.arrows.iter().all(|drawn| drawn.count == 1));
-    let targets = Targets::new(run.chart(), &place, &sight);
-    for drawn in &sight.arrows {
-        let line = place.line(drawn.what, run.chart());
-        assert_eq!(line.from.1, place.y(drawn.what.trip.from));
+    assert_eq!(visible.arrows.len(), expected);
+    assert!(visible.arrows.iter().all(|drawn| drawn.count == 1));
+    let targets = Targets::new(run.chart(), &area, &visible);
+    for drawn in &visible.arrows {
+        let line = area.line(drawn.what, run.chart());
+        assert_eq!(line.from.1, area.y(drawn.what.trip.from));
         let point = (line.from.0 * 0.4 + line.to.0 * 0.6, line.from.1 * 0.4 + line.to.1 * 0.6);
         let found = targets.under(point).and_then(|key| run.chart().item(key)).expect("something is there");
-        assert!(found.is_within(place.window, run.world.now()));
+        assert!(found.is_within(area.window, run.world.now()));
         if let Item::Arrow(arrow) = found {
-            assert!(place.line(arrow, run.chart()).distance(point) < 0.01);
+            assert!(area.line(arrow, run.chart()).distance(point) < 0.01);
         }
     }
     assert_eq!(targets.under((5.0, 1_000.0)), None);
-    assert_eq!(place.server(place.y(server(4))), Some(server(4)));
-    assert_eq!(place.server(place.bottom() + 1.0), None);
+    assert_eq!(area.server(area.y(server(4))), Some(server(4)));
+    assert_eq!(area.server(area.bottom() + 1.0), None);
 }
 
 #[test]
 fn keys_lead_through_all_that_is_in_sight() {
     let run = troubled(7);
     let (from, to) = (millis(2_000), millis(2_060));
-    let place = DrawingArea::new(crate::ui::timeline::Window { from, to }, 1_000.0, 300.0, 5);
-    let sight = VisibleItems::new(run.chart(), &place, (from, to), false);
-    let all = sight.arrows.len() + sight.marks.len();
-    let mut seen = 1;
-    let mut item = beside(&sight, None, false).expect("the last one");
+    let area = DrawingArea::new(crate::ui::timeline::Window { from, to }, 1_000.0, 300.0, 5);
+    let visible = VisibleItems::new(run.chart(), &area, (from, to), false);
+    let all = visible.arrows.len() + visible.marks.len();
+    let mut visited = 1;
+    let mut item = beside(&visible, None, false).expect("the last one");
     let mut before = item.at();
-    while let Some(next) = beside(&sight, Some(item.key()), false) {
+    while let Some(next) = beside(&visible, Some(item.key()), false) {
         assert!(next.at() <= before && !tooltip(&next).sentence.is_empty());
         (item, before) = (next, next.at());
-        seen += 1;
+        visited += 1;
     }
-    assert_eq!(seen, all);
-    assert!(beside(&sight, Some(item.key()), true).is_some());
+    assert_eq!(visited, all);
+    assert!(beside(&visible, Some(item.key()), true).is_some());
 }

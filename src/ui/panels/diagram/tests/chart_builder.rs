@@ -106,19 +106,12 @@ fn lanes_say_what_each_server_is_at_every_moment() {
     let mut setup = Setup::new(11, 5);
     setup.dials.loss_ppm = 50_000;
     let mut run = Run::new(setup);
-    let mut seen = Vec::new();
+    let mut expected = Vec::new();
     for round in 0..60 {
         run.pass(50);
         match round {
-            20 => {
-                let server = run.leader();
-                run.act(Action::Crash { server });
-            }
-            40 => {
-                let stopped = run.world.servers().find(|server| server.running().is_none());
-                let server = stopped.map(|server| server.id()).expect("one has crashed");
-                run.act(Action::Restart { server });
-            }
+            20 => run.crash_leader(),
+            40 => run.restart_crashed(),
             _ => {}
         }
         for server in run.world.servers() {
@@ -128,10 +121,10 @@ fn lanes_say_what_each_server_is_at_every_moment() {
                 Some(Role::Candidate(_)) => State::Candidate,
                 Some(Role::Leader(_)) => State::Leader,
             };
-            seen.push((run.world.now(), server.id(), state, server.raft().map(|raft| raft.term())));
+            expected.push((run.world.now(), server.id(), state, server.raft().map(|raft| raft.term())));
         }
     }
-    for (at, server, state, term) in seen {
+    for (at, server, state, term) in expected {
         let stretch = run.chart().lanes[server.position()].at(at).expect("all is known");
         assert_eq!(stretch.state, state, "{server} at {at}");
         assert!(term.is_none_or(|term| stretch.term == term), "{server} at {at}: {stretch:?}, {term:?}");
@@ -190,7 +183,7 @@ fn who_begins_late_knows_what_is_on_its_way() {
     let mut world = run.world.clone();
     for _ in 0..200 {
         world.step();
-        world.since(late.heard()).for_each(|happening| late.fold(happening));
+        world.since(late.last_number()).for_each(|happening| late.fold(happening));
     }
     let arrived = super::arrows(late.chart());
     assert!(

@@ -1,45 +1,39 @@
-//! What was not seen is seen again, and is the same.
+//! A chart that is rebuilt by replay equals one that was built live.
 
 use super::super::{Chart, Mark, Weaver};
 use super::{Run, arrows, troubled};
 use crate::sim::{Journal, Micros, Progress, Setup, Source};
 
-/// Lets a weaver work until all is known that is in sight.
-fn weave(
-    weaver: &mut Weaver,
-    journal: &mut Journal,
-    source: Source<'_>,
-    window: (Micros, Micros),
-    steps: u64,
-) {
+/// Updates the cache until it covers the window.
+fn fill(cache: &mut Weaver, journal: &mut Journal, source: Source<'_>, window: (Micros, Micros), steps: u64) {
     journal.follow(source);
-    weaver.work(journal, source, window);
-    while let Some(number) = weaver.missing() {
+    cache.update(journal, source, window);
+    while let Some(number) = cache.missing() {
         assert_ne!(journal.read(source, number, steps), Progress::Lost);
-        weaver.work(journal, source, window);
+        cache.update(journal, source, window);
     }
 }
 
-fn woven(run: &Run, window: (Micros, Micros), steps: u64) -> Weaver {
-    let mut weaver = Weaver::default();
-    weave(&mut weaver, &mut Journal::default(), run.source(), window, steps);
-    weaver
+fn filled(run: &Run, window: (Micros, Micros), steps: u64) -> Weaver {
+    let mut cache = Weaver::default();
+    fill(&mut cache, &mut Journal::default(), run.source(), window, steps);
+    cache
 }
 
 fn marks(chart: &Chart, from: Micros, to: Micros) -> Vec<(u64, Micros)> {
     chart.marks(from, to).map(|mark: &Mark| (mark.number, mark.at)).collect()
 }
 
-/// All that is in sight in a chart is as in one that has listened all the time.
+/// Asserts that a chart equals the run's live chart within a window.
 fn assert_same(chart: &Chart, run: &Run, (from, to): (Micros, Micros)) {
     let all = run.chart();
-    let sight = |chart: &Chart| -> Vec<_> {
+    let visible = |chart: &Chart| -> Vec<_> {
         let in_sight = chart.arrows(from, to).filter(|arrow| arrow.sent <= to);
         in_sight.map(|arrow| (arrow.trip.id, arrow.trip.kind, arrow.sent)).collect()
     };
     assert!(chart.from <= from && chart.to >= to.min(run.world.now()), "{} to {}", chart.from, chart.to);
-    assert!(!sight(chart).is_empty());
-    assert_eq!(sight(chart), sight(all));
+    assert!(!visible(chart).is_empty());
+    assert_eq!(visible(chart), visible(all));
     let ends = |chart: &Chart| -> Vec<_> {
         let ended = chart.arrows(from, to).filter(|arrow| arrow.over(Micros(u64::MAX)) <= to);
         ended.map(|arrow| (arrow.trip.id, arrow.end)).collect()
@@ -61,8 +55,8 @@ fn any_part_of_the_past_is_as_it_was() {
     for (from, to) in [(0, 400), (700, 1_500), (3_000, 3_050), (5_000, end.0 / 1_000)] {
         let window = (Micros::from_millis(from), Micros::from_millis(to));
         for steps in [37, 5_000] {
-            let weaver = woven(&run, window, steps);
-            assert_same(weaver.chart().expect("it is known"), &run, window);
+            let cache = filled(&run, window, steps);
+            assert_same(cache.chart().expect("it is known"), &run, window);
         }
     }
 }
@@ -71,8 +65,8 @@ fn any_part_of_the_past_is_as_it_was() {
 fn only_what_is_in_sight_is_kept() {
     let run = troubled(7);
     let window = (Micros::from_millis(2_000), Micros::from_millis(2_200));
-    let weaver = woven(&run, window, 1_000);
-    let chart = weaver.chart().expect("it is known");
+    let cache = filled(&run, window, 1_000);
+    let chart = cache.chart().expect("it is known");
     assert!(chart.from > Micros::from_millis(1_900) && chart.to < Micros::from_millis(2_300));
     assert!(arrows(chart).len() < run.arrows().len() / 5);
 }
@@ -80,63 +74,63 @@ fn only_what_is_in_sight_is_kept() {
 #[test]
 fn one_who_looks_around_sees_what_is_there() {
     let run = troubled(7);
-    let (mut weaver, mut journal) = (Weaver::default(), Journal::default());
+    let (mut cache, mut journal) = (Weaver::default(), Journal::default());
     // There, a little on, far back, and to the present.
     for from in [3_000, 3_100, 3_150, 500, 480, 6_800] {
         let window = (Micros::from_millis(from), Micros::from_millis(from + 200));
-        weave(&mut weaver, &mut journal, run.source(), window, 200);
+        fill(&mut cache, &mut journal, run.source(), window, 200);
         let (from, to) = window;
-        assert_same(weaver.chart().expect("it is known"), &run, (from, to.min(run.world.now())));
+        assert_same(cache.chart().expect("it is known"), &run, (from, to.min(run.world.now())));
     }
 }
 
 #[test]
 fn who_follows_a_world_that_leaps_misses_nothing() {
     let mut run = Run::new(Setup::new(9, 5));
-    let (mut weaver, mut journal) = (Weaver::default(), Journal::default());
+    let (mut cache, mut journal) = (Weaver::default(), Journal::default());
     for leap in 0..40 {
         // Too much to be remembered, every few times.
         run.pass(if leap % 4 == 0 { 900 } else { 30 });
         let window = (Micros(run.world.now().0.saturating_sub(400_000)), run.world.now());
         journal.follow(run.source());
-        weaver.work(&journal, run.source(), window);
-        if let Some(number) = weaver.missing() {
+        cache.update(&journal, run.source(), window);
+        if let Some(number) = cache.missing() {
             journal.read(run.source(), number, 400);
         }
     }
     let window = (Micros(run.world.now().0 - 400_000), run.world.now());
-    weave(&mut weaver, &mut journal, run.source(), window, 400);
-    assert_same(weaver.chart().expect("it is known"), &run, window);
+    fill(&mut cache, &mut journal, run.source(), window, 400);
+    assert_same(cache.chart().expect("it is known"), &run, window);
 }
 
 #[test]
 fn without_a_way_back_it_begins_where_it_is() {
     let mut run = Run::new(Setup::new(9, 5));
     run.pass(1_000);
-    let (mut weaver, mut journal) = (Weaver::default(), Journal::default());
+    let (mut cache, mut journal) = (Weaver::default(), Journal::default());
     let window = (Micros::ZERO, Micros::from_millis(1_000));
-    weave(&mut weaver, &mut journal, Source { history: None, ..run.source() }, window, 400);
+    fill(&mut cache, &mut journal, Source { history: None, ..run.source() }, window, 400);
     let begun = run.world.now();
-    assert_eq!(weaver.chart().map(|chart| chart.from), Some(begun));
+    assert_eq!(cache.chart().map(|chart| chart.from), Some(begun));
     run.pass(50);
     let window = (Micros::ZERO, run.world.now());
-    weave(&mut weaver, &mut journal, Source { history: None, ..run.source() }, window, 400);
-    assert_same(weaver.chart().expect("it is known"), &run, (begun, run.world.now()));
+    fill(&mut cache, &mut journal, Source { history: None, ..run.source() }, window, 400);
+    assert_same(cache.chart().expect("it is known"), &run, (begun, run.world.now()));
     // Once there is one, the rest comes.
-    weave(&mut weaver, &mut journal, run.source(), window, 400);
-    assert_same(weaver.chart().expect("it is known"), &run, window);
+    fill(&mut cache, &mut journal, run.source(), window, 400);
+    assert_same(cache.chart().expect("it is known"), &run, window);
 }
 
 #[test]
 fn another_branch_is_another_chart() {
     let run = troubled(7);
     let window = (Micros::from_millis(6_000), run.world.now());
-    let mut weaver = woven(&run, window, 1_000);
+    let mut cache = filled(&run, window, 1_000);
     let mut other = troubled(8);
     let branch = other.history.fork(&other.world);
     let source = Source { branch, ..other.source() };
-    weave(&mut weaver, &mut Journal::default(), source, window, 1_000);
-    assert_same(weaver.chart().expect("it is known"), &other, (window.0, other.world.now().min(window.1)));
+    fill(&mut cache, &mut Journal::default(), source, window, 1_000);
+    assert_same(cache.chart().expect("it is known"), &other, (window.0, other.world.now().min(window.1)));
 }
 
 #[test]

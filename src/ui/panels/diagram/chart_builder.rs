@@ -1,22 +1,21 @@
-//! Lanes, arrows and marks, gathered from what happens.
+//! Builds a chart (lanes, arrows, marks) from the simulator's happenings.
 
 use super::chart::{Arrow, Chart, End, Lane, Mark, MarkSubject, Sign, State, Stretch};
-use crate::raft::{Decision, Index, ServerId, Term, Timer};
+use crate::raft::{Decision, ServerId, Term, Timer};
 use crate::sim::{Action, Happening, HappeningKind, InFlight, Journal, Micros, Server, Trip, World};
 use crate::ui::timeline::{Beats, standing, turned};
 use std::collections::VecDeque;
 
-/// Begins with a world, and takes in what happens from then on.
 #[derive(Clone, Debug)]
 pub struct Gatherer {
     chart: Chart,
-    /// The number of the last happening that was taken in.
-    heard: u64,
+    /// The number of the last happening in the chart.
+    last_number: u64,
     beats: Beats,
 }
 
 impl Gatherer {
-    /// Begins with a world as it is: its servers, and the messages on their way.
+    /// Starts from a world's current state: its servers, and the messages in flight.
     #[must_use]
     pub fn new(world: &World) -> Gatherer {
         let lane = |server: &Server| {
@@ -28,18 +27,18 @@ impl Gatherer {
             let end = flight.held.map_or(End::Flying, |since| End::Held { since });
             Arrow { end, ..Arrow::new(flight.trip(), flight.sent, None) }
         };
-        // What comes before the first event is heard from the beginning.
+        // A new world is read from its first happening.
         let begins = world.events() == 0 && world.record().actions().is_empty();
         let arrows: VecDeque<Arrow> =
             if begins { VecDeque::new() } else { world.in_flight().map(flying).collect() };
-        let mut gatherer = Gatherer::of(world.servers().map(lane).collect(), world.now());
-        gatherer.chart.longest = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
-        gatherer.chart.arrows = arrows;
-        gatherer.heard = if begins { 0 } else { world.happened() };
-        gatherer
+        let mut builder = Gatherer::of(world.servers().map(lane).collect(), world.now());
+        builder.chart.longest = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
+        builder.chart.arrows = arrows;
+        builder.last_number = if begins { 0 } else { world.happened() };
+        builder
     }
 
-    /// Begins at a moment with servers of which no more is known.
+    /// Starts at `now` with these lanes and no messages.
     #[must_use]
     pub fn of(lanes: Vec<Lane>, now: Micros) -> Gatherer {
         let chart = Chart {
@@ -51,43 +50,30 @@ impl Gatherer {
             to: now,
             longest: Micros::ZERO,
         };
-        Gatherer { chart, heard: 0, beats: Beats::default() }
+        Gatherer { chart, last_number: 0, beats: Beats::default() }
     }
 
-    /// What happened last is something that Raft does not allow a server.
+    /// Marks a happening as a server's violation of Raft.
     pub fn accuse(&mut self, server: ServerId, happening: &Happening) {
-        let Happening { number, event, at, what } = happening;
-        let told = MarkSubject::Happening(what.clone());
-        let (server, sign) = (Some(server), Sign::Violation);
-        self.chart.violations.push(Mark {
-            number: *number,
-            at: *at,
-            event: *event,
-            server,
-            sign,
-            index: None,
-            told,
-        });
+        self.chart.violations.push(Mark::new(happening, Some(server), Sign::Violation));
     }
 
-    /// What it has gathered.
     #[must_use]
     pub fn chart(&self) -> &Chart {
         &self.chart
     }
 
-    /// The number of the last happening that it has taken in.
     #[must_use]
-    pub fn heard(&self) -> u64 {
-        self.heard
+    pub fn last_number(&self) -> u64 {
+        self.last_number
     }
 
-    /// Takes in what has happened up to a moment, as far as it is in memory; `true` if there is anything new to show.
-    /// `head` is the branch as far as it has come.
-    pub fn listen(&mut self, journal: &Journal, head: &World, until: Micros) -> bool {
-        let before = (self.heard, self.chart.to);
-        let mut known = self.heard >= journal.last();
-        for happening in journal.since(self.heard) {
+    /// Adds the happenings up to `until` that the journal has in memory; `true` if the chart has changed. `head` is the
+    /// latest world of the branch.
+    pub fn catch_up(&mut self, journal: &Journal, head: &World, until: Micros) -> bool {
+        let before = (self.last_number, self.chart.to);
+        let mut known = self.last_number >= journal.last();
+        for happening in journal.since(self.last_number) {
             if happening.at > until {
                 known = true;
                 break;
@@ -99,17 +85,29 @@ impl Gatherer {
             self.chart.to = self.chart.to.max(until.min(head.now()));
         }
         self.chart.trim();
-        self.see_violations(head) || before != (self.heard, self.chart.to)
+        self.add_violations(head) || before != (self.last_number, self.chart.to)
     }
 
-    /// Takes in one happening after the other.
+    /// Adds the next happening.
     pub fn fold(&mut self, happening: &Happening) {
-        self.hear(happening);
-        self.heard = happening.number;
+        let routine = self.beats.hear(happening);
+        let turned = turned(&happening.what);
+        let at = happening.at;
+        let before = turned.and_then(|(server, state, term)| self.set_state(server, at, state, term));
+        match &happening.what {
+            HappeningKind::Sent(trip) => self.start_arrow(happening, trip, routine),
+            HappeningKind::Delivered(trip) => self.end_arrow(at, trip, End::Received { at }),
+            HappeningKind::Lost { trip, why } => self.end_arrow(at, trip, End::Lost { at, why: *why }),
+            HappeningKind::Decided { server, decision } => {
+                self.mark_decision(happening, *server, decision, before)
+            }
+            _ => self.mark_other(happening),
+        }
+        self.last_number = happening.number;
         self.chart.to = self.chart.to.max(happening.at);
     }
 
-    fn see_violations(&mut self, world: &World) -> bool {
+    fn add_violations(&mut self, world: &World) -> bool {
         let known = self.chart.violations.len();
         let found = world.violations().get(known..).unwrap_or_default();
         self.chart.violations.extend(found.iter().map(|violation| Mark {
@@ -119,27 +117,12 @@ impl Gatherer {
             server: Some(violation.server),
             sign: Sign::Violation,
             index: None,
-            told: MarkSubject::Violation(*violation),
+            subject: MarkSubject::Violation(*violation),
         }));
         !found.is_empty()
     }
 
-    fn hear(&mut self, happening: &Happening) {
-        let routine = self.beats.hear(happening);
-        let turned = turned(&happening.what);
-        let before = turned.and_then(|(server, state, term)| self.turn(server, happening.at, state, term));
-        match &happening.what {
-            HappeningKind::Sent(trip) => self.sent(happening, trip, routine),
-            HappeningKind::Delivered(trip) => self.ended(happening, trip, End::Received { at: happening.at }),
-            HappeningKind::Lost { trip, why } => {
-                self.ended(happening, trip, End::Lost { at: happening.at, why: *why });
-            }
-            HappeningKind::Decided { server, decision } => self.decided(happening, *server, decision, before),
-            other => self.happened(happening, other),
-        }
-    }
-
-    /// A message is held where it is, or goes on from there.
+    /// Applies Hold and Release to a message's arrow.
     fn hold(&mut self, action: &Action, at: Micros) {
         match action {
             Action::Hold { message } => {
@@ -158,57 +141,49 @@ impl Gatherer {
         }
     }
 
-    fn sent(&mut self, happening: &Happening, trip: &Trip, routine: bool) {
+    fn start_arrow(&mut self, happening: &Happening, trip: &Trip, routine: bool) {
         let mut arrow = Arrow::new(*trip, happening.at, Some(happening.event));
         arrow.routine |= routine;
         self.chart.longest = self.chart.longest.max(arrow.planned());
         self.chart.arrows.push_back(arrow);
     }
 
-    fn ended(&mut self, happening: &Happening, trip: &Trip, end: End) {
+    fn end_arrow(&mut self, at: Micros, trip: &Trip, end: End) {
         let Some(arrow) = self.chart.arrow_mut(trip.id) else { return };
         (arrow.end, arrow.arrives) = (end, trip.arrives);
-        let way = happening.at.since(arrow.sent);
-        self.chart.longest = self.chart.longest.max(way);
+        let duration = at.since(arrow.sent);
+        self.chart.longest = self.chart.longest.max(duration);
     }
 
-    fn decided(
+    fn mark_decision(
         &mut self,
         happening: &Happening,
         server: ServerId,
         decision: &Decision,
         before: Option<State>,
     ) {
-        let sign = match decision {
-            Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. } => Sign::TimedOut,
-            Decision::GrantVote { .. } | Decision::GrantPreVote { .. } => Sign::Granted,
-            Decision::RefuseVote { .. } => Sign::Refused,
-            Decision::BecomeLeader { .. } => Sign::Elected,
-            Decision::AdoptTerm { .. } => {
-                if !matches!(before, Some(State::Leader | State::Candidate)) {
-                    return;
-                }
-                Sign::Deposed
+        let was_follower = before == Some(State::Follower);
+        let led_or_ran = matches!(before, Some(State::Leader | State::Candidate));
+        let (sign, index) = match decision {
+            Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. } => (Sign::TimedOut, None),
+            Decision::GrantVote { .. } | Decision::GrantPreVote { .. } => (Sign::Granted, None),
+            Decision::RefuseVote { .. } => (Sign::Refused, None),
+            Decision::BecomeLeader { .. } => (Sign::Elected, None),
+            Decision::AdoptTerm { .. } if led_or_ran => (Sign::Deposed, None),
+            Decision::AcceptLeader { .. } | Decision::LoseQuorum { .. } if !was_follower => {
+                (Sign::Deposed, None)
             }
-            Decision::AcceptLeader { .. } | Decision::LoseQuorum { .. } => {
-                if before == Some(State::Follower) {
-                    return;
-                }
-                Sign::Deposed
-            }
-            Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => {
-                return self.mark(happening, Some(server), Sign::Commit, Some(*to));
-            }
+            Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => (Sign::Commit, Some(*to)),
             _ => return,
         };
-        self.mark(happening, Some(server), sign, None);
+        self.chart.marks.push_back(Mark { index, ..Mark::new(happening, Some(server), sign) });
     }
 
-    fn happened(&mut self, happening: &Happening, what: &HappeningKind) {
-        if let HappeningKind::Done(action) = what {
+    fn mark_other(&mut self, happening: &Happening) {
+        if let HappeningKind::Done(action) = &happening.what {
             self.hold(action, happening.at);
         }
-        let (server, sign) = match what {
+        let (server, sign) = match &happening.what {
             HappeningKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), Sign::Beat),
             HappeningKind::Durable { server, .. } => (Some(*server), Sign::Durable),
             HappeningKind::Proposed { server, .. } => (Some(*server), Sign::Proposed),
@@ -216,10 +191,7 @@ impl Gatherer {
             | HappeningKind::DiskFull { server }
             | HappeningKind::DiskFailed { server }
             | HappeningKind::RefusedToStart { server } => (Some(*server), Sign::Crash),
-            HappeningKind::Started { server, incarnation, .. } => {
-                if *incarnation == 1 {
-                    return;
-                }
+            HappeningKind::Started { server, incarnation, .. } if *incarnation != 1 => {
                 (Some(*server), Sign::Restart)
             }
             HappeningKind::Disconnected { server } | HappeningKind::DiskChanged { server } => {
@@ -229,24 +201,11 @@ impl Gatherer {
             HappeningKind::Done(_) | HappeningKind::Reloaded => (None, Sign::Done),
             _ => return,
         };
-        self.mark(happening, server, sign, None);
+        self.chart.marks.push_back(Mark::new(happening, server, sign));
     }
 
-    fn mark(&mut self, happening: &Happening, server: Option<ServerId>, sign: Sign, index: Option<Index>) {
-        let Happening { number, event, at, what } = happening;
-        self.chart.marks.push_back(Mark {
-            number: *number,
-            at: *at,
-            event: *event,
-            server,
-            sign,
-            index,
-            told: MarkSubject::Happening(what.clone()),
-        });
-    }
-
-    /// A server is this from now on, in its term or another one; returns what it was.
-    fn turn(&mut self, server: ServerId, at: Micros, state: State, term: Option<Term>) -> Option<State> {
+    /// Records a server's state from `at` on, and its term if that is given. Returns the state before.
+    fn set_state(&mut self, server: ServerId, at: Micros, state: State, term: Option<Term>) -> Option<State> {
         let lane = self.chart.lanes.get_mut(server.position())?;
         let last = lane.stretches.back_mut()?;
         let before = *last;

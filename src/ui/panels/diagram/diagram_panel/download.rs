@@ -1,4 +1,4 @@
-//! The download of the diagram as a file.
+//! Downloads the diagram as an SVG or PNG file.
 
 use super::{Diagram, Reach};
 use crate::browser::pause;
@@ -13,13 +13,13 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, window};
 
-/// How many pixels of a PNG are one of CSS.
-const FINE: u32 = 2;
+/// PNG pixels per CSS pixel.
+const PNG_SCALE: u32 = 2;
 
 impl Diagram {
-    /// The picture for print, and its name without an ending.
+    /// The exported SVG, and its file name without extension.
     fn picture(&self, reach: &Reach, timeline: &Timeline) -> Option<(String, String)> {
-        let (shown, view) = (self.shown(reach, timeline)?, self.view.as_ref()?);
+        let ((diagram, _), view) = (self.visible(reach, timeline)?, self.view.as_ref()?);
         let world = reach.session.world();
         let setup = world.setup();
         let actions = world.record().actions().len();
@@ -28,10 +28,9 @@ impl Diagram {
             modified: setup.rules.modified().then(|| words::not_raft(setup)),
         };
         let name = format!("raftglass-{}-{}ms", setup.seed, view.window.from.0 / 1_000);
-        Some((export(&shown, view, &origin), name))
+        Some((export(&diagram, view, &origin), name))
     }
 
-    /// Offers it as it is.
     pub(super) fn save_svg(&self, reach: &Reach, timeline: &Timeline) {
         let Some((svg, name)) = self.picture(reach, timeline) else { return };
         let file = File { name: format!("{name}.svg"), content: Content::Text(svg.into(), "image/svg+xml") };
@@ -40,7 +39,6 @@ impl Diagram {
         }
     }
 
-    /// Offers it as pixels.
     pub(super) fn save_png(&self, reach: &Reach, timeline: &Timeline) {
         let Some((svg, name)) = self.picture(reach, timeline) else { return };
         let on = reach.on.clone();
@@ -55,26 +53,19 @@ impl Diagram {
     }
 }
 
-/// Draws the picture onto a canvas. As an address that holds it all it is allowed wherever `data:` images are.
+/// Rasterizes the SVG on a canvas. As a `data:` URL it loads wherever the page's policy allows such images.
 async fn png(svg: &str) -> Option<Content> {
     let document = window()?.document()?;
     let image: HtmlImageElement = document.create_element("img").ok()?.dyn_into().ok()?;
     image.set_src(&format!("data:image/svg+xml,{}", String::from(encode_uri_component(svg))));
     JsFuture::from(image.decode()).await.ok()?;
-    let (width, height) = (image.natural_width() * FINE, image.natural_height() * FINE);
+    let (width, height) = (image.natural_width() * PNG_SCALE, image.natural_height() * PNG_SCALE);
     let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
     canvas.set_width(width);
     canvas.set_height(height);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    context
-        .draw_image_with_html_image_element_and_dw_and_dh(
-            &image,
-            0.0,
-            0.0,
-            f64::from(width),
-            f64::from(height),
-        )
-        .ok()?;
+    let (width, height) = (f64::from(width), f64::from(height));
+    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
     let made = Promise::new(&mut |made: Function, failed: Function| {
         if canvas.to_blob(&made).is_err() {
             failed.call0(&JsValue::NULL).ok();
