@@ -1,11 +1,11 @@
-//! What happened, as a list that can be filtered and searched: a piece of the run that is as long as a list needs to be,
-//! and that grows wherever somebody scrolls to.
+//! The event list, with filter and search. It holds a window of the run's events, which grows as the user scrolls.
 //!
 //! | to read | look into |
 //! |---|---|
-//! | what kind of thing a happening is | `kinds.rs` |
-//! | which of them are listed | `filter.rs` |
-//! | the piece of the run that is in the list | `window.rs` |
+//! | the categories of events | `kinds.rs` |
+//! | filter and search | `filter.rs` |
+//! | the window of loaded events | `window.rs` |
+//! | the panel, its rows, virtual scrolling | `events_panel.rs` |
 
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub(crate) mod events_panel;

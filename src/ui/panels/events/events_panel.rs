@@ -1,15 +1,15 @@
-//! What happened, as a list, and above it why: the decision of the moment, laid open.
+//! The events panel: the event list, and above it the "Why" card that explains the current decision.
 //!
-//! A list is a piece of the branch that is looked at. What it lacks is read when somebody scrolls there.
+//! Both come from windows of the viewed branch. Missing events are replayed when the user scrolls to them.
 
-mod bar;
 mod card;
+mod filter_bar;
 mod list;
-mod reading;
-mod row;
+mod rows;
 
 use super::why::Card;
 use super::{EventLine, Filter, Occurrence, Side, Window, about};
+use crate::browser::PageSession;
 use crate::embed::Panel;
 use crate::raft::ServerId;
 use crate::sim::{BranchId, HappeningKind, Journal, World};
@@ -23,12 +23,14 @@ use crate::ui::kit::elements::part::part;
 use crate::ui::kit::keys::Command;
 use crate::ui::panels::panel::{Context, PanelState};
 use crate::ui::timeline::timeline_view::{Past, Timeline};
-use bar::Bar;
-use card::CardPart;
-use list::{EventList, EventRows};
-use reading::WantedRows;
+use card::WhyCard;
+use list::EventList;
+use rows::EventRows;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
+
+/// A window that is this many happenings behind restarts at the present instead of loading them.
+const MAX_LAG: u64 = 4_000;
 
 pub struct Events {
     list: Window,
@@ -37,30 +39,28 @@ pub struct Events {
     newest_first: bool,
     kinds_open: bool,
     why_open: bool,
-    /// The row that was chosen, as long as the moment is its.
+    /// The clicked row. It counts only while the run is at its event.
     chosen: Option<Rc<EventLine>>,
-    /// The decision that is shown, as long as the moment is its; else the last one.
+    /// The decision that was stepped to. It counts only while the run is at its event.
     decided: Option<Rc<EventLine>>,
-    /// A step that waits for what is being read.
-    step: Option<bool>,
-    wanted: WantedRows,
-    /// Whether it is in sight.
-    shown: bool,
-    listed: EventRows,
-    bar: Bar,
+    /// A step to the next (`true`) or previous decision that waits for loading.
+    pending_step: Option<bool>,
+    /// The end at which `list` and `decisions` have to load more.
+    load_list: Option<Side>,
+    load_decisions: Option<Side>,
+    visible: bool,
+    model: EventRows,
+    servers: u8,
     card: Option<Rc<Card>>,
-    about: Option<ServerId>,
-    /// Whether time stands still, so that what is gone to can be told.
-    still: bool,
+    /// The selected server: `decisions` has only its decisions.
+    decider: Option<ServerId>,
+    paused: bool,
 }
 
 impl Events {
-    /// The events of a run that has just been opened.
     pub fn new(world: &World) -> Events {
-        let filter = Filter::default();
         Events {
-            bar: Bar::new(world, &filter, false, true),
-            list: Window::at(&Journal::default(), 0, filter),
+            list: Window::at(&Journal::default(), 0, Filter::default()),
             decisions: Window::at(&Journal::default(), 0, Filter::decisions_of(None)),
             branch: BranchId(1),
             newest_first: true,
@@ -68,43 +68,49 @@ impl Events {
             why_open: true,
             chosen: None,
             decided: None,
-            step: None,
-            wanted: WantedRows::default(),
-            shown: false,
-            listed: EventRows::default(),
+            pending_step: None,
+            load_list: None,
+            load_decisions: None,
+            visible: false,
+            model: EventRows::default(),
+            servers: world.setup().servers,
             card: None,
-            about: None,
-            still: false,
+            decider: None,
+            paused: false,
         }
     }
 
-    /// Reacts to what was done to it. Returns where to go, if somewhere.
-    fn follow(&mut self, reach: &mut Reach, msg: &EventsMsg, timeline: &Timeline) -> Option<TimelineMsg> {
-        let now = reach.session.world().happened();
-        let mut filter =
-            |change: &dyn Fn(&mut Filter)| self.filter(timeline.past(reach.session).journal, now, change);
+    pub fn react(&mut self, context: &mut Context, msg: &EventsMsg) {
+        let Context { reach, timeline, .. } = context;
+        let mut change_filter = |change: &dyn Fn(&mut Filter)| {
+            let mut filter = self.list.filter().clone();
+            change(&mut filter);
+            let journal = timeline.past(reach.session).journal;
+            self.list = Window::at(journal, reach.session.world().happened(), filter);
+            self.model.generation += 1;
+        };
+        let mut seek = None;
         match msg {
-            EventsMsg::Toggle(kind) => filter(&|filter| filter.kinds = filter.kinds.toggled(*kind)),
-            EventsMsg::Server(server) => filter(&|filter| filter.server = *server),
-            EventsMsg::Words(words) => filter(&|filter| filter.words.clone_from(words)),
-            EventsMsg::Clear => filter(&|filter| *filter = Filter::default()),
+            EventsMsg::Toggle(kind) => change_filter(&|filter| filter.kinds = filter.kinds.toggled(*kind)),
+            EventsMsg::Server(server) => change_filter(&|filter| filter.server = *server),
+            EventsMsg::Words(words) => change_filter(&|filter| filter.words.clone_from(words)),
+            EventsMsg::Clear => change_filter(&|filter| *filter = Filter::default()),
             EventsMsg::TurnRound => self.newest_first = !self.newest_first,
             EventsMsg::Kinds => self.kinds_open = !self.kinds_open,
             EventsMsg::Why => self.why_open = !self.why_open,
             EventsMsg::Edge { newer } => {
-                self.wanted.list = Some(if *newer { Side::Newer } else { Side::Older })
+                self.load_list = Some(if *newer { Side::Newer } else { Side::Older })
             }
-            EventsMsg::Present => self.listed.reveal += 1,
-            EventsMsg::Go(key) => {
-                let line = self.list.lines().iter().find(|line| line.key() == *key).cloned();
-                return line.map(|line| self.go(reach, line));
-            }
-            EventsMsg::Decision { onward } => return self.step_decision(reach, *onward, timeline),
+            EventsMsg::Present => self.model.reveal += 1,
+            EventsMsg::Go(key) => seek = self.choose_row(reach, *key),
+            EventsMsg::Decision { onward } => seek = self.step_decision(reach, *onward, timeline),
         }
-        None
+        if let Some(seek) = seek {
+            timeline.react(reach, &seek);
+        }
     }
 
-    /// Does what a key says that is its own; returns where to go.
+    /// Handles the shortcuts for the previous and next decision; returns where to seek.
     pub fn key(
         &mut self,
         reach: &mut Reach,
@@ -116,49 +122,41 @@ impl Events {
             Command::NextDecision => true,
             _ => return None,
         };
-        if !self.shown {
+        if !self.visible {
             self.why_open = true;
             reach.on.emit(Msg::Show(Panel::Events));
-            self.look_at(reach, timeline);
+            self.refresh(reach, timeline);
         }
         self.step_decision(reach, onward, timeline)
     }
 
-    /// Another list, of what there is at this moment.
-    fn filter(&mut self, journal: &Journal, now: u64, change: &dyn Fn(&mut Filter)) {
-        let mut filter = self.list.filter().clone();
-        change(&mut filter);
-        self.list = Window::at(journal, now, filter);
-        self.listed.renew();
+    /// Selects a row's server or message; returns where to seek.
+    fn choose_row(&mut self, reach: &mut Reach, key: u64) -> Option<TimelineMsg> {
+        let line = self.list.lines().iter().find(|line| line.key() == key)?;
+        *reach.selection = match &line.occurrence {
+            Occurrence::Happened(HappeningKind::Sent(trip)) => Selection::Message(trip.id),
+            Occurrence::Happened(what) => about(what).0.map_or(*reach.selection, Selection::Server),
+            Occurrence::Broken(violation) => Selection::Server(violation.server),
+        };
+        self.chosen = Some(line.clone());
+        Some(TimelineMsg::Event(line.event))
     }
 
-    /// A row is gone to, and what it is about is selected.
-    fn go(&mut self, reach: &mut Reach, line: Rc<EventLine>) -> TimelineMsg {
-        *reach.selection = subject(&line).unwrap_or(*reach.selection);
-        let event = line.event;
-        self.chosen = Some(line);
-        TimelineMsg::Event(event)
-    }
-
-    /// The decision before or after the one that is shown. If it has to be read first, it is gone to then.
+    /// Steps to the next or previous decision; returns where to seek. If it is not loaded, the step is repeated later.
     fn step_decision(&mut self, reach: &mut Reach, onward: bool, timeline: &Timeline) -> Option<TimelineMsg> {
         let journal = timeline.past(reach.session).journal;
         let here = self.shown_decision(reach.session.world()).map_or(0, |line| line.number);
         let lines = self.decisions.lines();
-        let after = lines.partition_point(|line| line.number <= here);
-        let found = if onward {
-            lines.get(after)
+        let index = if onward {
+            Some(lines.partition_point(|line| line.number <= here))
         } else {
-            lines
-                .partition_point(|line| line.number < here)
-                .checked_sub(1)
-                .and_then(|before| lines.get(before))
+            lines.partition_point(|line| line.number < here).checked_sub(1)
         };
-        let Some(line) = found.cloned() else {
+        let Some(line) = index.and_then(|index| lines.get(index)).cloned() else {
             let side = if onward { Side::Newer } else { Side::Older };
             if self.decisions.has_more(side, journal) {
-                self.step = Some(onward);
-                self.wanted.decision = Some(side);
+                self.pending_step = Some(onward);
+                self.load_decisions = Some(side);
             }
             return None;
         };
@@ -167,7 +165,7 @@ impl Events {
         Some(TimelineMsg::Event(line.event))
     }
 
-    /// The decision that is shown: the one that was gone to, else the last one of the moment.
+    /// The decision on the card: the one that was stepped to, or else the latest up to now.
     fn shown_decision(&self, world: &World) -> Option<&Rc<EventLine>> {
         let here = |line: &&Rc<EventLine>| line.event == world.events();
         self.decided.as_ref().filter(here).or_else(|| {
@@ -177,44 +175,81 @@ impl Events {
         })
     }
 
-    /// Looks at the world.
-    fn look_at(&mut self, reach: &mut Reach, timeline: &mut Timeline) {
+    fn refresh(&mut self, reach: &mut Reach, timeline: &mut Timeline) {
         timeline.keep_journal(reach.session);
         let past = timeline.past(reach.session);
         let now = reach.session.world().happened();
-        let about = reach.selection.server();
-        if !self.shown || self.about != about {
-            self.about = about;
-            self.decisions = Window::at(past.journal, now, Filter::decisions_of(about));
+        let decider = reach.selection.server();
+        if !self.visible || self.decider != decider {
+            self.decider = decider;
+            self.decisions = Window::at(past.journal, now, Filter::decisions_of(decider));
         }
-        if !self.shown {
-            self.shown = true;
+        if !self.visible {
+            self.visible = true;
             self.list = Window::at(past.journal, now, self.list.filter().clone());
-            self.listed.renew();
+            self.model.generation += 1;
         }
         self.keep_up(reach.session, past);
-        self.read(reach, timeline);
-        self.still = !reach.playback.playing;
-        self.draw(reach.session.world(), timeline.past(reach.session));
-    }
-
-    /// Makes anew what is shown.
-    fn draw(&mut self, world: &World, past: Past<'_>) {
-        self.card = self.shown_decision(world).and_then(|line| match &line.told {
+        self.load(reach, timeline);
+        self.paused = !reach.playback.playing;
+        let world = reach.session.world();
+        self.card = self.shown_decision(world).and_then(|line| match &line.occurrence {
             Occurrence::Happened(what) => Card::of(what).map(Rc::new),
             Occurrence::Broken(_) => None,
         });
-        self.bar = Bar::new(world, self.list.filter(), self.kinds_open, self.newest_first);
-        self.listed = EventRows::new(self, world, past);
+        self.servers = world.setup().servers;
+        self.model = EventRows::new(self, world, timeline.past(reach.session));
     }
-}
 
-impl Events {
-    /// Reacts to what was done to it.
-    pub fn react(&mut self, context: &mut Context, msg: &EventsMsg) {
-        let Context { reach, timeline, .. } = context;
-        if let Some(there) = self.follow(reach, msg, timeline) {
-            timeline.react(reach, &there);
+    /// Moves both windows so that they are on the viewed branch and include the current moment.
+    fn keep_up(&mut self, session: &PageSession, past: Past<'_>) {
+        let other_branch = self.branch != past.branch;
+        self.branch = past.branch;
+        let now = session.world().happened();
+        let mut restarted = false;
+        for (list, load) in
+            [(&mut self.list, &mut self.load_list), (&mut self.decisions, &mut self.load_decisions)]
+        {
+            let far = now + 1 < list.from().number || now > list.to().number.saturating_add(MAX_LAG);
+            while !far && now > list.to().number && list.grow(Side::Newer, past.journal) {}
+            let missed = now > list.to().number;
+            if other_branch || far || missed && session.is_past() {
+                *list = Window::at(past.journal, now, list.filter().clone());
+                restarted = true;
+            } else if missed {
+                // The head ran faster than the journal could follow.
+                *load = Some(Side::Newer);
+            }
+        }
+        self.model.generation += u32::from(restarted);
+        // Otherwise the list would show only the future.
+        if self.list.lines().front().is_some_and(|first| first.number > now) {
+            self.load_list.get_or_insert(Side::Older);
+        }
+        // The latest decision may be older than the window.
+        if self.shown_decision(session.world()).is_none() {
+            self.load_decisions.get_or_insert(Side::Older);
+        }
+    }
+
+    /// Loads one slice of what the windows lack: a few milliseconds of work.
+    fn load(&mut self, reach: &Reach, timeline: &mut Timeline) {
+        let Events { list, decisions, load_list, load_decisions, .. } = self;
+        for (list, load) in [(list, load_list), (decisions, load_decisions)] {
+            let journal = timeline.past(reach.session).journal;
+            let Some(side) = load.take().filter(|side| list.has_more(*side, journal)) else { continue };
+            if list.grow(side, journal) {
+                timeline.look_again();
+            } else {
+                let missing = list.missing(side, journal);
+                timeline.read(reach.session, missing);
+                *load = Some(side);
+            }
+        }
+        if self.load_decisions.is_none()
+            && let Some(onward) = self.pending_step.take()
+        {
+            reach.on.emit(EventsMsg::Decision { onward }.into());
         }
     }
 }
@@ -222,34 +257,25 @@ impl Events {
 impl PanelState for Events {
     fn look(&mut self, context: &mut Context, in_sight: bool) {
         if in_sight {
-            self.look_at(context.reach, context.timeline);
+            self.refresh(context.reach, context.timeline);
         }
-        self.shown = in_sight;
+        self.visible = in_sight;
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        let card = CardPart {
+        let card = WhyCard {
             card: self.card.clone(),
             open: self.why_open,
-            about: self.about,
-            spoken: self.still,
+            decider: self.decider,
+            announce: self.paused,
             on: on.clone(),
         };
         html! {
             <div class="events"><div class="events-parts">
                 { part(card) }
-                { bar::view(&self.bar, on) }
-                <EventList listed={self.listed.clone()} language={language()} on={on.clone()} />
+                { filter_bar::view(self, on) }
+                <EventList model={self.model.clone()} language={language()} on={on.clone()} />
             </div></div>
         }
-    }
-}
-
-/// What a row is about, as far as it can be shown at its moment.
-fn subject(line: &EventLine) -> Option<Selection> {
-    match &line.told {
-        Occurrence::Happened(HappeningKind::Sent(trip)) => Some(Selection::Message(trip.id)),
-        Occurrence::Happened(what) => about(what).0.map(Selection::Server),
-        Occurrence::Broken(violation) => Some(Selection::Server(violation.server)),
     }
 }

@@ -4,17 +4,15 @@ use super::kinds::{Kinds, about};
 use super::window::{EventLine, Occurrence};
 use crate::raft::ServerId;
 use crate::sim::HappeningKind;
-use crate::text;
+use crate::text::{self, Sentence};
 
-/// What somebody wants to see.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Filter {
     pub kinds: Kinds,
-    /// What is about this server.
+    /// Only events that involve this server.
     pub server: Option<ServerId>,
-    /// What has all these words in its sentence, in capitals or small letters.
+    /// The search text: a line must contain all of its words, in any case.
     pub words: String,
-    /// Decisions only.
     pub decisions: bool,
 }
 
@@ -25,50 +23,48 @@ impl Default for Filter {
 }
 
 impl Filter {
-    /// The decisions of a server, or of all: but for those that a quiet cluster makes all the time.
+    /// The decisions of one server or of all, without those about heartbeats.
     #[must_use]
     pub fn decisions_of(server: Option<ServerId>) -> Filter {
         Filter { server, decisions: true, ..Filter::default() }
     }
 
-    /// Whether a line is to be seen.
     #[must_use]
     pub fn admits(&self, line: &EventLine) -> bool {
         self.kinds.has(line.kind)
-            && (!self.decisions || self.decided(line))
-            && self.server.is_none_or(|server| concerns(line, server))
-            && (self.words.is_empty() || self.is_said_in(line))
+            && (!self.decisions || self.is_decision(line))
+            && self.server.is_none_or(|server| involves(line, server))
+            && (self.words.is_empty() || self.matches_search(line))
     }
 
-    fn decided(&self, line: &EventLine) -> bool {
+    fn is_decision(&self, line: &EventLine) -> bool {
         let Occurrence::Happened(
             HappeningKind::Decided { server, .. } | HappeningKind::VoteRefused { candidate: server, .. },
-        ) = &line.told
+        ) = &line.occurrence
         else {
             return false;
         };
         self.server.is_none_or(|wanted| wanted == *server)
     }
 
-    fn is_said_in(&self, line: &EventLine) -> bool {
-        let told = line.sentence();
-        let all =
-            format!("{} {} {}", told.sentence, told.section, text::events::kind(line.kind)).to_lowercase();
+    fn matches_search(&self, line: &EventLine) -> bool {
+        let Sentence { sentence, section, .. } = line.sentence();
+        let all = format!("{sentence} {section} {}", text::events::kind(line.kind)).to_lowercase();
         self.words.to_lowercase().split_whitespace().all(|word| all.contains(word))
     }
 }
 
-fn concerns(line: &EventLine, server: ServerId) -> bool {
-    match &line.told {
+fn involves(line: &EventLine, server: ServerId) -> bool {
+    match &line.occurrence {
         Occurrence::Happened(what @ (HappeningKind::Done(_) | HappeningKind::Client { .. })) => {
             // The sentence names the servers.
-            let (told, name) = (text::happening(what).sentence, server.to_string());
-            told.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
+            let (sentence, name) = (text::happening(what).sentence, server.to_string());
+            sentence.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
         }
         Occurrence::Happened(HappeningKind::Reloaded) => true,
         Occurrence::Happened(what) => {
-            let (doer, others) = about(what);
-            doer == Some(server) || others.contains(server)
+            let (actor, others) = about(what);
+            actor == Some(server) || others.contains(server)
         }
         Occurrence::Broken(violation) => violation.server == server || violation.others.contains(server),
     }

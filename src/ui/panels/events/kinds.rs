@@ -1,44 +1,46 @@
-//! The kinds of things that happen, for those who want to see some of them only.
+//! Classifies happenings for the filter: their category, and the servers that they involve.
 
 use crate::raft::{self, Decision, Ignored, ServerId, ServerSet, Timer};
 use crate::sim::{Happening, HappeningKind, LossReason, Trip};
 pub use crate::text::events::Kind;
 
-/// Some of the kinds.
+/// A bit set of [`Kind`]s.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Kinds(u8);
 
 impl Kinds {
-    /// All of them but heartbeats: what is listed until somebody says otherwise.
+    /// The default: all but heartbeats.
     pub const USUAL: Kinds = Kinds(!(1 << Kind::Heartbeats as u8));
 
-    /// Whether one is among them.
+    #[must_use]
+    pub fn count(self) -> usize {
+        Kind::ALL.into_iter().filter(|kind| self.has(*kind)).count()
+    }
+
     #[must_use]
     pub fn has(self, kind: Kind) -> bool {
         self.0 & (1 << kind as u8) != 0
     }
 
-    /// With one more, or without it if it is among them.
     #[must_use]
     pub fn toggled(self, kind: Kind) -> Kinds {
         Kinds(self.0 ^ (1 << kind as u8))
     }
 }
 
-/// Happenings with their kinds, oldest first. Those of one event belong together: an answer says only together with its
-/// question whether it is about a heartbeat.
+/// Pairs happenings with their kinds. Pass whole events: only its request tells whether a reply is about a heartbeat.
 pub fn sorted<'a>(happenings: &'a [&'a Happening]) -> impl Iterator<Item = (Kind, &'a Happening)> {
     let events = happenings.chunk_by(|one, other| one.event == other.event);
     events.flat_map(|event| event.iter().map(move |happening| (kind(&happening.what, event), *happening)))
 }
 
-/// What kind of thing happened; these are all that happened in its event.
+/// `event` is all happenings of the same event.
 fn kind(what: &HappeningKind, event: &[&Happening]) -> Kind {
     match what {
         HappeningKind::Decided { decision, .. } => of_decision(decision, event),
         HappeningKind::VoteRefused { .. } => Kind::Elections,
         HappeningKind::Sent(trip) => of_message(answers_heartbeat(trip, event), trip),
-        HappeningKind::Delivered(trip) => of_message(told_nothing_new(trip, event), trip),
+        HappeningKind::Delivered(trip) => of_message(brought_nothing_new(trip, event), trip),
         HappeningKind::Lost { trip, why } => of_message(*why != LossReason::Dropped, trip),
         HappeningKind::Withheld { .. } => Kind::Network,
         HappeningKind::Fired { timer: Timer::Election, .. } => Kind::Elections,
@@ -77,40 +79,42 @@ fn of_decision(decision: &Decision, event: &[&Happening]) -> Kind {
     }
 }
 
-/// A message that comes or goes. One about a heartbeat is no news; of an answer that depends on what happened with it.
+/// A heartbeat or an AppendEntries reply counts as a heartbeat if it is `quiet`: nothing new came of it.
 fn of_message(quiet: bool, trip: &Trip) -> Kind {
     let heartbeat = trip.is_heartbeat() || trip.kind == raft::Kind::AppendEntriesReply;
     if quiet && heartbeat { Kind::Heartbeats } else { Kind::Network }
 }
 
 fn answers_heartbeat(sent: &Trip, event: &[&Happening]) -> bool {
-    let asked = |what: &HappeningKind| matches!(what, HappeningKind::Delivered(trip) if trip.is_heartbeat() && trip.to == sent.from);
-    sent.is_heartbeat() || event.iter().any(|happening| asked(&happening.what))
+    sent.is_heartbeat() || delivered(event).any(|trip| trip.is_heartbeat() && trip.to == sent.from)
 }
 
-fn told_nothing_new(delivered: &Trip, event: &[&Happening]) -> bool {
-    let bored = |what: &HappeningKind| {
-        matches!(
-            what,
-            HappeningKind::Decided { decision: Decision::Ignore { because: Ignored::NothingNew, .. }, .. }
-        )
+fn brought_nothing_new(trip: &Trip, event: &[&Happening]) -> bool {
+    let ignored = |happening: &&Happening| match &happening.what {
+        HappeningKind::Decided { decision, .. } => {
+            matches!(decision, Decision::Ignore { because: Ignored::NothingNew, .. })
+        }
+        _ => false,
     };
-    delivered.is_heartbeat() || event.iter().any(|happening| bored(&happening.what))
+    trip.is_heartbeat() || event.iter().any(ignored)
 }
 
 fn delivers_vote(event: &[&Happening]) -> bool {
-    let vote = |what: &HappeningKind| {
-        let HappeningKind::Delivered(trip) = what else { return false };
-        matches!(trip.kind, raft::Kind::RequestVoteReply | raft::Kind::PreVoteReply)
-    };
-    event.iter().any(|happening| vote(&happening.what))
+    delivered(event).any(|trip| matches!(trip.kind, raft::Kind::RequestVoteReply | raft::Kind::PreVoteReply))
 }
 
-/// The servers that something is about, who did it first; of what was done from outside nothing is said here.
+fn delivered<'a>(event: &'a [&Happening]) -> impl Iterator<Item = &'a Trip> {
+    event.iter().filter_map(|happening| match &happening.what {
+        HappeningKind::Delivered(trip) => Some(trip),
+        _ => None,
+    })
+}
+
+/// The server that acts in a happening, and the others that it involves. None for actions and clients.
 #[must_use]
 pub fn about(what: &HappeningKind) -> (Option<ServerId>, ServerSet) {
-    let (doer, others) = match what {
-        HappeningKind::Decided { server, decision } => (*server, concerned(decision)),
+    let (actor, others) = match what {
+        HappeningKind::Decided { server, decision } => (*server, counterpart(decision)),
         HappeningKind::VoteRefused { candidate, voter, .. } => (*candidate, one(*voter)),
         HappeningKind::Sent(Trip { from, to, .. }) | HappeningKind::Withheld { from, to, .. } => {
             (*from, one(*to))
@@ -134,11 +138,11 @@ pub fn about(what: &HappeningKind) -> (Option<ServerId>, ServerSet) {
             return (None, ServerSet::EMPTY);
         }
     };
-    (Some(doer), others)
+    (Some(actor), others)
 }
 
-/// Whom a decision is about besides the server that decides.
-fn concerned(decision: &Decision) -> ServerSet {
+/// The other server that a decision names.
+fn counterpart(decision: &Decision) -> ServerSet {
     match *decision {
         Decision::GrantPreVote { candidate: other, .. }
         | Decision::GrantVote { candidate: other, .. }

@@ -1,27 +1,24 @@
-//! How an entry looks in the logs: its term, and its command beside or below it.
+//! The cell of a log entry: its term, and its command beside or below it.
 
 use crate::raft::{Entry, Index, Payload, Term};
 use crate::text;
 use crate::ui::kit::shape::Shape;
 use crate::ui::kit::views::{EntryState, LogView, term_colour};
 
-/// The room between two entries.
 pub const GAP: i32 = 4;
 
 /// The usual width of a letter of a command, in CSS pixels.
 pub const LETTER: f64 = 7.3;
 
-/// The room around a term or a command.
-const AROUND: f64 = 8.0;
+/// The padding of a term or a command.
+const PADDING: f64 = 8.0;
 
-/// How large an entry is drawn, in CSS pixels.
+/// The size of a cell, in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Cell {
-    /// The width of its column.
     pub column: f64,
-    /// The height that it may take.
     pub height: i32,
-    /// The width of a letter: browsers can be told to make all letters larger.
+    /// The width of a letter: it depends on the browser's minimum font size.
     pub letter: f64,
 }
 
@@ -35,7 +32,7 @@ impl Cell {
     /// The width of the column that such a cell needs for a command of so many letters in this term.
     #[must_use]
     pub fn column_for(&self, letters: usize, term: Term) -> f64 {
-        let command = letters as f64 * self.letter + AROUND;
+        let command = letters as f64 * self.letter + PADDING;
         let term = self.term_width(term);
         let inside = if self.is_high() { command.max(term) } else { term + command };
         (inside + f64::from(GAP)).ceil()
@@ -43,7 +40,7 @@ impl Cell {
 
     /// Digits in bold are a little wider than letters of commands.
     fn term_width(&self, term: Term) -> f64 {
-        term.0.to_string().len() as f64 * self.letter * 1.15 + AROUND
+        term.0.to_string().len() as f64 * self.letter * 1.15 + PADDING
     }
 
     /// How many letters of a command fit beside or below this term.
@@ -51,7 +48,7 @@ impl Cell {
         let taken = if self.is_high() { 0.0 } else { self.term_width(term) };
         // With only one letter there, its surroundings are tight.
         let left = self.column - f64::from(GAP) - taken;
-        ((left - AROUND / 2.0) / self.letter) as usize
+        ((left - PADDING / 2.0) / self.letter) as usize
     }
 }
 
@@ -61,7 +58,7 @@ pub fn letters(payload: &Payload) -> usize {
     text::letters(&text::command_in_short(payload, usize::MAX))
 }
 
-/// Its class: how safe it is, and whether the leader has another one there.
+/// An entry's classes: how durable it is, and whether it conflicts with the leader's log.
 #[must_use]
 pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     let state = match view.state(index) {
@@ -73,36 +70,31 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     format!("entry {state} term-{}{conflicts}", term_colour(entry.term))
 }
 
-/// What is drawn of it. Without room for a command there is only the term.
+/// The shapes of an entry. Without room for the command, only the term is drawn.
 #[must_use]
 pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
     let (width, height) = (cell.column as i32 - GAP, cell.height - 2);
     let mut shapes = vec![Shape::Cell { width: width - 1, height }];
     let term = entry.term.to_string();
     let command = text::command_in_short(&entry.payload, cell.letters(entry.term));
-    let line = |from: i32, to: i32| (from + to) / 2 + 5;
+    let baseline = |from: i32, to: i32| (from + to) / 2 + 5;
     if command.is_empty() {
-        shapes.push(Shape::words("entry-term", width / 2, line(0, height), term));
+        shapes.push(Shape::words("entry-term", width / 2, baseline(0, height), term));
     } else if cell.is_high() {
-        let half = height / 2;
-        let right = width - 1;
+        let (half, right) = (height / 2, width - 1);
+        let path = format!("M.5 {half}V4.5A4 4 0 0 1 4.5.5H{}A4 4 0 0 1 {right}.5 4.5V{half}Z", right - 4);
         shapes.extend([
-            Shape::path(
-                "entry-head",
-                format!("M.5 {half}V4.5A4 4 0 0 1 4.5.5H{}A4 4 0 0 1 {right}.5 4.5V{half}Z", right - 4),
-            ),
-            Shape::words("entry-term", width / 2, line(0, half), term),
-            Shape::words("entry-command", width / 2, line(half, height), command),
+            Shape::path("entry-head", path),
+            Shape::words("entry-term", width / 2, baseline(0, half), term),
+            Shape::words("entry-command", width / 2, baseline(half, height), command),
         ]);
     } else {
         let head = cell.term_width(entry.term) as i32;
+        let path = format!("M{head} .5V{height}.5H4.5A4 4 0 0 1 .5 {}V4.5A4 4 0 0 1 4.5.5Z", height - 4);
         shapes.extend([
-            Shape::path(
-                "entry-head",
-                format!("M{head} .5V{height}.5H4.5A4 4 0 0 1 .5 {}V4.5A4 4 0 0 1 4.5.5Z", height - 4),
-            ),
-            Shape::words("entry-term", head / 2, line(0, height), term),
-            Shape::words("entry-command", (head + width) / 2, line(0, height), command),
+            Shape::path("entry-head", path),
+            Shape::words("entry-term", head / 2, baseline(0, height), term),
+            Shape::words("entry-command", (head + width) / 2, baseline(0, height), command),
         ]);
     }
     if conflicts {

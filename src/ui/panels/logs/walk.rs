@@ -2,39 +2,28 @@
 
 use crate::raft::{Index, ServerId};
 
-/// The entry to which a key leads, as a browser names the key, in logs that end there; `None` for other keys, and where
-/// there is no entry at all. Who looks at none begins with the newest of the first server that has any.
+/// The entry to which a key (`KeyboardEvent.key`) leads from `at`, in logs with the last indexes `ends`. Without `at`:
+/// the newest entry of the first log that has one. `None` for other keys, and if all logs are empty.
 #[must_use]
 pub fn beside(
     ends: &[(ServerId, Index)],
     at: Option<(ServerId, Index)>,
     key: &str,
 ) -> Option<(ServerId, Index)> {
-    let (along, across) = match key {
-        "ArrowLeft" => (Some(false), None),
-        "ArrowRight" => (Some(true), None),
-        "ArrowUp" => (None, Some(false)),
-        "ArrowDown" => (None, Some(true)),
-        "Home" | "End" => (None, None),
+    let (down, right) = match key {
+        "ArrowLeft" => (0, -1),
+        "ArrowRight" => (0, 1),
+        "ArrowUp" => (-1, 0),
+        "ArrowDown" => (1, 0),
+        "Home" => (0, i64::MIN),
+        "End" => (0, i64::MAX),
         _ => return None,
     };
     let rows: Vec<(ServerId, Index)> = ends.iter().filter(|(_, last)| *last > Index::ZERO).copied().collect();
     let here = at.and_then(|at| rows.iter().position(|(server, _)| *server == at.0).map(|row| (row, at.1)));
     let Some((row, index)) = here else { return rows.first().copied() };
-    let row = match across {
-        Some(true) => (row + 1).min(rows.len() - 1),
-        Some(false) => row.saturating_sub(1),
-        None => row,
-    };
-    let (server, last) = rows[row];
-    let index = match (along, key) {
-        (Some(true), _) => index.0 + 1,
-        (Some(false), _) => index.0 - 1,
-        (None, "Home") => 1,
-        (None, "End") => last.0,
-        (None, _) => index.0,
-    };
-    Some((server, Index(index.clamp(1, last.0))))
+    let (server, last) = rows[row.saturating_add_signed(down).min(rows.len() - 1)];
+    Some((server, Index(index.0.saturating_add_signed(right).clamp(1, last.0))))
 }
 
 #[cfg(test)]

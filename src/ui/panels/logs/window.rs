@@ -1,4 +1,4 @@
-//! Which part of the logs is in sight: a few dozen columns, however long the logs are.
+//! Virtual scrolling of the logs: only a few dozen columns are rendered, however long the logs are.
 
 use crate::raft::Index;
 use crate::ui::kit::rows::Rows;
@@ -6,137 +6,132 @@ use crate::ui::kit::rows::Rows;
 /// The usual width of an entry's column in CSS pixels.
 pub const COLUMN: f64 = 72.0;
 
-/// The least width, which has room for the term alone.
-const LEAST: f64 = 22.0;
+/// The minimum width, which fits only the term.
+const MIN_COLUMN: f64 = 22.0;
 
-/// How wide columns are for logs up to this index: `wide` shows all of every command, `close` as much of it as is needed to
-/// tell entries apart. Where commands are `letters`, as in the figures of the paper, all are in sight if their terms fit.
+/// The column width for logs up to `last_index`: `wide` fits whole commands, `close` enough to tell them apart. If
+/// commands are single `letters`, as in the paper's figures, columns shrink to show all entries.
 #[must_use]
 pub fn column(view: f64, last_index: u64, (wide, close): (f64, f64), letters: bool) -> f64 {
     let share = (view / (last_index as f64 + NEXT)).floor();
     let roomy = [wide.max(COLUMN), close.max(COLUMN)].into_iter().find(|width| share >= *width);
-    roomy.unwrap_or(if letters && share >= LEAST { share } else { close })
+    roomy.unwrap_or(if letters && share >= MIN_COLUMN { share } else { close })
 }
 
 /// Empty columns after the last entry: nextIndex points to the first of them.
 const SPARE: u64 = 1;
 
-/// So much of that column has to be in sight: nextIndex stands in its middle.
+/// The visible share of that column: nextIndex is drawn in its middle.
 const NEXT: f64 = 0.58;
 
-/// The farthest that a scroll bar leads: browsers stop counting at some 17 million pixels.
-const FARTHEST: f64 = 8_000_000.0;
+/// The largest scroll position: browsers limit it to about 17 million pixels.
+const MAX_SCROLL: f64 = 8_000_000.0;
 
-/// The columns in sight.
+/// The visible columns.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Window {
-    /// The index of the first column in sight, from 1.
+    /// The index of the first visible column, from 1.
     pub first: u64,
-    /// How many columns are at least partly in sight.
+    /// How many columns are at least partly visible.
     pub columns: u64,
     /// How far the first column is cut off at the left, in pixels.
     pub cut: f64,
-    /// How wide they are.
     pub column: f64,
 }
 
 impl Window {
-    /// Whether a column is in sight, at least in part.
+    /// Whether a column is visible, at least in part.
     #[must_use]
     pub fn shows(&self, index: Index) -> bool {
         (self.first..self.first + self.columns).contains(&index.0)
     }
 
-    /// Whether it has no column in common with another.
+    /// Whether it shares no column with `other`.
     fn is_apart_from(&self, other: &Window) -> bool {
         self.first >= other.first + other.columns || other.first >= self.first + self.columns
     }
 }
 
-/// The numbers of the elements that columns are drawn with. A column keeps its element while it is in sight; after a
-/// jump to where nothing is that was in sight before, the elements are used again: to make new ones costs far more.
+/// The yew keys of the columns. A column keeps its key while it is visible. After a jump to entirely different columns
+/// the keys are reused, since new DOM elements cost far more.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Elements {
     window: Window,
-    /// The index whose element has the number 0, modulo 2⁶⁴.
+    /// The index whose key is 0, modulo 2⁶⁴.
     origin: u64,
-    /// Whether they are used again for what has just come in sight.
-    pub again: bool,
+    /// Whether the last change of the window was a jump that reused the keys.
+    pub reused: bool,
 }
 
 impl Elements {
-    /// Something else is in sight, or the same.
     pub fn show(&mut self, window: Window) {
-        self.again = window.is_apart_from(&self.window);
-        if self.again {
+        self.reused = window.is_apart_from(&self.window);
+        if self.reused {
             self.origin = self.origin.wrapping_add(window.first).wrapping_sub(self.window.first);
         }
         self.window = window;
     }
 
-    /// The number of the element of a column.
     #[must_use]
-    pub fn number(&self, index: u64) -> u64 {
+    pub fn key(&self, index: u64) -> u64 {
         index.wrapping_sub(self.origin)
     }
 }
 
-/// How far the logs can be scrolled.
+/// The scroll range of the logs.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Extent {
-    /// The width in sight, in pixels.
+    /// The viewport's width, in pixels.
     pub view: f64,
     /// The last index of the longest log.
     pub last_index: u64,
-    /// How wide its columns are.
     pub column: f64,
 }
 
 impl Extent {
-    /// All columns: at least as many as are in sight.
+    /// All columns: at least as many as are visible.
     fn columns(&self) -> Rows {
-        let seen = (self.view / self.column).ceil() as u64;
-        Rows::alike((self.last_index + SPARE).max(seen) as usize, self.column)
+        let visible = (self.view / self.column).ceil() as u64;
+        Rows::alike((self.last_index + SPARE).max(visible) as usize, self.column)
     }
 
-    /// How far the columns move from the first to the newest, in pixels: by whole columns, so that the first in sight is
-    /// not cut off.
-    fn most(&self) -> f64 {
+    /// How far the columns can move, in pixels: a whole number of columns, so that the first is not cut off.
+    fn travel(&self) -> f64 {
         let entries = (self.view / self.column - NEXT).floor().max(1.0);
         (self.last_index as f64 - entries).max(0.0) * self.column
     }
 
-    /// The scroll position at which the newest entry is in sight.
+    /// The scroll position at which the newest entry is visible.
     #[must_use]
     pub fn end(&self) -> f64 {
-        self.most().min(FARTHEST)
+        self.travel().min(MAX_SCROLL)
     }
 
-    /// How far the columns move for each pixel of the scroll bar.
-    fn pace(&self) -> f64 {
-        (self.most() / FARTHEST).max(1.0)
+    /// How far the columns move for each pixel of the scrollbar.
+    fn scroll_ratio(&self) -> f64 {
+        (self.travel() / MAX_SCROLL).max(1.0)
     }
 
-    /// What is in sight at a scroll position.
+    /// The visible columns at a scroll position.
     #[must_use]
     pub fn window(&self, scrolled: f64) -> Window {
-        let left = scrolled.min(self.end()) * self.pace();
+        let left = scrolled.min(self.end()) * self.scroll_ratio();
         let columns = self.columns();
-        let seen = columns.between(left, left + self.view);
+        let visible = columns.between(left, left + self.view);
         Window {
-            first: seen.start as u64 + 1,
-            columns: seen.len() as u64,
-            cut: left - columns.top(seen.start),
+            first: visible.start as u64 + 1,
+            columns: visible.len() as u64,
+            cut: left - columns.top(visible.start),
             column: self.column,
         }
     }
 
-    /// Where to scroll so that `index` is in sight; `None` if it is.
+    /// Where to scroll so that `index` is visible; `None` if it is.
     #[must_use]
     pub fn towards(&self, index: u64, scrolled: f64) -> Option<f64> {
-        let left = scrolled.min(self.end()) * self.pace();
+        let left = scrolled.min(self.end()) * self.scroll_ratio();
         let there = self.columns().towards(index as usize - 1, left, self.view)?;
-        Some((there / self.pace()).min(self.end()))
+        Some((there / self.scroll_ratio()).min(self.end()))
     }
 }
 
@@ -193,22 +188,21 @@ mod tests {
         let at = |first| Window { first, columns: 10, cut: 0.0, column: COLUMN };
         let mut elements = Elements::default();
         elements.show(at(1));
-        let before = elements.number(5);
+        let before = elements.key(5);
         for first in [3, 10, 2] {
             elements.show(at(first));
-            assert!(!elements.again);
-            assert_eq!(elements.number(5), before);
+            assert!(!elements.reused);
+            assert_eq!(elements.key(5), before);
         }
         for first in [90_000, 12, 22, 1] {
-            let numbers: Vec<u64> =
-                (0..10).map(|column| elements.number(elements.window.first + column)).collect();
+            let keys: Vec<u64> = (0..10).map(|column| elements.key(elements.window.first + column)).collect();
             elements.show(at(first));
-            assert!(elements.again, "{first}");
-            let again: Vec<u64> = (first..first + 10).map(|index| elements.number(index)).collect();
-            assert_eq!(again, numbers, "{first}");
+            assert!(elements.reused, "{first}");
+            let reused: Vec<u64> = (first..first + 10).map(|index| elements.key(index)).collect();
+            assert_eq!(reused, keys, "{first}");
         }
         elements.show(at(1));
-        assert!(!elements.again);
+        assert!(!elements.reused);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! A decision, laid open.
+//! The "Why" card: the rule and the numbers behind a server's decision.
 
 use crate::raft::ServerId;
 use crate::text::events as text;
@@ -11,40 +11,37 @@ use crate::ui::kit::why::Card;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// An arrow to the left.
-const BEFORE: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
-/// An arrow to the right.
-const NEXT: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
+const LEFT_ICON: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
+const RIGHT_ICON: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
 
 #[derive(PartialEq)]
-pub struct CardPart {
-    /// What is laid open; `None` before anything was decided.
+pub struct WhyCard {
+    /// `None` before the first decision.
     pub card: Option<Rc<Card>>,
-    /// Whether it is.
     pub open: bool,
-    /// Whose decisions are gone through.
-    pub about: Option<ServerId>,
-    /// Whether it is told to those who do not see it.
-    pub spoken: bool,
+    /// The server whose decisions the buttons step through; `None` for all.
+    pub decider: Option<ServerId>,
+    /// Whether screen readers announce the outcome.
+    pub announce: bool,
     pub on: Callback<Msg>,
 }
 
-impl Part for CardPart {
+impl Part for WhyCard {
     fn view(&self) -> Html {
-        let CardPart { card, open, about, spoken, on } = self;
+        let WhyCard { card, open, decider, announce, on } = self;
         let go = |onward: bool| EventsMsg::Decision { onward }.into();
         html! {
             <section class="why" aria-label={text::WHY}>
                 <header>
                     <h2><button type="button" class="quiet" aria-expanded={open.to_string()}
                         onclick={tell(on, EventsMsg::Why.into())}>{ text::WHY }</button></h2>
-                    <span class="why-about">{ text::decisions_of(*about) }</span>
-                    { picture_button("quiet bare", text::DECISION_BEFORE, BEFORE, None, on, go(false)) }
-                    { picture_button("quiet bare", text::NEXT_DECISION, NEXT, None, on, go(true)) }
+                    <span class="why-about">{ text::decisions_of(*decider) }</span>
+                    { picture_button("quiet bare", text::DECISION_BEFORE, LEFT_ICON, None, on, go(false)) }
+                    { picture_button("quiet bare", text::NEXT_DECISION, RIGHT_ICON, None, on, go(true)) }
                 </header>
                 if *open {
                     { match card {
-                        Some(card) => inside(card, *spoken),
+                        Some(card) => body(card, *announce),
                         None => html! { <p class="hint">{ text::NO_DECISION }</p> },
                     } }
                 }
@@ -53,11 +50,11 @@ impl Part for CardPart {
     }
 }
 
-fn inside(card: &Card, spoken: bool) -> Html {
+fn body(card: &Card, announce: bool) -> Html {
     html! {
         <div class="why-card" tabindex="0" role="group" aria-label={text::WHY}>
             { reason(card) }
-            <p class="why-outcome" aria-live={if spoken { "polite" } else { "off" }}>{ &card.outcome }</p>
+            <p class="why-outcome" aria-live={if announce { "polite" } else { "off" }}>{ &card.outcome }</p>
         </div>
     }
 }

@@ -16,12 +16,12 @@ impl Run {
     fn new() -> Run {
         let mut history = History::new(&World::new(setup()).expect("a world"));
         let mut all: Vec<(Kind, u64)> = Vec::new();
-        let mut heard = 0;
+        let mut last_number = 0;
         let world = troubled(80, |world| {
             history.note(world);
-            let fresh: Vec<&Happening> = world.since(heard).collect();
+            let fresh: Vec<&Happening> = world.since(last_number).collect();
             all.extend(sorted(&fresh).map(|(kind, happening)| (kind, happening.number)));
-            heard = world.happened();
+            last_number = world.happened();
         });
         history.set_head(&world);
         let mut journal = Journal::default();
@@ -29,7 +29,7 @@ impl Run {
         Run { world, history, journal, all }
     }
 
-    /// Looks at more at an end; `false` if there is no more.
+    /// Grows the window at an end, with replay if needed; `false` if the run ends there.
     fn grow(&mut self, window: &mut Window, side: Side, steps: u64) -> bool {
         let more = window.has_more(side, &self.journal);
         while more && !window.grow(side, &self.journal) {
@@ -57,7 +57,7 @@ fn all_of_the_run_can_be_read_backwards_from_its_end() {
     let mut window = Window::at(&run.journal, run.journal.last(), Filter::default());
     let mut read: Vec<u64> = numbers(&window);
     while run.grow(&mut window, Side::Older, 500) {
-        assert!(window.lines().len() <= Window::MOST);
+        assert!(window.lines().len() <= Window::MAX_LINES);
         read.extend(numbers(&window));
     }
     read.sort_unstable();
@@ -78,7 +78,7 @@ fn and_forwards_again() {
     }
     assert_eq!(window.to().number, run.journal.last());
     assert!(window.from().number > 1, "what is too much is forgotten at the other end");
-    assert_eq!(window.lines().len(), Window::MOST);
+    assert_eq!(window.lines().len(), Window::MAX_LINES);
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn decisions_are_a_servers_own() {
     while window.lines().len() < 50 && run.grow(&mut window, Side::Older, 2_000) {}
     assert!(window.lines().len() > 20);
     let own = |line: &Rc<EventLine>| {
-        let Occurrence::Happened(what) = &line.told else { return false };
+        let Occurrence::Happened(what) = &line.occurrence else { return false };
         matches!(what, HappeningKind::Decided { server: own, .. } | HappeningKind::VoteRefused { candidate: own, .. } if *own == server)
     };
     assert!(window.lines().iter().all(own));

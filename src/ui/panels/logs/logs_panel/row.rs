@@ -1,6 +1,6 @@
-//! A server's row of the logs: the entries in sight, and the marks below them.
+//! A server's row in the logs: the visible entries, and marks for commitIndex, lastApplied, matchIndex, nextIndex.
 
-use super::entries;
+use super::input;
 use crate::raft::Index;
 use crate::text;
 use crate::ui::kit::elements::log_marks;
@@ -13,57 +13,50 @@ use crate::ui::panels::logs::cell::{self, Cell, GAP};
 use crate::ui::panels::logs::window::{Elements, Window};
 use yew::{Html, html};
 
-/// A row. However long the log is, only what is in sight is looked at.
 #[derive(PartialEq)]
 pub struct LogRow {
     pub view: LogView,
-    /// Which part of it.
     pub window: Window,
-    /// How wide a letter of a command is, in pixels.
-    pub letter: f64,
-    /// What it is drawn with.
     pub elements: Elements,
-    /// The width in sight, in pixels.
+    /// The width of a command's letter. This and the row's size are in pixels.
+    pub letter: f64,
     pub width: i32,
-    /// The row's height, in pixels.
     pub height: i32,
-    /// The entry that is looked at, as far as it is about this row.
-    pub looked: Option<InspectedEntry>,
-    /// What the server is called.
+    pub inspected: Option<InspectedEntry>,
     pub names: Names,
 }
 
-/// The entry that is looked at, in a row.
+/// The hovered or selected entry, as one row shows it.
 #[derive(Clone, Copy, PartialEq)]
 pub struct InspectedEntry {
     pub index: Index,
-    /// What this server has there.
+    /// What this server has at the index.
     pub holds: Holds,
-    /// Whether it is this server's that is looked at.
+    /// Whether the entry is in this row.
     pub here: bool,
 }
 
 /// The room below the entries: for marks, and between two rows.
 pub const STRIP: i32 = 8;
 
-/// How high above the row's end marks stand: they belong to the entries above them.
+/// The marks' distance from the row's lower edge.
 const MARKS: i32 = 6;
 
 impl Part for LogRow {
     fn view(&self) -> Html {
-        let LogRow { view, window, elements, width, height, looked, names, letter } = self;
+        let LogRow { view, window, elements, width, height, inspected, names, letter } = self;
         let last = view.last().index;
         let newest = view.log.get(last).map_or(String::new(), |entry| text::command(&entry.payload));
         let summary = names.say(text::log_summary(view.id, last, view.commit_index, &newest));
         let columns = window.first..window.first + window.columns;
-        let class = if elements.again { "log-row jumped" } else { "log-row" };
+        let class = if elements.reused { "log-row jumped" } else { "log-row" };
         let cell = Cell { column: window.column, height: height - STRIP, letter: *letter };
-        let entry = |index| entry(elements.number(index), view, Index(index), window, cell, *looked);
+        let entry = |index| self.entry(Index(index), cell);
         html! {
             <svg {class} data-log={view.id.to_string()} width={width.to_string()} height={height.to_string()} role="group" aria-label={summary}>
                 <path class="row-end" d={format!("M0 {}.5H{width}", height - 2)} />
                 { for columns.filter_map(entry) }
-                { looked.map(|looked| nothing_there(&looked, window, *height)).unwrap_or_default() }
+                { inspected.map(|inspected| empty_cell(&inspected, window, *height)).unwrap_or_default() }
                 { commit_mark(view, window, *height) }
                 { follower_marks(view, window, *height) }
             </svg>
@@ -76,33 +69,30 @@ fn left(window: &Window, index: u64) -> i32 {
     ((index as f64 - window.first as f64) * window.column - window.cut) as i32
 }
 
-fn entry(
-    key: u64,
-    view: &LogView,
-    index: Index,
-    window: &Window,
-    cell: Cell,
-    looked: Option<InspectedEntry>,
-) -> Option<Html> {
-    let entry = view.log.get(index)?;
-    let x = left(window, index.0);
-    let words = match view.state(index) {
-        EntryState::Committed => text::COMMITTED,
-        EntryState::OnDisk => text::ON_DISK,
-        EntryState::InMemory => text::IN_MEMORY,
-        EntryState::InLog => text::IN_LOG,
-    };
-    let looked = looked.filter(|looked| looked.index == index);
-    let here = looked.is_some_and(|looked| looked.here);
-    let looked = looked.map_or("", |looked| looked.class());
-    let class = format!("{}{looked}", cell::class(view, index, entry));
-    Some(html! {
-        <g {key} {class} id={entries::element_id(view.id, index)} role="option"
-            aria-selected={if here { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} 1)")}>
-            { shapes(&cell::shapes(entry, view.conflicts(index), cell)) }
-            <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), words) }</title>
-        </g>
-    })
+impl LogRow {
+    fn entry(&self, index: Index, cell: Cell) -> Option<Html> {
+        let LogRow { view, window, elements, inspected, .. } = self;
+        let key = elements.key(index.0);
+        let entry = view.log.get(index)?;
+        let x = left(window, index.0);
+        let state = match view.state(index) {
+            EntryState::Committed => text::COMMITTED,
+            EntryState::OnDisk => text::ON_DISK,
+            EntryState::InMemory => text::IN_MEMORY,
+            EntryState::InLog => text::IN_LOG,
+        };
+        let inspected = inspected.filter(|inspected| inspected.index == index);
+        let here = inspected.is_some_and(|inspected| inspected.here);
+        let inspected = inspected.map_or("", |inspected| inspected.class());
+        let class = format!("{}{inspected}", cell::class(view, index, entry));
+        Some(html! {
+            <g {key} {class} id={input::element_id(view.id, index)} role="option"
+                aria-selected={if here { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} 1)")}>
+                { shapes(&cell::shapes(entry, view.conflicts(index), cell)) }
+                <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) }</title>
+            </g>
+        })
+    }
 }
 
 impl InspectedEntry {
@@ -116,12 +106,12 @@ impl InspectedEntry {
     }
 }
 
-/// Where a server has nothing at the index that is looked at.
-fn nothing_there(looked: &InspectedEntry, window: &Window, height: i32) -> Html {
-    if !window.shows(looked.index) || looked.holds != Holds::Nothing {
+/// The outline of an empty cell at the inspected index.
+fn empty_cell(inspected: &InspectedEntry, window: &Window, height: i32) -> Html {
+    if !window.shows(inspected.index) || inspected.holds != Holds::Nothing {
         return Html::default();
     }
-    let (x, width) = (left(window, looked.index.0), window.column as i32 - GAP);
+    let (x, width) = (left(window, inspected.index.0), window.column as i32 - GAP);
     html! {
         <rect class="nothing-there" x={(x + 1).to_string()} y="1.5" width={(width - 2).to_string()}
             height={(height - STRIP - 2).to_string()} rx="4" />
@@ -162,7 +152,7 @@ fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
         window.shows(index).then(|| {
             html! {
                 <g transform={format!("translate({x} {})", height - MARKS)}>
-                    // What the pointer finds is larger than what is seen.
+                    // A larger hit area for the tooltip.
                     <path class="hit" d="M-12-5H12V5H-12Z" />
                     <path {class} {d} />
                     { mark.title(index) }

@@ -1,59 +1,40 @@
-//! The filter bar of the event list: words, a server, kinds, and in which order.
+//! The filter bar of the event list: search field, server, kinds, sort order.
 
+use super::Events;
 use crate::raft::ServerId;
-use crate::sim::World;
 use crate::text::events as text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::picture_button;
 use crate::ui::kit::elements::message::panels::EventsMsg;
 use crate::ui::kit::elements::part::{tell, tell_if};
-use crate::ui::panels::events::{Filter, Kind};
+use crate::ui::panels::events::Kind;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Event, Html, InputEvent, TargetCast as _, html};
 
-/// An arrow down: time runs upwards.
-const DOWN: &str = "M9.1 3h1.8v10.4l3.6-3.6 1.3 1.3L10 17l-5.8-5.9 1.3-1.3 3.6 3.6z";
-const UP: &str = "M9.1 17h1.8V6.6l3.6 3.6 1.3-1.3L10 3 4.2 8.9l1.3 1.3 3.6-3.6z";
-/// A ring around a point.
-const HERE: &str = "M10 2.5a7.5 7.5 0 1 1 0 15 7.5 7.5 0 0 1 0-15zm0 1.8a5.7 5.7 0 1 0 0 11.4 5.7 5.7 0 0 0 0-11.4zM10 7.5a2.5 2.5 0 1 1 0 5 2.5 2.5 0 0 1 0-5z";
+const DOWN_ICON: &str = "M9.1 3h1.8v10.4l3.6-3.6 1.3 1.3L10 17l-5.8-5.9 1.3-1.3 3.6 3.6z";
+const UP_ICON: &str = "M9.1 17h1.8V6.6l3.6 3.6 1.3-1.3L10 3 4.2 8.9l1.3 1.3 3.6-3.6z";
+const TARGET_ICON: &str = "M10 2.5a7.5 7.5 0 1 1 0 15 7.5 7.5 0 0 1 0-15zm0 1.8a5.7 5.7 0 1 0 0 11.4 5.7 5.7 0 0 0 0-11.4zM10 7.5a2.5 2.5 0 1 1 0 5 2.5 2.5 0 0 1 0-5z";
 
-/// What the bar shows.
-#[derive(Clone, PartialEq)]
-pub struct Bar {
-    filter: Filter,
-    servers: u8,
-    /// Whether the kinds can be chosen.
-    kinds_open: bool,
-    /// In which order the list is.
-    newest_first: bool,
-}
-
-impl Bar {
-    /// The bar of a filter.
-    pub fn new(world: &World, filter: &Filter, kinds_open: bool, newest_first: bool) -> Bar {
-        let servers = world.setup().servers;
-        Bar { filter: filter.clone(), servers, kinds_open, newest_first }
-    }
-}
-
-pub fn view(bar: &Bar, on: &Callback<Msg>) -> Html {
-    let Bar { filter, kinds_open, newest_first, .. } = bar;
-    let listed = Kind::ALL.into_iter().filter(|kind| filter.kinds.has(*kind)).count();
-    let (order, turn) = if *newest_first { (DOWN, text::OLDEST_FIRST) } else { (UP, text::NEWEST_FIRST) };
+pub fn view(events: &Events, on: &Callback<Msg>) -> Html {
+    let Events { kinds_open, newest_first, servers, .. } = events;
+    let filter = events.list.filter();
+    let listed = filter.kinds.count();
+    let (order, turn) =
+        if *newest_first { (DOWN_ICON, text::OLDEST_FIRST) } else { (UP_ICON, text::NEWEST_FIRST) };
     html! {
         <div class="events-bar" role="search">
             <input type="search" aria-label={text::SEARCH} placeholder={text::SEARCH_HINT} value={filter.words.clone()}
-                oninput={typed(on)} autocomplete="off" spellcheck="false" />
-            <select aria-label={text::SERVER} title={text::SERVER} onchange={chosen(on)}>
+                oninput={on_search(on)} autocomplete="off" spellcheck="false" />
+            <select aria-label={text::SERVER} title={text::SERVER} onchange={on_server(on)}>
                 <option value="" selected={filter.server.is_none()}>{ text::ALL_SERVERS }</option>
-                { for (1..=bar.servers).filter_map(ServerId::new).map(|server| html! {
+                { for (1..=*servers).filter_map(ServerId::new).map(|server| html! {
                     <option value={server.number().to_string()} selected={filter.server == Some(server)}>{ server.to_string() }</option>
                 }) }
             </select>
             <button type="button" class="quiet" aria-expanded={kinds_open.to_string()} aria-label={text::kinds_listed(listed)} title={text::KINDS}
                 onclick={tell(on, EventsMsg::Kinds.into())}>{ text::kinds_in_short(listed) }</button>
             { picture_button("quiet bare", turn, order, None, on, EventsMsg::TurnRound.into()) }
-            { picture_button("quiet bare", text::TO_PRESENT, HERE, None, on, EventsMsg::Present.into()) }
+            { picture_button("quiet bare", text::TO_PRESENT, TARGET_ICON, None, on, EventsMsg::Present.into()) }
             if *kinds_open {
                 <div class="events-kinds" role="group" aria-label={text::KINDS}>
                     { for Kind::ALL.into_iter().map(|kind| html! {
@@ -80,13 +61,13 @@ pub fn class(kind: Kind) -> &'static str {
     }
 }
 
-fn typed(on: &Callback<Msg>) -> Callback<InputEvent> {
+fn on_search(on: &Callback<Msg>) -> Callback<InputEvent> {
     tell_if(on, |event: InputEvent| {
         Some(EventsMsg::Words(event.target_dyn_into::<HtmlInputElement>()?.value()))
     })
 }
 
-fn chosen(on: &Callback<Msg>) -> Callback<Event> {
+fn on_server(on: &Callback<Msg>) -> Callback<Event> {
     tell_if(on, |event: Event| {
         let server = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok();
         Some(EventsMsg::Server(server.and_then(ServerId::new)))
