@@ -1,42 +1,42 @@
-//! The moving picture: what is between two moments of a run as one animated SVG, for pages where no script runs.
+//! The moving picture: a part of a run as one animated SVG, for pages without scripts.
 //!
 //! | to read | look into |
 //! |---|---|
-//! | which part of a run, and how fast | `cut.rs` |
-//! | what is seen in each frame | `film.rs` |
-//! | where it stands, and the file | `sheet.rs` |
-//! | how it becomes animations | `motion.rs` |
+//! | the time range and speed | `clip.rs` |
+//! | the view models of each frame | `recording.rs` |
+//! | the layout, and the SVG file | `svg.rs` |
+//! | CSS keyframes | `animation.rs` |
 //!
 //! The shapes and words are those of the page. Colours and rules in `picture.css` are copies, which a test compares.
 
-mod cut;
-mod film;
-mod motion;
-mod sheet;
+mod animation;
+mod clip;
+mod recording;
+mod svg;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
-pub use cut::{Cut, LONGEST, Refusal};
+pub use clip::{Cut, LONGEST, Refusal};
 
 use crate::sim::{Record, World};
-use film::Film;
+use recording::Recording;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Picture {
-    /// The file: an SVG that needs nothing else.
+    /// A standalone SVG file.
     pub svg: String,
-    /// What it is called by those who do not see it.
+    /// The title, for screen readers.
     pub title: String,
-    /// How long it plays until it begins again, in milliseconds.
+    /// The length of one loop, in milliseconds.
     pub millis: u64,
 }
 
-/// Draws a part of a run. The world is one of the record's from before that part, such as the one that it begins with.
+/// Draws a part of a run. `world` is any world of the record from before that part, such as its first.
 ///
 /// # Errors
 /// [`Refusal`].
 pub fn picture(world: World, record: &Record, cut: &Cut) -> Result<Picture, Refusal> {
-    let film = Film::new(world, record, cut)?;
-    Ok(sheet::draw(&film, cut))
+    let recording = Recording::new(world, record, cut)?;
+    Ok(svg::draw(&recording, cut))
 }

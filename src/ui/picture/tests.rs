@@ -1,4 +1,4 @@
-use super::motion::bends;
+use super::animation::bends;
 use super::*;
 use crate::embed::Speed;
 use crate::script::{self, Script};
@@ -55,32 +55,29 @@ fn what_is_written_into_it_stays_text() {
     assert_eq!(title, Some("</title><script>&"));
 }
 
-/// Where nothing may move, one sentence is seen, and the servers are as it says.
+fn has_class(node: &roxmltree::Node, class: &str) -> bool {
+    node.attribute("class").is_some_and(|all| all.split(' ').any(|one| one == class))
+}
+
+/// With reduced motion one sentence is visible, and the servers agree with it.
 #[test]
 fn without_motion_it_shows_what_its_sentence_says() {
     let svg = drawn("raftglass seed=7\nelect S2\nwait 20ms", 0, 60_000).svg;
     let document = roxmltree::Document::parse(&svg).expect("it is XML");
-    let seen = |node: &roxmltree::Node| {
-        let class = |node: &roxmltree::Node, wanted: &str| {
-            node.attribute("class").is_some_and(|class| class.split(' ').any(|class| class == wanted))
-        };
-        node.ancestors().all(|node| !class(&node, "h") && (!class(&node, "k") || class(&node, "s")))
-    };
+    let inside = |node: &roxmltree::Node, class: &str| node.ancestors().any(|node| has_class(&node, class));
+    let hidden =
+        |node: roxmltree::Node| has_class(&node, "h") || has_class(&node, "k") && !has_class(&node, "s");
     let words = |class: &str| -> Vec<String> {
-        let of_class = |node: &roxmltree::Node| {
-            node.ancestors()
-                .any(|node| node.attribute("class").is_some_and(|all| all.split(' ').any(|one| one == class)))
-        };
-        let texts =
-            document.descendants().filter(|node| node.has_tag_name("text") && seen(node) && of_class(node));
-        texts
+        let texts = document.descendants().filter(|node| node.has_tag_name("text") && inside(node, class));
+        let visible = texts.filter(|node| !node.ancestors().any(hidden));
+        visible
             .map(|node| {
-                node.descendants().filter_map(|node| node.text().filter(|_| node.is_text())).collect()
+                node.descendants().filter(|node| node.is_text()).filter_map(|node| node.text()).collect()
             })
             .collect()
     };
-    let told = words("told").join(" ");
-    assert!(told.starts_with("S2 is leader of term 1"), "{told}");
+    let sentence = words("told").join(" ");
+    assert!(sentence.starts_with("S2 is leader of term 1"), "{sentence}");
     assert!(words("leader").contains(&"S2".to_owned()), "{:?}", words("leader"));
 }
 

@@ -1,23 +1,21 @@
-//! Which part of a run is drawn, and how fast it plays.
+//! The time range and speed of a moving picture.
 
 use crate::embed::Speed;
 use crate::sim::{Micros, ReplayError};
 use crate::text::picture as words;
 
-/// The frames of a second.
-pub const RATE: u64 = 50;
+/// Frames per second.
+pub const FPS: u64 = 50;
 
-/// How long a picture may play, in seconds.
+/// The maximum playing time, in seconds.
 pub const LONGEST: u64 = 30;
 
-/// A part of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cut {
     pub from: Micros,
     pub to: Micros,
-    /// How fast it plays.
     pub speed: Speed,
-    /// What the picture is called; `None` for what it shows.
+    /// `None` for a generated title.
     pub title: Option<String>,
 }
 
@@ -26,9 +24,8 @@ pub struct Cut {
 pub enum Refusal {
     /// It would end before it begins.
     Backwards,
-    /// It would play for so many seconds.
+    /// The playing time in seconds, which is above [`LONGEST`].
     TooLong(u64),
-    /// The record cannot be replayed.
     Replay(ReplayError),
 }
 
@@ -44,7 +41,7 @@ impl Refusal {
 }
 
 impl Cut {
-    /// The moments of its frames.
+    /// The simulated time of each frame.
     ///
     /// # Errors
     /// [`Refusal`] if there are none, or too many.
@@ -54,11 +51,11 @@ impl Cut {
         }
         let speed = u64::from(self.speed.millionths()).max(1);
         let length = self.to.since(self.from).0;
-        // Times a million at most: exact for any run that can be replayed.
-        let frames = length.saturating_mul(RATE).div_ceil(speed);
-        if frames > LONGEST * RATE {
-            return Err(Refusal::TooLong(frames.div_ceil(RATE)));
+        // Saturates only for runs that are too long to replay.
+        let frames = length.saturating_mul(FPS).div_ceil(speed);
+        if frames > LONGEST * FPS {
+            return Err(Refusal::TooLong(frames.div_ceil(FPS)));
         }
-        Ok((0..=frames).map(|frame| self.from.plus(Micros(frame * speed / RATE)).min(self.to)).collect())
+        Ok((0..=frames).map(|frame| self.from.plus(Micros(frame * speed / FPS)).min(self.to)).collect())
     }
 }
