@@ -23,7 +23,7 @@
 //! | what a question is, and how it is marked | `question.rs`, `scene.rs`, `reached.rs`, `misconception.rs` |
 //! | what of it can be seen in the cluster | `watch.rs`, `course.rs` |
 //! | seeds, kinds and levels, and how addresses name them | `name.rs`, `wanted.rs` |
-//! | how a cluster gets into an interesting state | `tale.rs`, on `cluster.rs` |
+//! | how a cluster gets into an interesting state | `scenario.rs`, on `cluster.rs` |
 //! | one kind of question | `elected.rs`, `committed.rs`, `possible.rs`, `message.rs`, `timing.rs`, `stated.rs`; on `story.rs`: `ending.rs`, `broken.rs`, `applied.rs` |
 //! | the run of another Raft, by its trace | `traced.rs` |
 //! | the quiz of the Raft user study | `study.rs` |
@@ -54,6 +54,7 @@ mod name;
 mod possible;
 mod question;
 mod reached;
+mod scenario;
 mod scene;
 mod series;
 mod solve;
@@ -61,7 +62,6 @@ mod stated;
 mod statement;
 mod story;
 mod study;
-mod tale;
 mod timing;
 mod traced;
 mod wanted;

@@ -1,4 +1,4 @@
-//! Which of several ways a question asks about its kind.
+//! The form of a question: which variant of its kind it is, so that versions of an exam can match.
 
 use crate::practice::{AfterStory, Prompt, Question};
 use crate::raft::{Backtracking, Kind};

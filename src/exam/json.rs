@@ -1,4 +1,4 @@
-//! A question for programs, as one object.
+//! Exports a question as a JSON object.
 
 use super::points;
 use crate::practice::{Answers, Committed, Elected, Prompt, Question, Refusals, ServerInScene};

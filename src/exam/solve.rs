@@ -12,7 +12,7 @@ use crate::raft::EntryId;
 use crate::text::practice as practised;
 use crate::text::{Sentence, solving as said};
 use crate::trace::{Json, quoted};
-use answer::{Answer, Right};
+use answer::{Answer, RightAnswer};
 use read::{Task, field};
 
 /// A question with its answer.
@@ -88,9 +88,9 @@ fn one(object: &Json<'_>) -> Result<Solved, String> {
         // Where a list was found and the file has a yes or a number, it is another question that was answered.
         let is_other = match answer.right {
             // “No” is no server.
-            Right::Servers(_) => truth == Some(true),
-            Right::Entries(_) => truth.is_some() || stated.and_then(Json::count).is_some(),
-            Right::Number(_) => truth.is_some(),
+            RightAnswer::Servers(_) => truth == Some(true),
+            RightAnswer::Entries(_) => truth.is_some() || stated.and_then(Json::count).is_some(),
+            RightAnswer::Number(_) => truth.is_some(),
             _ => false,
         };
         if is_other {
@@ -143,18 +143,20 @@ fn chosen(task: &Task<'_>, is: impl Fn(usize) -> bool) -> String {
 }
 
 /// What a student would write.
-fn written(task: &Task<'_>, right: &Right) -> String {
+fn written(task: &Task<'_>, right: &RightAnswer) -> String {
     let listed = |all: Vec<String>| if all.is_empty() { said::NONE.to_string() } else { all.join("; ") };
     match right {
-        Right::Servers(servers) => {
+        RightAnswer::Servers(servers) => {
             listed(servers.iter().map(|server| task.names.of(server).to_owned()).collect())
         }
-        Right::Entries(entries) => listed(entries.iter().map(|entry| practised::entry(*entry)).collect()),
-        Right::Number(number) => number.to_string(),
-        Right::Outcome(outcome) => task.names.tell(&practised::outcome(outcome)),
-        Right::Truth(true) => said::YES.to_string(),
-        Right::Truth(false) => said::NO.to_string(),
-        Right::Each(_) => String::new(),
+        RightAnswer::Entries(entries) => {
+            listed(entries.iter().map(|entry| practised::entry(*entry)).collect())
+        }
+        RightAnswer::Number(number) => number.to_string(),
+        RightAnswer::Outcome(outcome) => task.names.tell(&practised::outcome(outcome)),
+        RightAnswer::Truth(true) => said::YES.to_string(),
+        RightAnswer::Truth(false) => said::NO.to_string(),
+        RightAnswer::Each(_) => String::new(),
     }
 }
 
@@ -170,7 +172,11 @@ fn stated_text(stated: &Json<'_>) -> String {
 }
 
 /// What the file gives as the answer, if it is another one. The error is one that cannot be compared.
-fn stated_otherwise(task: &Task<'_>, right: &Right, stated: &Json<'_>) -> Result<Option<String>, String> {
+fn stated_otherwise(
+    task: &Task<'_>,
+    right: &RightAnswer,
+    stated: &Json<'_>,
+) -> Result<Option<String>, String> {
     let texts: Vec<String> = match stated {
         Json::List(items) => items.iter().map(stated_text).collect(),
         _ => vec![stated_text(stated)],
@@ -183,12 +189,12 @@ fn stated_otherwise(task: &Task<'_>, right: &Right, stated: &Json<'_>) -> Result
     let because = ["because", "since", "因为"].iter().filter_map(|word| text.to_lowercase().find(word)).min();
     let short = because.and_then(|at| text.get(..at)).unwrap_or(&text);
     let agrees = match right {
-        Right::Servers(servers) => task.names.only(short).map(|stated| stated == *servers),
-        Right::Number(number) => words::number(&text).map(|stated| stated == *number),
-        Right::Truth(truth) => words::yes_or_no(&text).map(|stated| stated == *truth),
-        Right::Outcome(outcome) => answer::agrees(&text, outcome, task),
-        Right::Entries(entries) => entries_agree(short, entries),
-        Right::Each(_) => None,
+        RightAnswer::Servers(servers) => task.names.only(short).map(|stated| stated == *servers),
+        RightAnswer::Number(number) => words::number(&text).map(|stated| stated == *number),
+        RightAnswer::Truth(truth) => words::yes_or_no(&text).map(|stated| stated == *truth),
+        RightAnswer::Outcome(outcome) => answer::agrees(&text, outcome, task),
+        RightAnswer::Entries(entries) => entries_agree(short, entries),
+        RightAnswer::Each(_) => None,
     };
     match agrees {
         Some(agrees) => Ok((!agrees).then_some(text)),
@@ -246,9 +252,9 @@ fn remade(object: &Json<'_>) -> Option<Answer> {
         && story(&made) == story(object)
         && options(&made) == options(object);
     let right = match question.right() {
-        practice::Answer::Number(number) => Right::Number(number),
+        practice::Answer::Number(number) => RightAnswer::Number(number),
         practice::Answer::Chosen(_) => {
-            Right::Each(question.options().iter().map(|option| option.right).collect())
+            RightAnswer::Each(question.options().iter().map(|option| option.right).collect())
         }
     };
     is_same.then(|| Answer { right, told: practised::reason(&question) })
@@ -264,7 +270,7 @@ fn as_json(object: &Json<'_>, task: &Task<'_>, marks: &[bool], right: &str, told
         let number = right.parse::<u64>().map_or_else(|_| quoted(right), |number| number.to_string());
         fields.push(format!("\"answer\":{number}"));
     } else {
-        let option = |(option, right): (&read::Offered, &bool)| {
+        let option = |(option, right): (&read::AnswerOption, &bool)| {
             format!("{{\"text\":{},\"right\":{right}}}", quoted(&option.text))
         };
         let options: Vec<String> = task.options.iter().zip(marks).map(option).collect();

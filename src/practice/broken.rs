@@ -5,9 +5,9 @@ use super::misconception::Misconception;
 use super::name::{Kind, Level, Name};
 use super::possible::shuffle;
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{one, step};
 use super::scene::Scene;
 use super::story::{Forgotten, Happens, Story};
-use super::tale::{one, step};
 use crate::raft::{Backtracking, CheckPrevLog, Options, Rules, ServerId, ServerSet, UpToDate};
 use crate::script::{self, Being, Condition, Fact, Line, Script, ServerSelector, Step};
 use crate::sim::{Generator, Invariant, Violation};
@@ -68,11 +68,11 @@ pub(super) const PROPERTIES: [Invariant; 5] = [
     Invariant::StateMachineSafety,
 ];
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
-    if name.kind == Kind::Lost { forgetful(name, chance) } else { changed(name, chance) }
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
+    if name.kind == Kind::Lost { forgetful(name, rng) } else { changed(name, rng) }
 }
 
-fn changed(name: Name, chance: &mut Generator) -> Option<Question> {
+fn changed(name: Name, rng: &mut Generator) -> Option<Question> {
     let changes: &[Change] = match (name.level, name.seed.version()) {
         (Level::Easy, _) => &[Change::VoteForAnyLog, Change::KeepVoteInMemory, Change::StepBackSlowly],
         (Level::Medium, 1) => &[Change::VoteForLongerLog, Change::KeepVoteInMemory, Change::StartWithNoop],
@@ -86,31 +86,31 @@ fn changed(name: Name, chance: &mut Generator) -> Option<Question> {
     let mut story = Story::changed(5, change.options(), change.rules());
     let story = match change {
         Change::CountOldEntries => {
-            figure_8(&mut story, breaks, chance)?;
+            figure_8(&mut story, breaks, rng)?;
             story
         }
         Change::VoteForAnyLog | Change::VoteForLongerLog => {
-            let alone = if change == Change::VoteForAnyLog { 0 } else { 2 + chance.below(2) };
-            outdated(&mut story, alone, breaks, chance)?;
+            let alone = if change == Change::VoteForAnyLog { 0 } else { 2 + rng.below(2) };
+            outdated(&mut story, alone, breaks, rng)?;
             story
         }
         Change::TakeAnyEntries => {
-            mismatched(&mut story, breaks, chance)?;
+            mismatched(&mut story, breaks, rng)?;
             story
         }
-        Change::KeepVoteInMemory => forgets(Forgotten::Vote, breaks, chance)?,
+        Change::KeepVoteInMemory => forgets(Forgotten::Vote, breaks, rng)?,
         Change::StepBackSlowly | Change::StartWithNoop => {
-            troubled(story, None, 6 + usize::from(name.level.number()), chance)?
+            troubled(story, None, 6 + usize::from(name.level.number()), rng)?
         }
     };
-    if breaks != story.tale.cluster.is_suspicious() {
+    if breaks != story.scenario.cluster.is_suspicious() {
         return None;
     }
     question(name, story, |broken| Prompt::Changed(change, broken))
 }
 
 /// A server forgets something in a crash.
-fn forgetful(name: Name, chance: &mut Generator) -> Option<Question> {
+fn forgetful(name: Name, rng: &mut Generator) -> Option<Question> {
     // Each level has all of them, so that it does not tell the answer, and the hard ones mostly the vote.
     let lost: &[Forgotten] = match (name.level, name.seed.version()) {
         (Level::Easy, _) => &[Forgotten::CommitIndex, Forgotten::LastEntry],
@@ -122,10 +122,10 @@ fn forgetful(name: Name, chance: &mut Generator) -> Option<Question> {
     let what = one_of(lost, &mut name.seed.chance("lost", 0))?;
     let breaks = what != Forgotten::CommitIndex && !is_spared(name);
     let story = match what {
-        Forgotten::CommitIndex => troubled(Story::new(3), Some(what), 6, chance)?,
-        Forgotten::LastEntry | Forgotten::Vote => forgets(what, breaks, chance)?,
+        Forgotten::CommitIndex => troubled(Story::new(3), Some(what), 6, rng)?,
+        Forgotten::LastEntry | Forgotten::Vote => forgets(what, breaks, rng)?,
     };
-    if breaks != story.tale.cluster.is_suspicious() {
+    if breaks != story.scenario.cluster.is_suspicious() {
         return None;
     }
     question(name, story, |broken| Prompt::Forgotten(what, broken))
@@ -137,8 +137,8 @@ fn is_spared(name: Name) -> bool {
     name.level != Level::Easy && name.seed.version() > 1 && name.seed.chance("spared", 0).below(3) == 0
 }
 
-fn one_of<T: Copy>(all: &[T], chance: &mut Generator) -> Option<T> {
-    all.get(chance.below(all.len() as u64) as usize).copied()
+fn one_of<T: Copy>(all: &[T], rng: &mut Generator) -> Option<T> {
+    all.get(rng.below(all.len() as u64) as usize).copied()
 }
 
 /// Anything may happen until something is wrong, or for so many steps or a few more: where nothing breaks, the story is as long
@@ -147,28 +147,28 @@ fn troubled(
     mut story: Story,
     forgets: Option<Forgotten>,
     steps: usize,
-    chance: &mut Generator,
+    rng: &mut Generator,
 ) -> Option<Story> {
     const STEPS: usize = 11;
-    let members = story.tale.cluster.members();
-    let enough = steps + chance.below(3) as usize;
+    let members = story.scenario.cluster.members();
+    let enough = steps + rng.below(3) as usize;
     let mut forgot = false;
-    story.elect(one(members, chance)?);
-    while story.events.len() < STEPS && !story.tale.cluster.is_suspicious() {
-        let server = one(members, chance)?;
-        match chance.below(5) {
+    story.elect(one(members, rng)?);
+    while story.events.len() < STEPS && !story.scenario.cluster.is_suspicious() {
+        let server = one(members, rng)?;
+        match rng.below(5) {
             0 if forgets.is_some() && !forgot => {
                 story.forget(server, forgets?)?;
                 forgot = true;
             }
-            0 | 1 => story.take(story.leader(chance)?),
-            2 if !story.tale.cluster.is_whole() && chance.below(2) == 0 => story.heal(),
-            2 if !story.split(story.some(chance)?) => return None,
+            0 | 1 => story.take(story.leader(rng)?),
+            2 if !story.scenario.cluster.is_whole() && rng.below(2) == 0 => story.heal(),
+            2 if !story.split(story.some(rng)?) => return None,
             2 => {}
-            _ if story.tale.cluster.leads(server) || !story.elect(server) => return None,
+            _ if story.scenario.cluster.leads(server) || !story.elect(server) => return None,
             _ => {}
         }
-        if story.events.len() >= enough && !story.tale.cluster.is_suspicious() {
+        if story.events.len() >= enough && !story.scenario.cluster.is_suspicious() {
             break;
         }
     }
@@ -176,13 +176,13 @@ fn troubled(
 }
 
 /// Servers in any order, and groups of them by their places in it.
-struct Cast(Vec<ServerId>);
+struct Roles(Vec<ServerId>);
 
-impl Cast {
-    fn of(story: &Story, chance: &mut Generator) -> Cast {
-        let mut servers: Vec<ServerId> = story.tale.cluster.members().iter().collect();
-        shuffle(&mut servers, chance);
-        Cast(servers)
+impl Roles {
+    fn of(story: &Story, rng: &mut Generator) -> Roles {
+        let mut servers: Vec<ServerId> = story.scenario.cluster.members().iter().collect();
+        shuffle(&mut servers, rng);
+        Roles(servers)
     }
 
     fn one(&self, place: usize) -> Option<ServerId> {
@@ -196,8 +196,8 @@ impl Cast {
 
 /// Two leaders in turn with entries that few others have: Figure 8, with any servers in its places. Nothing breaks if the last
 /// leader is one that the first has brought up to date.
-fn figure_8(story: &mut Story, breaks: bool, chance: &mut Generator) -> Option<()> {
-    let cast = Cast::of(story, chance);
+fn figure_8(story: &mut Story, breaks: bool, rng: &mut Generator) -> Option<()> {
+    let cast = Roles::of(story, rng);
     let (first, last) = (cast.one(0)?, cast.one(4)?);
     story.elect(first);
     story.take(first);
@@ -212,11 +212,11 @@ fn figure_8(story: &mut Story, breaks: bool, chance: &mut Generator) -> Option<(
 
 /// A leader that is cut off takes so many commands while the others commit one, and is elected again. Nothing breaks if one of
 /// the others is elected.
-fn outdated(story: &mut Story, alone: u64, breaks: bool, chance: &mut Generator) -> Option<()> {
-    let cast = Cast::of(story, chance);
+fn outdated(story: &mut Story, alone: u64, breaks: bool, rng: &mut Generator) -> Option<()> {
+    let cast = Roles::of(story, rng);
     let (first, next) = (cast.one(0)?, cast.one(2)?);
     story.elect(first);
-    (0..chance.below(2)).for_each(|_| story.take(first));
+    (0..rng.below(2)).for_each(|_| story.take(first));
     story.split(cast.group(&[0, 1]));
     (0..alone).for_each(|_| story.take(first));
     let went = story.elect(next);
@@ -228,13 +228,13 @@ fn outdated(story: &mut Story, alone: u64, breaks: bool, chance: &mut Generator)
 /// Two leaders write equally many entries on two sides, and a third one goes on after those of the second. Each server has some
 /// entry at each prevLogIndex, so that nobody has to guess what it does without one. Nothing breaks if the second one has brought the
 /// others up to date before.
-fn mismatched(story: &mut Story, breaks: bool, chance: &mut Generator) -> Option<()> {
-    let cast = Cast::of(story, chance);
+fn mismatched(story: &mut Story, breaks: bool, rng: &mut Generator) -> Option<()> {
+    let cast = Roles::of(story, rng);
     let (first, second, last) = (cast.one(0)?, cast.one(2)?, cast.one(3)?);
     story.elect(first);
-    (0..chance.below(2)).for_each(|_| story.take(first));
+    (0..rng.below(2)).for_each(|_| story.take(first));
     story.split(cast.group(&[0, 1]));
-    let alone = 1 + chance.below(2);
+    let alone = 1 + rng.below(2);
     (0..alone).for_each(|_| story.take(first));
     let went = story.elect(second) && story.split(cast.group(&[2, 3]));
     (0..alone).for_each(|_| story.take(second));
@@ -245,17 +245,17 @@ fn mismatched(story: &mut Story, breaks: bool, chance: &mut Generator) -> Option
 }
 
 /// One of three servers forgets what the other two rely on. Nothing breaks if it is another one that forgets.
-fn forgets(what: Forgotten, breaks: bool, chance: &mut Generator) -> Option<Story> {
+fn forgets(what: Forgotten, breaks: bool, rng: &mut Generator) -> Option<Story> {
     let mut story = Story::new(3);
-    let cast = Cast::of(&story, chance);
+    let cast = Roles::of(&story, rng);
     let (first, second, last) = (cast.one(0)?, cast.one(1)?, cast.one(2)?);
-    story.elect(one(story.tale.cluster.members(), chance)?);
-    for _ in 0..chance.below(3) {
-        story.take(story.leader(chance)?);
+    story.elect(one(story.scenario.cluster.members(), rng)?);
+    for _ in 0..rng.below(3) {
+        story.take(story.leader(rng)?);
     }
     story.split(cast.group(&[0, 1]));
     // The vote counts in a term that the last of them has not seen.
-    let leads = story.tale.cluster.leads(first);
+    let leads = story.scenario.cluster.leads(first);
     if leads && what == Forgotten::Vote || !leads && !story.elect(first) {
         return None;
     }
@@ -284,11 +284,11 @@ fn elected(event: &Happens) -> Option<ServerId> {
 }
 
 fn question(name: Name, story: Story, asked: impl FnOnce(Option<Violation>) -> Prompt) -> Option<Question> {
-    let Story { tale, events } = story;
-    let broken = first_broken(&tale.lines)?;
+    let Story { scenario, events } = story;
+    let broken = first_broken(&scenario.lines)?;
     let right = broken.map(|violation| violation.invariant);
     // What goes wrong is what the story is about.
-    if right.is_none() == tale.cluster.is_suspicious() || !(4..=11).contains(&events.len()) {
+    if right.is_none() == scenario.cluster.is_suspicious() || !(4..=11).contains(&events.len()) {
         return None;
     }
     let mut claims: Vec<Option<Invariant>> = PROPERTIES.into_iter().map(Some).chain([None]).collect();
@@ -302,7 +302,7 @@ fn question(name: Name, story: Story, asked: impl FnOnce(Option<Violation>) -> P
         }
         _ => Condition::InvariantsHold,
     };
-    let mut shows: Vec<Line> = tale.lines.iter().skip(1).cloned().collect();
+    let mut shows: Vec<Line> = scenario.lines.iter().skip(1).cloned().collect();
     shows.push(step(Step::Expect(condition)));
     let option = |claim: &Option<Invariant>| Choice {
         claim: Claim::Breaks(*claim),
@@ -316,7 +316,7 @@ fn question(name: Name, story: Story, asked: impl FnOnce(Option<Violation>) -> P
         (Misconception::TwoLeaders, place(Some(Invariant::ElectionSafety))),
     ];
     let answers = Answers::One(claims.iter().map(option).collect());
-    let before = tale.lines.iter().take(1).cloned().collect();
+    let before = scenario.lines.iter().take(1).cloned().collect();
     let scene = Scene { servers: Vec::new() };
-    Question { name, scene, story: events, asked: asked(broken), answers, mistakes, before }.kept()
+    Question { name, scene, story: events, asked: asked(broken), answers, mistakes, before }.accepted()
 }

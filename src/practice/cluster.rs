@@ -22,7 +22,7 @@ pub(super) struct Cluster {
     rules: Rules,
     /// Whose messages are noted.
     listener: Option<ServerId>,
-    heard: Vec<HandledMessage>,
+    inbox: Vec<HandledMessage>,
 }
 
 #[derive(Clone, Debug)]
@@ -77,7 +77,7 @@ impl Cluster {
             options,
             rules,
             listener: None,
-            heard: Vec::new(),
+            inbox: Vec::new(),
         };
         members.iter().for_each(|id| cluster.restart(id));
         cluster
@@ -112,7 +112,7 @@ impl Cluster {
     }
 
     /// All leaders send heartbeats until these change nothing.
-    pub(super) fn beat(&mut self) {
+    pub(super) fn send_heartbeats(&mut self) {
         // Where a rule is off they may do so for ever.
         const MOST: usize = 20;
         let state = |cluster: &Cluster| -> Vec<(Term, EntryId, Index)> {
@@ -145,7 +145,7 @@ impl Cluster {
         }
     }
 
-    /// Whether all hear each other while they run.
+    /// Whether the network has no partition.
     pub(super) fn is_whole(&self) -> bool {
         self.side == self.members
     }
@@ -155,8 +155,8 @@ impl Cluster {
         Cluster::of(self.servers.iter().map(|member| member.disk.clone()), options)
     }
 
-    /// From now on these hear each other only, and so do the others; `false` if that is so already.
-    pub(super) fn part(&mut self, side: ServerSet) -> bool {
+    /// Partitions the network into these servers and the rest; `false` if nothing changes.
+    pub(super) fn partition(&mut self, side: ServerSet) -> bool {
         let has_first = self.members.iter().next().is_some_and(|first| side.contains(first));
         let side = self.members.iter().filter(|server| side.contains(*server) == has_first).collect();
         std::mem::replace(&mut self.side, side) != side
@@ -180,7 +180,7 @@ impl Cluster {
 
     /// A server stands for election until it wins, or until more tries change nothing: nobody is in a newer term, and
     /// nobody has given the vote of this one to another. Who refuses then does so for its log, which only a leader changes.
-    pub(super) fn stand(&mut self, candidate: ServerId) -> Election {
+    pub(super) fn campaign(&mut self, candidate: ServerId) -> Election {
         let mut tries = 0;
         loop {
             self.time_out(candidate);
@@ -271,19 +271,19 @@ impl Cluster {
             if let (Some((message, raft)), Some(after)) = (noted, self.raft(to).cloned()) {
                 let reply = mail.iter().skip(before).find(|reply| reply.to == from);
                 let reply = reply.map(|reply| reply.body.clone());
-                self.heard.push(HandledMessage { message, before: raft, after, reply });
+                self.inbox.push(HandledMessage { message, before: raft, after, reply });
             }
         }
     }
 
-    /// From now on the messages that this server is handed are noted.
-    pub(super) fn listen(&mut self, to: ServerId) {
-        (self.listener, self.heard) = (Some(to), Vec::new());
+    /// Starts to record the messages delivered to this server.
+    pub(super) fn record_inbox(&mut self, to: ServerId) {
+        (self.listener, self.inbox) = (Some(to), Vec::new());
     }
 
-    /// What was noted since, in its order.
-    pub(super) fn heard(&self) -> &[HandledMessage] {
-        &self.heard
+    /// The recorded messages, oldest first.
+    pub(super) fn inbox(&self) -> &[HandledMessage] {
+        &self.inbox
     }
 
     /// A copy of a message arrives that was on its way for longer.
@@ -291,7 +291,7 @@ impl Cluster {
         self.deliver_all(VecDeque::from([copy]));
     }
 
-    /// Does what a server wants of its host.
+    /// Carries out a server's output, as its host would.
     fn carry_out(&mut self, id: ServerId, mail: &mut VecDeque<Message>) {
         let Some(Member { disk, raft: Some(raft), output, .. }) = self.servers.get_mut(id.position()) else {
             return;

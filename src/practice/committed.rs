@@ -4,8 +4,8 @@
 use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{Scenario, act, expect, one, stands, step, tries, wait};
 use super::scene::Scene;
-use super::tale::{Tale, act, expect, one, stands, step, tries, wait};
 use crate::raft::{EntryId, Index, Role, ServerId, ServerSet, Term};
 use crate::script::{
     Comparison, Condition, Fact, Line, LogEntry, Number, Operator, ServerSelector, Step, USUAL_WAIT, Wait,
@@ -36,57 +36,61 @@ pub struct Copies {
     pub lost_to: Option<ServerId>,
 }
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
-    let (tale, scene, asked) = led(chance)?;
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
+    let (scenario, scene, asked) = led(rng)?;
     if name.level == Level::Hard {
-        can_be_lost(name, &tale, scene, asked)
+        can_be_lost(name, &scenario, scene, asked)
     } else {
-        commit_index(name, &tale, scene, asked)
+        commit_index(name, &scenario, scene, asked)
     }
 }
 
 /// Five servers with a leader in the newest term, and what it knew when it was elected.
-pub(super) fn led(chance: &mut Generator) -> Option<(Tale, Scene, Committed)> {
-    let mut tale = Tale::new(5);
-    tale.pass(2 + chance.below(3), chance);
-    let leader = one(tale.cluster.members(), chance)?;
-    if tale.cluster.leads(leader) {
+pub(super) fn led(rng: &mut Generator) -> Option<(Scenario, Scene, Committed)> {
+    let mut scenario = Scenario::new(5);
+    scenario.run_elections(2 + rng.below(3), rng);
+    let leader = one(scenario.cluster.members(), rng)?;
+    if scenario.cluster.leads(leader) {
         return None;
     }
-    tale.part(leader, 700_000, chance);
-    if !tale.stand(leader).won {
+    scenario.partition(leader, 700_000, rng);
+    if !scenario.campaign(leader).won {
         return None;
     }
-    let known = tale.cluster.raft(leader)?.commit_index();
-    for _ in 0..chance.below(4) {
-        if chance.below(3) > 0 {
-            tale.part(leader, 600_000, chance);
+    let known = scenario.cluster.raft(leader)?.commit_index();
+    for _ in 0..rng.below(4) {
+        if rng.below(3) > 0 {
+            scenario.partition(leader, 600_000, rng);
         }
-        tale.propose(leader);
+        scenario.propose(leader);
     }
-    seen(tale, leader, known)
+    seen(scenario, leader, known)
 }
 
 /// What can be seen of servers that one of them leads; `None` if it is not worth a question.
-pub(super) fn seen(mut tale: Tale, leader: ServerId, known: Index) -> Option<(Tale, Scene, Committed)> {
+pub(super) fn seen(
+    mut scenario: Scenario,
+    leader: ServerId,
+    known: Index,
+) -> Option<(Scenario, Scene, Committed)> {
     // All can be reached from here on, and the picture shows it.
-    tale.connect(tale.cluster.members());
-    let mut scene = tale.scene();
+    scenario.connect(scenario.cluster.members());
+    let mut scene = scenario.scene();
     let newest = scene.servers.iter().map(|server| server.term).max()?;
     let leads_alone = scene.servers.iter().all(|server| server.leads == (server.id == leader));
     let term = scene.server(leader)?.term;
-    if !scene.is_rich() || !leads_alone || term != newest {
+    if !scene.is_varied() || !leads_alone || term != newest {
         return None;
     }
     scene.servers.iter_mut().for_each(|server| server.commit = None);
     let copies = |entry| Copies { entry, on: scene.set(|server| server.has(entry)), lost_to: None };
     let entries = scene.server(leader)?.entries().map(copies).collect();
-    Some((tale, scene, Committed { leader, term, known: Some(known), entries }))
+    Some((scenario, scene, Committed { leader, term, known: Some(known), entries }))
 }
 
 /// What is the leader's commitIndex?
-fn commit_index(name: Name, tale: &Tale, scene: Scene, asked: Committed) -> Option<Question> {
-    let raft = tale.cluster.raft(asked.leader)?;
+fn commit_index(name: Name, scenario: &Scenario, scene: Scene, asked: Committed) -> Option<Question> {
+    let raft = scenario.cluster.raft(asked.leader)?;
     let Role::Leader(leader) = raft.role() else { return None };
     let stored_on = |count: usize| {
         let stored = asked.entries.iter().rfind(|copies| copies.on.len() >= count);
@@ -113,23 +117,23 @@ fn commit_index(name: Name, tale: &Tale, scene: Scene, asked: Committed) -> Opti
     let commit = Fact::Number(Number::Commit, Comparison { operator: Operator::Equal, number: right.0 });
     let mut shows = vec![expect(asked.leader, commit)];
     let lost = asked.entries.iter().find(|copies| copies.entry.index == on_majority && !by_counting);
-    match lost.and_then(|copies| loses(tale, asked.leader, copies.entry)) {
+    match lost.and_then(|copies| loses(scenario, asked.leader, copies.entry)) {
         Some((_, lines)) => shows.extend(lines),
         // The followers learn it.
         None if by_counting => {
             shows.extend([act(Action::Timeout { server: asked.leader }), wait(Micros::from_millis(30))]);
         }
-        None => shows.extend(commits_next(tale, asked.leader, raft.log().last_index().next())),
+        None => shows.extend(commits_next(scenario, asked.leader, raft.log().last_index().next())),
     }
     let answers = Answers::Number { right: right.0, shows };
-    let (asked, before) = (Prompt::Committed(asked), tale.lines.clone());
-    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before }.kept()
+    let (asked, before) = (Prompt::Committed(asked), scenario.lines.clone());
+    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before }.accepted()
 }
 
 /// The next entry of a leader's own term commits all before it.
-fn commits_next(tale: &Tale, leader: ServerId, index: Index) -> Vec<Line> {
-    let mut lines = connected(tale).lines;
-    lines.push(act(Action::Propose { server: leader, command: tale.next_command() }));
+fn commits_next(scenario: &Scenario, leader: ServerId, index: Index) -> Vec<Line> {
+    let mut lines = connected(scenario).lines;
+    lines.push(act(Action::Propose { server: leader, command: scenario.next_command() }));
     let reaches = Comparison { operator: Operator::AtLeast, number: index.0 };
     let condition = Condition::Servers(ServerSelector::One(leader), Fact::Number(Number::Commit, reaches));
     lines.push(step(Step::Wait(Wait::Until { condition, within: USUAL_WAIT })));
@@ -137,15 +141,17 @@ fn commits_next(tale: &Tale, leader: ServerId, index: Index) -> Vec<Line> {
 }
 
 /// Which of the leader's entries can still be lost?
-fn can_be_lost(name: Name, tale: &Tale, scene: Scene, mut asked: Committed) -> Option<Question> {
+fn can_be_lost(name: Name, scenario: &Scenario, scene: Scene, mut asked: Committed) -> Option<Question> {
     let leader = asked.leader;
     let mut options = Vec::new();
     for copies in &mut asked.entries {
-        let loss = loses(tale, leader, copies.entry);
+        let loss = loses(scenario, leader, copies.entry);
         copies.lost_to = loss.as_ref().map(|(to, _)| *to);
         let shows = match loss {
             Some((_, lines)) => lines,
-            None if copies.entry.index <= tale.cluster.committed() => stays(tale, leader, copies.entry)?,
+            None if copies.entry.index <= scenario.cluster.committed() => {
+                stays(scenario, leader, copies.entry)?
+            }
             // All servers that could win have it, though nobody knows it to be committed: a question for philosophers.
             None => return None,
         };
@@ -166,7 +172,8 @@ fn can_be_lost(name: Name, tale: &Tale, scene: Scene, mut asked: Committed) -> O
     }
     asked.known = None;
     let (asked, answers) = (Prompt::Committed(asked), Answers::All(options));
-    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: tale.lines.clone() }.kept()
+    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: scenario.lines.clone() }
+        .accepted()
 }
 
 /// Which entries of a server's log can still be lost, if so many are known to be committed? The entries to choose from are those
@@ -175,9 +182,9 @@ pub(super) fn observed(name: Name, scene: Scene, of: ServerId, committed: Index)
     const BEFORE: usize = 2;
     const OPTIONS: usize = 5;
     let seen = scene.server(of)?;
-    let tale = Tale::from_disks(&scene);
+    let scenario = Scenario::from_disks(&scene);
     let losses: Vec<ServerId> =
-        seen.entries().rev().map_while(|entry| Some(loses(&tale, of, entry)?.0)).collect();
+        seen.entries().rev().map_while(|entry| Some(loses(&scenario, of, entry)?.0)).collect();
     let first_lost = seen.log.len() - losses.len();
     let lost_to = |entry: EntryId| losses.get(seen.log.len() - entry.index.0 as usize).copied();
     let copies = |entry| Copies { entry, on: scene.set(|server| server.has(entry)), lost_to: lost_to(entry) };
@@ -188,8 +195,8 @@ pub(super) fn observed(name: Name, scene: Scene, of: ServerId, committed: Index)
     let mut options = Vec::new();
     for Copies { entry, lost_to, .. } in &offered {
         let shows = match lost_to {
-            Some(_) => loses(&tale, of, *entry)?.1,
-            None if entry.index <= committed => stays(&tale, of, *entry)?,
+            Some(_) => loses(&scenario, of, *entry)?.1,
+            None if entry.index <= committed => stays(&scenario, of, *entry)?,
             // Nobody can say yet that it stays.
             None => return None,
         };
@@ -206,36 +213,40 @@ pub(super) fn observed(name: Name, scene: Scene, of: ServerId, committed: Index)
         (Misconception::LeaderDecides, lost_if(&|_| false)),
     ];
     let (asked, answers) = (Prompt::Committed(asked.clone()), Answers::All(options));
-    Some(Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: tale.lines }.tidied())
+    Some(
+        Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: scenario.lines }
+            .deduplicated(),
+    )
 }
 
-/// The tale goes on with all servers connected; only its next lines are kept.
-pub(super) fn connected(tale: &Tale) -> Tale {
-    let mut tale = tale.clone();
-    tale.lines.clear();
-    tale.connect(tale.cluster.members());
-    tale
+/// The scenario continues with all servers connected; only its next lines are kept.
+pub(super) fn connected(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    scenario.lines.clear();
+    scenario.connect(scenario.cluster.members());
+    scenario
 }
 
-/// Who lacks an entry.
-fn lacking(tale: &Tale, entry: EntryId) -> impl Iterator<Item = ServerId> {
-    let lacks = move |id: &ServerId| tale.cluster.disk(*id).is_some_and(|disk| !disk.log().contains(entry));
-    tale.cluster.members().iter().filter(lacks)
+/// The servers that lack an entry.
+fn lacking(scenario: &Scenario, entry: EntryId) -> impl Iterator<Item = ServerId> {
+    let lacks =
+        move |id: &ServerId| scenario.cluster.disk(*id).is_some_and(|disk| !disk.log().contains(entry));
+    scenario.cluster.members().iter().filter(lacks)
 }
 
 /// A run in which an entry is lost, and the server that replaces it. If nobody can be elected now who lacks it, nobody ever
 /// can: until then the others get nothing newer than it from leaders that have it.
-pub(super) fn loses(tale: &Tale, leader: ServerId, entry: EntryId) -> Option<(ServerId, Vec<Line>)> {
-    let command = tale.command(leader, entry)?;
-    lacking(tale, entry).find_map(|candidate| {
-        let mut next = connected(tale);
-        let election = next.cluster.stand(candidate);
-        if !election.won || !next.cluster.propose(candidate, &tale.next_command()) {
+pub(super) fn loses(scenario: &Scenario, leader: ServerId, entry: EntryId) -> Option<(ServerId, Vec<Line>)> {
+    let command = scenario.command(leader, entry)?;
+    lacking(scenario, entry).find_map(|candidate| {
+        let mut next = connected(scenario);
+        let election = next.cluster.campaign(candidate);
+        if !election.won || !next.cluster.propose(candidate, &scenario.next_command()) {
             return None;
         }
         let is_gone = lacking(&next, entry).count() == next.cluster.members().len();
         next.lines.extend(tries(candidate, election.tries));
-        next.lines.push(act(Action::Propose { server: candidate, command: tale.next_command() }));
+        next.lines.push(act(Action::Propose { server: candidate, command: scenario.next_command() }));
         let condition = has(ServerSelector::None, command.clone());
         next.lines.push(step(Step::Wait(Wait::Until { condition, within: USUAL_WAIT })));
         is_gone.then_some((candidate, next.lines))
@@ -243,15 +254,15 @@ pub(super) fn loses(tale: &Tale, leader: ServerId, entry: EntryId) -> Option<(Se
 }
 
 /// What shows that a committed entry stays: who lacks it is not elected, and who is elected has it.
-pub(super) fn stays(tale: &Tale, leader: ServerId, entry: EntryId) -> Option<Vec<Line>> {
-    let mut next = connected(tale);
-    let wins = |server: &ServerId| *server != leader && next.cluster.clone().stand(*server).won;
-    let lacks = lacking(tale, entry).next();
-    let candidate = lacks.or_else(|| tale.cluster.members().iter().find(wins))?;
-    let election = next.cluster.stand(candidate);
+pub(super) fn stays(scenario: &Scenario, leader: ServerId, entry: EntryId) -> Option<Vec<Line>> {
+    let mut next = connected(scenario);
+    let wins = |server: &ServerId| *server != leader && next.cluster.clone().campaign(*server).won;
+    let lacks = lacking(scenario, entry).next();
+    let candidate = lacks.or_else(|| scenario.cluster.members().iter().find(wins))?;
+    let election = next.cluster.campaign(candidate);
     next.lines.extend(stands(candidate, election));
     if lacks.is_none() {
-        next.lines.push(step(Step::Expect(has(ServerSelector::All, tale.command(leader, entry)?))));
+        next.lines.push(step(Step::Expect(has(ServerSelector::All, scenario.command(leader, entry)?))));
     }
     Some(next.lines)
 }

@@ -1,4 +1,4 @@
-//! What the servers have after each step of a story, as the simulator comes to it.
+//! The servers' state after each step of a story, from the simulator.
 
 use super::question::Question;
 use super::scene::{Scene, ServerInScene};

@@ -3,8 +3,8 @@
 use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{Scenario, expect, one, stands, tries};
 use super::scene::{Scene, ServerInScene};
-use super::tale::{Tale, expect, one, stands, tries};
 use crate::raft::{ServerId, ServerSet};
 use crate::script::{Fact, Line};
 use crate::sim::Generator;
@@ -28,16 +28,16 @@ struct Candidacy {
     lines: Vec<Line>,
 }
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
-    let servers = if name.level == Level::Hard && chance.below(2) == 0 { 7 } else { 5 };
-    let mut tale = Tale::new(servers);
-    tale.pass(4 + chance.below(4), chance);
-    let mut scene = tale.scene();
-    if !scene.is_rich() {
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
+    let servers = if name.level == Level::Hard && rng.below(2) == 0 { 7 } else { 5 };
+    let mut scenario = Scenario::new(servers);
+    scenario.run_elections(4 + rng.below(4), rng);
+    let mut scene = scenario.scene();
+    if !scene.is_varied() {
         return None;
     }
     let down: Vec<ServerId> = if name.level == Level::Hard {
-        (0..2).filter_map(|_| one(tale.cluster.members(), chance)).collect()
+        (0..2).filter_map(|_| one(scenario.cluster.members(), rng)).collect()
     } else {
         Vec::new()
     };
@@ -47,7 +47,7 @@ pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
     }
     match name.level {
         Level::Easy => {
-            let candidate = one(tale.cluster.members(), chance)?;
+            let candidate = one(scenario.cluster.members(), rng)?;
             voters(name, scene, candidate, false)
         }
         Level::Medium | Level::Hard => winners(name, scene, false),
@@ -60,7 +60,7 @@ fn all_stand(scene: &Scene) -> Option<Vec<Candidacy>> {
     let cluster = scene.cluster();
     let newest = scene.servers.iter().map(|server| server.term).max()?;
     let stand = |server: &ServerInScene| {
-        let election = cluster.clone().stand(server.id);
+        let election = cluster.clone().campaign(server.id);
         let (votes, won, tries) = (election.votes, election.won, election.tries);
         let stood = Candidacy { id: server.id, votes, won, tries, lines: stands(server.id, election) };
         (election.term > newest).then_some(stood)
@@ -91,7 +91,7 @@ pub(super) fn voters(name: Name, scene: Scene, candidate: ServerId, observed: bo
     let options = scene.running().map(option).collect();
     let asked = Elected { candidate: Some(candidate), votes: vec![(candidate, stood.votes)] };
     let question = question(name, scene, asked, options, beliefs);
-    let mut question = if observed { question.tidied() } else { question.kept()? };
+    let mut question = if observed { question.deduplicated() } else { question.accepted()? };
     // Beside the others: this mistake can be made in every state.
     let others =
         question.options().iter().map(|option| option.right && option.claim != Claim::Server(candidate));
@@ -136,7 +136,7 @@ pub(super) fn winners(name: Name, scene: Scene, observed: bool) -> Option<Questi
     });
     let options = options.collect();
     let question = question(name, scene, Elected { candidate: None, votes }, options, beliefs);
-    if observed { Some(question.tidied()) } else { question.kept() }
+    if observed { Some(question.deduplicated()) } else { question.accepted() }
 }
 
 fn question(

@@ -3,9 +3,9 @@
 use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{Scenario, act, expect, one, step, tries, wait};
 use super::scene::Scene;
 use super::story::{Happens, Story};
-use super::tale::{Tale, act, expect, one, step, tries, wait};
 use crate::raft::{Index, ServerId, ServerSet, Term};
 use crate::script::{Being, Comparison, Condition, Fact, LogEntry, Number, ServerSelector, Step};
 use crate::sim::{Action, Generator, Micros};
@@ -26,83 +26,86 @@ pub enum AfterStory {
     },
 }
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
     match name.level {
-        Level::Easy => logs(name, two_sides(chance)?),
-        Level::Medium => logs(name, trouble(chance)?),
-        Level::Hard => next_leader(name, chance),
+        Level::Easy => logs(name, two_sides(rng)?),
+        Level::Medium => logs(name, trouble(rng)?),
+        Level::Hard => next_leader(name, rng),
     }
 }
 
 /// A leader is cut off with a minority, and takes commands there.
-fn two_sides(chance: &mut Generator) -> Option<Story> {
+fn two_sides(rng: &mut Generator) -> Option<Story> {
     let mut story = Story::new(5);
-    let members = story.tale.cluster.members();
-    let (first, next) = (one(members, chance)?, one(members, chance)?);
+    let members = story.scenario.cluster.members();
+    let (first, next) = (one(members, rng)?, one(members, rng)?);
     story.elect(first);
-    (0..chance.below(3)).for_each(|_| story.take(first));
-    let minority: ServerSet = [first, one(members, chance)?].into_iter().collect();
+    (0..rng.below(3)).for_each(|_| story.take(first));
+    let minority: ServerSet = [first, one(members, rng)?].into_iter().collect();
     if minority.contains(next) {
         return None;
     }
     story.split(minority);
-    (0..=chance.below(2)).for_each(|_| story.take(first));
+    (0..=rng.below(2)).for_each(|_| story.take(first));
     if !story.elect(next) {
         return None;
     }
     story.take(next);
     // Clients may still send commands to the old leader, so that neither the first nor the last one always stays.
-    (0..chance.below(3)).for_each(|_| story.take(if chance.below(2) == 0 { first } else { next }));
+    (0..rng.below(3)).for_each(|_| story.take(if rng.below(2) == 0 { first } else { next }));
     story.heal();
     Some(story)
 }
 
 /// Anything may happen, in any order; at the end there is a leader that all hear, and it may take a command.
-fn trouble(chance: &mut Generator) -> Option<Story> {
+fn trouble(rng: &mut Generator) -> Option<Story> {
     let mut story = Story::new(5);
-    let members = story.tale.cluster.members();
-    story.elect(one(members, chance)?);
-    for _ in 0..4 + chance.below(3) {
-        match chance.below(6) {
+    let members = story.scenario.cluster.members();
+    story.elect(one(members, rng)?);
+    for _ in 0..4 + rng.below(3) {
+        match rng.below(6) {
             0 => {
                 let running = members.iter().filter(|server| !story.down().contains(*server)).collect();
-                story.crash(story.leader(chance).or_else(|| one(running, chance))?);
+                story.crash(story.leader(rng).or_else(|| one(running, rng))?);
             }
-            1 => story.restart(one(story.down(), chance)?),
-            2 if !story.split(story.some(chance)?) => return None,
+            1 => story.restart(one(story.down(), rng)?),
+            2 if !story.split(story.some(rng)?) => return None,
             2 => {}
             3 => {
-                let server = one(members, chance)?;
-                if story.down().contains(server) || story.tale.cluster.leads(server) || !story.elect(server) {
+                let server = one(members, rng)?;
+                if story.down().contains(server)
+                    || story.scenario.cluster.leads(server)
+                    || !story.elect(server)
+                {
                     return None;
                 }
             }
-            _ => story.take(story.leader(chance)?),
+            _ => story.take(story.leader(rng)?),
         }
     }
     for server in story.down().iter() {
         story.restart(server);
     }
-    if !story.tale.cluster.is_whole() {
+    if !story.scenario.cluster.is_whole() {
         story.heal();
     }
-    if story.leader(chance).is_none() && !story.elect(one(members, chance)?) {
+    if story.leader(rng).is_none() && !story.elect(one(members, rng)?) {
         return None;
     }
-    if chance.below(2) == 0 {
-        story.take(story.leader(chance)?);
+    if rng.below(2) == 0 {
+        story.take(story.leader(rng)?);
     }
     (story.events.len() <= 11).then_some(story)
 }
 
 /// Which commands are in all logs in the end?
 fn logs(name: Name, story: Story) -> Option<Question> {
-    let Story { tale, events } = story;
+    let Story { scenario, events } = story;
     let log = |server: ServerId| -> Option<Vec<LogEntry>> {
-        let log = tale.cluster.disk(server)?.log();
+        let log = scenario.cluster.disk(server)?.log();
         Some(log.iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry)).collect())
     };
-    let members = tale.cluster.members();
+    let members = scenario.cluster.members();
     let last = log(members.iter().next()?)?;
     if members.iter().any(|server| log(server).as_ref() != Some(&last)) {
         return None;
@@ -117,7 +120,7 @@ fn logs(name: Name, story: Story) -> Option<Question> {
         let entry = LogEntry { term: *term, command: Some((*command).to_owned()) };
         let who = if right { ServerSelector::All } else { ServerSelector::None };
         let found = step(Step::Expect(Condition::Servers(who, Fact::Has(entry))));
-        let shows = tale.lines.iter().skip(1).cloned().chain([found]).collect();
+        let shows = scenario.lines.iter().skip(1).cloned().chain([found]).collect();
         Choice { claim: Claim::Command((*command).to_owned()), right, shows }
     };
     let options: Vec<Choice> = taken.iter().map(option).collect();
@@ -132,10 +135,10 @@ fn logs(name: Name, story: Story) -> Option<Question> {
         (Misconception::FirstLeaderWins, chosen(&|taken| taken.leader == first)),
         (Misconception::LastLeaderAlone, chosen(&|taken| taken.term == latest)),
     ];
-    let before = tale.lines.iter().take(1).cloned().collect();
+    let before = scenario.lines.iter().take(1).cloned().collect();
     let (scene, answers) = (Scene { servers: Vec::new() }, Answers::All(options));
     Question { name, scene, story: events, asked: Prompt::Story(AfterStory::Logs), answers, mistakes, before }
-        .kept()
+        .accepted()
 }
 
 /// A command that a leader took.
@@ -158,33 +161,33 @@ impl AcceptedCommand<'_> {
 
 /// A server that was cut off is back, and asks all others for their votes in a high term. So all are in that term when it is
 /// asked who can lead next, and nobody can win an earlier one.
-fn next_leader(name: Name, chance: &mut Generator) -> Option<Question> {
-    let servers = 3 + 2 * chance.below(2) as u8;
-    let mut tale = Tale::new(servers);
-    let members = tale.cluster.members();
-    let (leader, back) = (one(members, chance)?, one(members, chance)?);
-    if leader == back || !tale.stand(leader).won {
+fn next_leader(name: Name, rng: &mut Generator) -> Option<Question> {
+    let servers = 3 + 2 * rng.below(2) as u8;
+    let mut scenario = Scenario::new(servers);
+    let members = scenario.cluster.members();
+    let (leader, back) = (one(members, rng)?, one(members, rng)?);
+    if leader == back || !scenario.campaign(leader).won {
         return None;
     }
-    (0..=chance.below(2)).for_each(|_| tale.propose(leader));
-    tale.connect(members.iter().filter(|server| *server != back).collect());
-    if chance.below(2) == 0 {
-        tale.propose(leader);
+    (0..=rng.below(2)).for_each(|_| scenario.propose(leader));
+    scenario.connect(members.iter().filter(|server| *server != back).collect());
+    if rng.below(2) == 0 {
+        scenario.propose(leader);
     }
-    let behind = one(members, chance).filter(|server| *server != leader && servers == 5);
+    let behind = one(members, rng).filter(|server| *server != leader && servers == 5);
     if let Some(behind) = behind {
-        tale.connect(members.iter().filter(|server| ![back, behind].contains(server)).collect());
+        scenario.connect(members.iter().filter(|server| ![back, behind].contains(server)).collect());
     }
-    (0..=chance.below(2)).for_each(|_| tale.propose(leader));
-    tale.connect([back].into_iter().collect());
-    for _ in 0..2 + chance.below(6) {
-        tale.time_out(back);
+    (0..=rng.below(2)).for_each(|_| scenario.propose(leader));
+    scenario.connect([back].into_iter().collect());
+    for _ in 0..2 + rng.below(6) {
+        scenario.time_out(back);
     }
-    let (old, high) = (tale.term(leader), tale.term(back).next());
-    let mut scene = tale.scene();
+    let (old, high) = (scenario.term(leader), scenario.term(back).next());
+    let mut scene = scenario.scene();
     scene.servers.iter_mut().for_each(|server| server.commit = None);
 
-    let mut next = tale.clone();
+    let mut next = scenario.clone();
     next.lines.clear();
     next.connect(members);
     next.cluster.time_out(back);
@@ -194,7 +197,11 @@ fn next_leader(name: Name, chance: &mut Generator) -> Option<Question> {
     }
     let stood = members.iter().map(|server| {
         let mut cluster = next.cluster.clone();
-        (server, cluster.stand(server), cluster.raft(server).map(crate::raft::Raft::term).unwrap_or_default())
+        (
+            server,
+            cluster.campaign(server),
+            cluster.raft(server).map(crate::raft::Raft::term).unwrap_or_default(),
+        )
     });
     let won: Vec<_> = stood.filter(|(_, election, _)| election.won).collect();
     let (first, election, term) = *won.iter().min_by_key(|(_, election, term)| (*term, election.tries))?;
@@ -223,7 +230,7 @@ fn next_leader(name: Name, chance: &mut Generator) -> Option<Question> {
             all.push(belief);
         }
     }
-    super::possible::shuffle(&mut all, chance);
+    super::possible::shuffle(&mut all, rng);
     let place = |belief| all.iter().position(|other| *other == belief);
     let mistakes =
         beliefs.into_iter().filter_map(|(why, belief)| Some((why, Answer::Chosen(vec![place(belief)?]))));
@@ -235,5 +242,5 @@ fn next_leader(name: Name, chance: &mut Generator) -> Option<Question> {
     };
     let answers = Answers::One(all.iter().map(option).collect());
     let asked = Prompt::Story(AfterStory::NextLeader { leader, back, term: high });
-    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: tale.lines }.kept()
+    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: scenario.lines }.accepted()
 }

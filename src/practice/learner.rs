@@ -1,4 +1,4 @@
-//! What somebody is sure of, and which misconceptions come back.
+//! The learner model: the skill in each kind of question, and the misconceptions that are due for repetition.
 
 use super::misconception::Misconception;
 use super::name::{Kind, Level};
@@ -180,7 +180,7 @@ impl Learner {
     /// whose time has come, or a kind, most often one of which somebody is less sure. The kind of the question before it,
     /// `last`, comes twice in a row only if no other is wanted.
     #[must_use]
-    pub fn next(&self, wanted: Wanted, last: Option<Kind>, chance: &mut Generator) -> NextQuestion {
+    pub fn next(&self, wanted: Wanted, last: Option<Kind>, rng: &mut Generator) -> NextQuestion {
         let fits = |kind: Kind| wanted.kind.is_none_or(|wanted| wanted == kind);
         let level = |level: Level| wanted.level.unwrap_or(level);
         let others = || Kind::ALL.iter().copied().filter(|kind| fits(*kind) && Some(*kind) != last);
@@ -192,7 +192,7 @@ impl Learner {
         }
         let weight =
             |kind: Kind| 1 + self.skill(kind).map_or(0, |skill| skill.last.len() - skill.right()) as u64;
-        let mut place = chance.below(others().map(weight).sum());
+        let mut place = rng.below(others().map(weight).sum());
         let drawn = others().find(|kind| {
             let here = place < weight(*kind);
             place = place.saturating_sub(weight(*kind));
@@ -247,10 +247,10 @@ mod tests {
     /// A mistake in the second question is no reason to ask the same kind again before the others.
     #[test]
     fn mistakes_wait_for_the_kinds_that_are_new_and_do_not_come_twice_in_a_row() {
-        let (mut learner, mut chance, mut last) = (Learner::default(), Generator::new(3, b"test", 0), None);
+        let (mut learner, mut rng, mut last) = (Learner::default(), Generator::new(3, b"test", 0), None);
         let mut asked_kinds = Vec::new();
         for number in 0..30 {
-            let next = learner.next(Wanted::default(), last, &mut chance);
+            let next = learner.next(Wanted::default(), last, &mut rng);
             assert_ne!(Some(next.kind), last, "question {number}");
             let asked = question(next.kind, 3);
             learner.answer(&asked, &mistaken(&asked).1);
@@ -263,14 +263,14 @@ mod tests {
     #[test]
     fn a_misconception_comes_back_until_it_is_overcome_twice() {
         let mut learner = practised();
-        let mut chance = Generator::new(1, b"test", 0);
+        let mut rng = Generator::new(1, b"test", 0);
         let asked = question(Kind::Committed, 5);
         let (why, answer) = mistaken(&asked);
         learner.answer(&asked, &answer);
         let other = question(Kind::Elected, 1);
         let mut until_it_comes_back = |learner: &mut Learner| {
             let mut others = 0;
-            while others < 20 && learner.next(Wanted::default(), None, &mut chance).about != Some(why) {
+            while others < 20 && learner.next(Wanted::default(), None, &mut rng).about != Some(why) {
                 learner.answer(&other, &other.right());
                 others += 1;
             }
@@ -285,16 +285,16 @@ mod tests {
 
     #[test]
     fn each_kind_is_asked_once_before_any_comes_again() {
-        let (mut learner, mut chance, mut last) = (Learner::default(), Generator::new(2, b"test", 0), None);
+        let (mut learner, mut rng, mut last) = (Learner::default(), Generator::new(2, b"test", 0), None);
         for kind in Kind::ALL {
-            let next = learner.next(Wanted::default(), last, &mut chance);
+            let next = learner.next(Wanted::default(), last, &mut rng);
             assert_eq!((next.kind, next.level), (*kind, Level::Easy));
             let asked = question(*kind, 3);
             learner.answer(&asked, &asked.right());
             last = Some(*kind);
         }
         for _ in 0..50 {
-            assert_ne!(Some(learner.next(Wanted::default(), last, &mut chance).kind), last);
+            assert_ne!(Some(learner.next(Wanted::default(), last, &mut rng).kind), last);
         }
         assert_eq!(learner.weakest(), None);
     }

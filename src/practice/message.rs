@@ -5,8 +5,8 @@ use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::possible::shuffle;
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{Scenario, act, expect, one, step};
 use super::scene::Scene;
-use super::tale::{Tale, act, expect, one, step};
 use crate::raft::{
     AppendReply, Backtracking, Body, Index, Kind, Message, Options, Raft, Role, ServerId, Term,
 };
@@ -63,41 +63,41 @@ pub enum Outcome {
     },
 }
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
     match name.level {
-        Level::Easy => vote(name, chance),
-        Level::Medium if chance.below(2) == 0 => late_entries(name, chance),
-        Level::Medium => entries(name, chance),
-        Level::Hard => refusals(name, chance),
+        Level::Easy => vote(name, rng),
+        Level::Medium if rng.below(2) == 0 => late_entries(name, rng),
+        Level::Medium => entries(name, rng),
+        Level::Hard => refusals(name, rng),
     }
 }
 
 /// A server is asked for its vote.
-fn vote(name: Name, chance: &mut Generator) -> Option<Question> {
-    let mut tale = Tale::new(5);
-    tale.pass(3 + chance.below(4), chance);
-    let (candidate, voter) = two(&tale, chance)?;
-    if tale.cluster.leads(candidate) {
+fn vote(name: Name, rng: &mut Generator) -> Option<Question> {
+    let mut scenario = Scenario::new(5);
+    scenario.run_elections(3 + rng.below(4), rng);
+    let (candidate, voter) = two(&scenario, rng)?;
+    if scenario.cluster.leads(candidate) {
         return None;
     }
-    tale.connect(tale.cluster.members());
-    let before = tale.clone();
-    tale.cluster.listen(voter);
-    tale.cluster.time_out(candidate);
-    let heard = tale.cluster.heard().first()?;
-    let beliefs = answers_vote(heard)?;
+    scenario.connect(scenario.cluster.members());
+    let before = scenario.clone();
+    scenario.cluster.record_inbox(voter);
+    scenario.cluster.time_out(candidate);
+    let handled = scenario.cluster.inbox().first()?;
+    let beliefs = answers_vote(handled)?;
     let mut moment = before;
     moment
         .lines
         .extend([act(Action::Timeout { server: candidate }), sent(Kind::RequestVote, candidate, voter)]);
-    question(name, &moment, heard, false, beliefs, chance)
+    question(name, &moment, handled, false, beliefs, rng)
 }
 
 /// What a server answers to a RequestVote in the eyes of those who mistake Figure 2.
-fn answers_vote(heard: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
-    let Body::RequestVote { last_log } = heard.message.body else { return None };
-    let right = outcome(heard)?;
-    let (was, term, candidate) = (&heard.before, heard.message.term, heard.message.from);
+fn answers_vote(handled: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
+    let Body::RequestVote { last_log } = handled.message.body else { return None };
+    let right = outcome(handled)?;
+    let (was, term, candidate) = (&handled.before, handled.message.term, handled.message.from);
     let grants = |grants: bool| if grants { votes(true, term, Some(candidate)) } else { right.clone() };
     let mine = was.log().last();
     let is_free = term > was.term() || was.voted_for().is_none_or(|voted_for| voted_for == candidate);
@@ -116,41 +116,41 @@ fn answers_vote(heard: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>>
 }
 
 /// A follower that was cut off hears from its leader again.
-fn entries(name: Name, chance: &mut Generator) -> Option<Question> {
-    let mut tale = Tale::new(5);
-    tale.pass(3 + chance.below(4), chance);
-    let (leader, follower) = two(&tale, chance)?;
-    if !tale.cluster.leads(leader) {
+fn entries(name: Name, rng: &mut Generator) -> Option<Question> {
+    let mut scenario = Scenario::new(5);
+    scenario.run_elections(3 + rng.below(4), rng);
+    let (leader, follower) = two(&scenario, rng)?;
+    if !scenario.cluster.leads(leader) {
         return None;
     }
-    tale.connect(tale.cluster.members());
-    let mut moment = tale.clone();
-    tale.cluster.listen(follower);
-    tale.cluster.time_out(leader);
-    let number = chance.below(tale.cluster.heard().len() as u64) as usize;
-    let heard = tale.cluster.heard().get(number)?;
+    scenario.connect(scenario.cluster.members());
+    let mut moment = scenario.clone();
+    scenario.cluster.record_inbox(follower);
+    scenario.cluster.time_out(leader);
+    let number = rng.below(scenario.cluster.inbox().len() as u64) as usize;
+    let handled = scenario.cluster.inbox().get(number)?;
     moment.lines.push(act(Action::Timeout { server: leader }));
     for _ in 0..number {
         let arrived = Event::Delivered(pattern(Kind::AppendEntries, leader, follower));
         moment.lines.extend([until(arrived), sent(Kind::AppendEntries, leader, follower)]);
     }
-    let beliefs = appends(heard)?;
-    question(name, &moment, heard, false, beliefs, chance)
+    let beliefs = appends(handled)?;
+    question(name, &moment, handled, false, beliefs, rng)
 }
 
 /// A copy of an AppendEntries comes when the follower has got newer ones.
-fn late_entries(name: Name, chance: &mut Generator) -> Option<Question> {
-    let mut tale = Tale::new(5);
-    tale.pass(2 + chance.below(3), chance);
-    let (leader, follower) = two(&tale, chance)?;
-    tale.connect(tale.cluster.members());
-    if !tale.stand(leader).won {
+fn late_entries(name: Name, rng: &mut Generator) -> Option<Question> {
+    let mut scenario = Scenario::new(5);
+    scenario.run_elections(2 + rng.below(3), rng);
+    let (leader, follower) = two(&scenario, rng)?;
+    scenario.connect(scenario.cluster.members());
+    if !scenario.campaign(leader).won {
         return None;
     }
-    tale.propose(leader);
-    tale.cluster.listen(follower);
-    tale.propose(leader);
-    let copied = tale.cluster.heard().first()?.message.clone();
+    scenario.propose(leader);
+    scenario.cluster.record_inbox(follower);
+    scenario.propose(leader);
+    let copied = scenario.cluster.inbox().first()?.message.clone();
     let name_of = |nth| MessageName {
         pattern: pattern(Kind::AppendEntries, leader, follower),
         term: None,
@@ -158,34 +158,34 @@ fn late_entries(name: Name, chance: &mut Generator) -> Option<Question> {
         nth,
     };
     // Right after the command, before its messages arrive.
-    let waits = tale.lines.pop()?;
-    tale.lines.extend([
+    let waits = scenario.lines.pop()?;
+    scenario.lines.extend([
         step(Step::OnMessage(MessageVerb::Duplicate, name_of(1))),
         step(Step::OnMessage(MessageVerb::Hold, name_of(2))),
         waits,
     ]);
-    for _ in 0..=chance.below(2) {
-        tale.propose(leader);
+    for _ in 0..=rng.below(2) {
+        scenario.propose(leader);
     }
-    if chance.below(3) == 0 {
-        let next = one(tale.cluster.members(), chance).filter(|next| *next != leader)?;
-        tale.stand(next);
-        tale.propose(next);
+    if rng.below(3) == 0 {
+        let next = one(scenario.cluster.members(), rng).filter(|next| *next != leader)?;
+        scenario.campaign(next);
+        scenario.propose(next);
     }
-    let moment = tale.clone();
-    tale.cluster.listen(follower);
-    tale.cluster.hand_over(copied);
-    let heard = tale.cluster.heard().first()?;
-    let beliefs = appends(heard)?;
-    question(name, &moment, heard, true, beliefs, chance)
+    let moment = scenario.clone();
+    scenario.cluster.record_inbox(follower);
+    scenario.cluster.hand_over(copied);
+    let handled = scenario.cluster.inbox().first()?;
+    let beliefs = appends(handled)?;
+    question(name, &moment, handled, true, beliefs, rng)
 }
 
 /// What a follower does to its log in the eyes of those who mistake Figure 2.
-fn appends(heard: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
-    let Body::AppendEntries { prev_log, entries, leader_commit } = &heard.message.body else { return None };
-    let right = outcome(heard)?;
+fn appends(handled: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
+    let Body::AppendEntries { prev_log, entries, leader_commit } = &handled.message.body else { return None };
+    let right = outcome(handled)?;
     let Outcome::Appends { accepts, log: after, commit } = right.clone() else { return None };
-    let (log, was) = (terms(&heard.before), heard.before.commit_index());
+    let (log, was) = (terms(&handled.before), handled.before.commit_index());
     let new: Vec<Term> = entries.iter().map(|entry| entry.term).collect();
     let (previous, last_new) = (prev_log.index.0 as usize, prev_log.index.plus(new.len()));
     let cut = || log.iter().take(previous).chain(&new).copied().collect::<Vec<Term>>();
@@ -195,7 +195,7 @@ fn appends(heard: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
         let log = if conflicts || last_new.0 as usize > log.len() { cut() } else { log.clone() };
         Outcome::Appends { accepts: true, log, commit: was.max((*leader_commit).min(last_new)) }
     };
-    let is_stale = heard.message.term < heard.before.term();
+    let is_stale = handled.message.term < handled.before.term();
     let reaches = previous <= log.len();
     let accepted = |log: Vec<Term>, commit| {
         if accepts { Outcome::Appends { accepts: true, log, commit } } else { right.clone() }
@@ -225,17 +225,17 @@ fn appends(heard: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
 
 fn question(
     name: Name,
-    moment: &Tale,
-    heard: &HandledMessage,
+    moment: &Scenario,
+    handled: &HandledMessage,
     late: bool,
     beliefs: Vec<(Misconception, Outcome)>,
-    chance: &mut Generator,
+    rng: &mut Generator,
 ) -> Option<Question> {
     let scene = moment.scene();
-    if !scene.is_rich() {
+    if !scene.is_varied() {
         return None;
     }
-    let Message { from, to, ref body, .. } = heard.message;
+    let Message { from, to, ref body, .. } = handled.message;
     let kind = body.kind();
     let mut lines = Vec::new();
     if late {
@@ -243,36 +243,31 @@ fn question(
         lines.push(step(Step::OnMessage(MessageVerb::Release, name)));
     }
     lines.push(until(Event::Delivered(pattern(kind, from, to))));
-    match &outcome(heard)? {
+    match &outcome(handled)? {
         Outcome::Votes { vote, .. } => lines.push(expect(to, Fact::Vote(*vote))),
         Outcome::Appends { commit, .. } => {
-            let entries = heard.after.log().iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry));
+            let entries = handled.after.log().iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry));
             lines.push(expect(to, Fact::Log(entries.collect())));
             lines.push(expect(to, Fact::Number(Number::Commit, Comparison::exactly(commit.0))));
         }
     }
-    asked(name, (scene, moment.lines.clone()), heard, (late, lines), beliefs, chance)?.kept()
+    asked(name, (scene, moment.lines.clone()), handled, (late, lines), beliefs, rng)?.accepted()
 }
 
 /// What does a server do with a message that comes from a trace? No run shows it: the sender was another Raft.
-pub(super) fn observed(
-    name: Name,
-    scene: Scene,
-    message: &Message,
-    chance: &mut Generator,
-) -> Option<Question> {
-    let heard = scene.server(message.to)?.hears(message)?;
+pub(super) fn observed(name: Name, scene: Scene, message: &Message, rng: &mut Generator) -> Option<Question> {
+    let handled = scene.server(message.to)?.hears(message)?;
     let beliefs = match message.body {
-        Body::RequestVote { .. } => answers_vote(&heard)?,
-        _ => appends(&heard)?,
+        Body::RequestVote { .. } => answers_vote(&handled)?,
+        _ => appends(&handled)?,
     };
     let before = scene.lines();
-    Some(asked(name, (scene, before), &heard, (false, Vec::new()), beliefs, chance)?.tidied())
+    Some(asked(name, (scene, before), &handled, (false, Vec::new()), beliefs, rng)?.deduplicated())
 }
 
 /// What the server could have done instead: most messages of a real run are taken as everybody expects.
-fn otherwise(heard: &HandledMessage, right: &Outcome) -> Vec<Outcome> {
-    let (was, message) = (&heard.before, &heard.message);
+fn otherwise(handled: &HandledMessage, right: &Outcome) -> Vec<Outcome> {
+    let (was, message) = (&handled.before, &handled.message);
     match right {
         Outcome::Votes { grants, .. } => {
             let term = was.term().max(message.term);
@@ -293,21 +288,21 @@ fn otherwise(heard: &HandledMessage, right: &Outcome) -> Vec<Outcome> {
 fn asked(
     name: Name,
     (mut scene, before): (Scene, Vec<Line>),
-    heard: &HandledMessage,
+    handled: &HandledMessage,
     (late, lines): (bool, Vec<Line>),
     beliefs: Vec<(Misconception, Outcome)>,
-    chance: &mut Generator,
+    rng: &mut Generator,
 ) -> Option<Question> {
-    let (to, right) = (heard.message.to, outcome(heard)?);
+    let (to, right) = (handled.message.to, outcome(handled)?);
     let mut outcomes = vec![right.clone()];
-    let others = if lines.is_empty() { otherwise(heard, &right) } else { Vec::new() };
+    let others = if lines.is_empty() { otherwise(handled, &right) } else { Vec::new() };
     for outcome in beliefs.iter().map(|(_, outcome)| outcome).chain(&others) {
         if !outcomes.contains(outcome) {
             outcomes.push(outcome.clone());
         }
     }
     outcomes.truncate(4);
-    shuffle(&mut outcomes, chance);
+    shuffle(&mut outcomes, rng);
     let place = |outcome: &Outcome| outcomes.iter().position(|other| other == outcome);
     let mistakes = beliefs
         .iter()
@@ -321,36 +316,36 @@ fn asked(
     let answers = Answers::One(outcomes.iter().map(option).collect());
     scene.servers.retain(|server| server.id == to);
     // Other messages may have come since.
-    let now = &heard.before;
+    let now = &handled.before;
     for server in &mut scene.servers {
         (server.term, server.vote, server.log) = (now.term(), now.voted_for(), terms(now));
         (server.commit, server.leads) = (Some(now.commit_index()), matches!(now.role(), Role::Leader(_)));
     }
-    let asked = Prompt::Message(Arrives { message: heard.message.clone(), late });
+    let asked = Prompt::Message(Arrives { message: handled.message.clone(), late });
     Some(Question { name, scene, story: Vec::new(), asked, answers, mistakes, before })
 }
 
 /// How often does a follower refuse before its new leader has found where their logs agree?
-fn refusals(name: Name, chance: &mut Generator) -> Option<Question> {
+fn refusals(name: Name, rng: &mut Generator) -> Option<Question> {
     let ways = [Backtracking::OneByOne, Backtracking::ByTerm];
-    let [backtracking, other] = if chance.below(2) == 0 { ways } else { [ways[1], ways[0]] };
-    let mut tale = Tale::with(5, Options { backtracking, ..Options::default() });
-    tale.pass(3 + chance.below(4), chance);
-    let (leader, follower) = two(&tale, chance)?;
-    if tale.cluster.leads(leader) {
+    let [backtracking, other] = if rng.below(2) == 0 { ways } else { [ways[1], ways[0]] };
+    let mut scenario = Scenario::with(5, Options { backtracking, ..Options::default() });
+    scenario.run_elections(3 + rng.below(4), rng);
+    let (leader, follower) = two(&scenario, rng)?;
+    if scenario.cluster.leads(leader) {
         return None;
     }
-    tale.connect(tale.cluster.members().iter().filter(|server| *server != follower).collect());
-    if !tale.stand(leader).won {
+    scenario.connect(scenario.cluster.members().iter().filter(|server| *server != follower).collect());
+    if !scenario.campaign(leader).won {
         return None;
     }
-    tale.connect(tale.cluster.members());
-    let mut scene = tale.scene();
-    let right = refused(&tale.cluster, leader, follower)?;
-    if !scene.is_rich() || right < if backtracking == Backtracking::OneByOne { 2 } else { 1 } {
+    scenario.connect(scenario.cluster.members());
+    let mut scene = scenario.scene();
+    let right = refused(&scenario.cluster, leader, follower)?;
+    if !scene.is_varied() || right < if backtracking == Backtracking::OneByOne { 2 } else { 1 } {
         return None;
     }
-    let other = refused(&elected_with(&tale.cluster, other, leader, follower), leader, follower)?;
+    let other = refused(&elected_with(&scenario.cluster, other, leader, follower), leader, follower)?;
     let (mine, theirs) = (scene.server(leader)?, scene.server(follower)?);
     let (agrees, last) = (mine.agrees_with(theirs), mine.last().index);
     let back_from_end = last.min(theirs.last().index).0 - agrees.0;
@@ -379,31 +374,31 @@ fn refusals(name: Name, chance: &mut Generator) -> Option<Question> {
     let asked =
         Prompt::Refusals(Refusals { leader, follower, backtracking, agrees, next_index: last.next() });
     let answers = Answers::Number { right, shows };
-    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: tale.lines }.kept()
+    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: scenario.lines }.accepted()
 }
 
 /// How often a follower refuses a leader that sends it a heartbeat; `None` if that ends the leadership.
 fn refused(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Option<u64> {
     let mut cluster = cluster.clone();
-    cluster.listen(follower);
+    cluster.record_inbox(follower);
     cluster.time_out(leader);
-    let refuses = |heard: &&HandledMessage| {
-        matches!(heard.reply, Some(Body::AppendEntriesReply(AppendReply::Mismatch { .. })))
+    let refuses = |handled: &&HandledMessage| {
+        matches!(handled.reply, Some(Body::AppendEntriesReply(AppendReply::Mismatch { .. })))
     };
-    cluster.leads(leader).then(|| cluster.heard().iter().filter(refuses).count() as u64)
+    cluster.leads(leader).then(|| cluster.inbox().iter().filter(refuses).count() as u64)
 }
 
 /// The same leader, elected by the same servers, which go back in another way.
 fn elected_with(cluster: &Cluster, way: Backtracking, leader: ServerId, follower: ServerId) -> Cluster {
     let mut cluster = cluster.restarted(Options { backtracking: way, ..Options::default() });
-    cluster.part([follower].into_iter().collect());
-    cluster.stand(leader);
-    cluster.part(cluster.members());
+    cluster.partition([follower].into_iter().collect());
+    cluster.campaign(leader);
+    cluster.partition(cluster.members());
     cluster
 }
 
-fn two(tale: &Tale, chance: &mut Generator) -> Option<(ServerId, ServerId)> {
-    let (one, other) = (one(tale.cluster.members(), chance)?, one(tale.cluster.members(), chance)?);
+fn two(scenario: &Scenario, rng: &mut Generator) -> Option<(ServerId, ServerId)> {
+    let (one, other) = (one(scenario.cluster.members(), rng)?, one(scenario.cluster.members(), rng)?);
     (one != other).then_some((one, other))
 }
 
@@ -416,9 +411,9 @@ fn votes(grants: bool, term: Term, vote: Option<ServerId>) -> Outcome {
 }
 
 /// What the server has really done.
-pub(super) fn outcome(heard: &HandledMessage) -> Option<Outcome> {
-    let after = &heard.after;
-    match heard.reply.as_ref()? {
+pub(super) fn outcome(handled: &HandledMessage) -> Option<Outcome> {
+    let after = &handled.after;
+    match handled.reply.as_ref()? {
         Body::RequestVoteReply { vote_granted } => {
             Some(votes(*vote_granted, after.term(), after.voted_for()))
         }

@@ -1,4 +1,4 @@
-//! What learners really believe. Each leads to an answer of its own, which is worked out from the state as they would.
+//! Common misconceptions. Each leads to an answer of its own, which is worked out from the state as they would.
 
 /// A belief about Raft that is wrong.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

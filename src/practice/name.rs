@@ -1,4 +1,4 @@
-//! What a question is called: its kind, its level and its seed, from which it can be made again.
+//! A question's name: the kind, level and seed from which it can be generated again.
 
 use super::question::Question;
 use super::{applied, broken, committed, elected, ending, message, possible, stated, study, timing};
@@ -150,11 +150,11 @@ impl Seed {
 
     /// Any seed of the newest version, which has the most kinds of states.
     #[must_use]
-    pub fn draw(chance: &mut Generator) -> Seed {
-        Seed(Seed::LIMIT - Seed::EACH + chance.below(Seed::EACH))
+    pub fn draw(rng: &mut Generator) -> Seed {
+        Seed(Seed::LIMIT - Seed::EACH + rng.below(Seed::EACH))
     }
 
-    /// Chance of its own for each purpose and number.
+    /// A separate random generator for each purpose and number.
     pub(super) fn chance(self, purpose: &str, number: u64) -> Generator {
         Generator::new(self.0, purpose.as_bytes(), number)
     }
@@ -192,18 +192,18 @@ impl Making {
     /// One attempt; the first that succeeds has made the question.
     pub fn attempt(&mut self) -> Option<Question> {
         let name = self.name;
-        let mut chance = name.seed.chance(&self.purpose, self.attempt);
+        let mut rng = name.seed.chance(&self.purpose, self.attempt);
         self.attempt += 1;
         let drawn = match name.kind {
-            Kind::Elected => elected::draw(name, &mut chance),
-            Kind::Committed => committed::draw(name, &mut chance),
-            Kind::Possible => possible::draw(name, &mut chance),
-            Kind::Message => message::draw(name, &mut chance),
-            Kind::Story => ending::draw(name, &mut chance),
-            Kind::Rule | Kind::Lost => broken::draw(name, &mut chance),
-            Kind::Applied => applied::draw(name, &mut chance),
-            Kind::Timing => timing::draw(name, &mut chance),
-            Kind::Statements => stated::draw(name, &mut chance),
+            Kind::Elected => elected::draw(name, &mut rng),
+            Kind::Committed => committed::draw(name, &mut rng),
+            Kind::Possible => possible::draw(name, &mut rng),
+            Kind::Message => message::draw(name, &mut rng),
+            Kind::Story => ending::draw(name, &mut rng),
+            Kind::Rule | Kind::Lost => broken::draw(name, &mut rng),
+            Kind::Applied => applied::draw(name, &mut rng),
+            Kind::Timing => timing::draw(name, &mut rng),
+            Kind::Statements => stated::draw(name, &mut rng),
             Kind::Study => return study::question(name),
         };
         drawn.filter(Question::is_reached)

@@ -4,9 +4,9 @@
 use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{ELECTION, Scenario, act, expect, step, wait};
 use super::scene::{Scene, ServerInScene, letters};
 use super::solve::{differs, falls};
-use super::tale::{ELECTION, Tale, act, expect, step, wait};
 use crate::raft::{Durable, Index, ServerId, ServerSet, Term};
 use crate::script::{self, Condition, DiskState, Fact, Line, LogEntry, Script, Step};
 use crate::sim::{Action, Generator, Invariant, Micros};
@@ -89,26 +89,26 @@ impl Possible {
 /// How many logs there are to choose from.
 const OPTIONS: usize = 5;
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
     match name.level {
-        Level::Easy => alone(name, chance),
-        Level::Medium | Level::Hard => beside_others(name, chance),
+        Level::Easy => alone(name, rng),
+        Level::Medium | Level::Hard => beside_others(name, rng),
     }
 }
 
 /// Each log by itself.
-fn alone(name: Name, chance: &mut Generator) -> Option<Question> {
-    let logs = different((0..OPTIONS).map(|_| some_log(chance)))?;
+fn alone(name: Name, rng: &mut Generator) -> Option<Question> {
+    let logs = different((0..OPTIONS).map(|_| some_log(rng)))?;
     let mut flaws = Vec::new();
     let mut option = |log: &Vec<Term>| {
-        let tale = grown(log)?;
-        let grown = tale.cluster.disk(FIRST)?.log().iter_from(Index(1)).map(|(_, entry)| entry.term);
+        let scenario = grown(log)?;
+        let grown = scenario.cluster.disk(FIRST)?.log().iter_from(Index(1)).map(|(_, entry)| entry.term);
         let right = grown.eq(log.iter().copied());
         if !right {
             flaws.push((log.clone(), falls(log)?));
         }
         // The first line is the cluster, which all options share.
-        let shows = tale.lines.iter().skip(1).cloned().chain([has_its_log(&tale, FIRST)?]).collect();
+        let shows = scenario.lines.iter().skip(1).cloned().chain([has_its_log(&scenario, FIRST)?]).collect();
         Some(Choice { claim: Claim::Log(log.clone()), right, shows })
     };
     let options: Vec<Choice> = logs.iter().map(&mut option).collect::<Option<_>>()?;
@@ -131,23 +131,23 @@ fn alone(name: Name, chance: &mut Generator) -> Option<Question> {
         asked,
         answers,
         mistakes,
-        before: Tale::new(3).lines,
+        before: Scenario::new(3).lines,
     }
-    .kept()
+    .accepted()
 }
 
 /// Three to five entries; in about half of the logs the term falls once.
-fn some_log(chance: &mut Generator) -> Vec<Term> {
-    let mut term = 1 + chance.below(2) * chance.below(3);
+fn some_log(rng: &mut Generator) -> Vec<Term> {
+    let mut term = 1 + rng.below(2) * rng.below(3);
     let mut log = vec![Term(term)];
-    for _ in 0..2 + chance.below(3) {
-        term += [0, 0, 1, 1, 2][chance.below(5) as usize];
+    for _ in 0..2 + rng.below(3) {
+        term += [0, 0, 1, 1, 2][rng.below(5) as usize];
         log.push(Term(term));
     }
-    if chance.below(2) == 0 {
-        let place = 1 + chance.below(log.len() as u64 - 1) as usize;
+    if rng.below(2) == 0 {
+        let place = 1 + rng.below(log.len() as u64 - 1) as usize;
         let before = log[place - 1].0;
-        log[place] = Term(1 + chance.below(before));
+        log[place] = Term(1 + rng.below(before));
     }
     log
 }
@@ -164,45 +164,45 @@ const fn server(number: u8) -> ServerId {
 
 /// A run in which S1 gets a log, or as much of it as it takes. It leads in each of its terms. Where a term falls, S2 has led in
 /// that one, comes back later, and sends S1 an entry.
-pub(super) fn grown(log: &[Term]) -> Option<Tale> {
+pub(super) fn grown(log: &[Term]) -> Option<Scenario> {
     let fall = log.windows(2).position(|pair| pair[1] < pair[0]).map(|before| before + 1);
     let whole = log.get(..fall.unwrap_or(log.len()))?;
     let older = fall.and_then(|fall| log.get(fall).copied());
     let mut terms: Vec<Term> = whole.iter().copied().chain(older).collect();
     terms.sort_unstable();
     terms.dedup();
-    let mut tale = Tale::new(3).paced(Micros::from_millis(30));
-    let mut heard = tale.cluster.members();
+    let mut scenario = Scenario::new(3).paced(Micros::from_millis(30));
+    let mut heard = scenario.cluster.members();
     for term in terms {
         let leader = if Some(term) == older { SECOND } else { FIRST };
-        if !tale.lead(leader, term, heard) {
+        if !scenario.lead(leader, term, heard) {
             return None;
         }
-        whole.iter().filter(|other| **other == term).for_each(|_| tale.propose(leader));
+        whole.iter().filter(|other| **other == term).for_each(|_| scenario.propose(leader));
         if Some(term) == older {
             heard = [FIRST, server(3)].into_iter().collect();
         }
     }
     if older.is_some() {
-        tale.connect(tale.cluster.members());
-        tale.propose(SECOND);
+        scenario.connect(scenario.cluster.members());
+        scenario.propose(SECOND);
     }
-    Some(tale)
+    Some(scenario)
 }
 
 /// Logs of the others at the same moment.
-fn beside_others(name: Name, chance: &mut Generator) -> Option<Question> {
-    let mut tale = Tale::new(if name.level == Level::Hard { 6 } else { 5 });
-    tale.pass(4 + chance.below(4), chance);
+fn beside_others(name: Name, rng: &mut Generator) -> Option<Question> {
+    let mut scenario = Scenario::new(if name.level == Level::Hard { 6 } else { 5 });
+    scenario.run_elections(4 + rng.below(4), rng);
     if name.level == Level::Medium {
         // The first server leads: it can be shown alone.
-        tale.part(FIRST, 700_000, chance);
-        tale.stand(FIRST);
-        tale.part(FIRST, 500_000, chance);
-        (0..chance.below(3)).for_each(|_| tale.propose(FIRST));
+        scenario.partition(FIRST, 700_000, rng);
+        scenario.campaign(FIRST);
+        scenario.partition(FIRST, 500_000, rng);
+        (0..rng.below(3)).for_each(|_| scenario.propose(FIRST));
     }
-    let scene = tale.scene();
-    if !scene.is_rich() {
+    let scene = scenario.scene();
+    if !scene.is_varied() {
         return None;
     }
     let newest = scene.servers.iter().max_by_key(|server| (server.leads, server.term))?;
@@ -210,7 +210,7 @@ fn beside_others(name: Name, chance: &mut Generator) -> Option<Question> {
     let shown: ServerSet = match leader {
         Some(first) if !newest.leads || newest.id != first => return None,
         Some(first) => [first].into_iter().collect(),
-        None => tale.cluster.members().iter().take(3).collect(),
+        None => scenario.cluster.members().iter().take(3).collect(),
     };
     let (shown, hidden): (Vec<ServerInScene>, Vec<ServerInScene>) =
         scene.servers.iter().cloned().partition(|server| shown.contains(server.id));
@@ -225,23 +225,23 @@ fn beside_others(name: Name, chance: &mut Generator) -> Option<Question> {
     for place in 0..OPTIONS {
         let server = real.get(place % real.len().max(1))?;
         if place < real.len() && place < OPTIONS - 1 {
-            let shows = vec![has_its_log(&tale, server.id)?];
+            let shows = vec![has_its_log(&scenario, server.id)?];
             options.push(Choice { claim: Claim::Log(server.log.clone()), right: true, shows });
             continue;
         }
         const TRIES: usize = 20;
         let (log, flaw) = (0..TRIES).find_map(|_| {
-            let log = spoiled(&server.log, &shown, chance)?;
+            let log = spoiled(&server.log, &shown, rng)?;
             let is_new = options.iter().all(|option: &Choice| option.claim != Claim::Log(log.clone()));
             let flaw = shown.iter().find_map(|other| differs(&log, other)).filter(|_| is_new)?;
             Some((log, flaw))
         })?;
-        let holds = holds(&tale, server.id, &log)?;
+        let holds = holds(&scenario, server.id, &log)?;
         flaws.push((log.clone(), flaw));
         let broken = step(Step::Expect(Condition::Violated(Invariant::LogMatching, None)));
         options.push(Choice { claim: Claim::Log(log), right: false, shows: vec![holds, broken] });
     }
-    shuffle(&mut options, chance);
+    shuffle(&mut options, rng);
     let logs = different(options.iter().filter_map(|option| match &option.claim {
         Claim::Log(log) => Some(log.clone()),
         _ => None,
@@ -260,9 +260,9 @@ fn beside_others(name: Name, chance: &mut Generator) -> Option<Question> {
     let asked = Prompt::Possible(Possible { leader, flaws });
     let (scene, answers) = (Scene { servers: shown }, Answers::All(options));
     let mut question =
-        Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: tale.lines };
+        Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: scenario.lines };
     question.scene.servers.iter_mut().for_each(|server| server.commit = None);
-    let question = question.kept()?;
+    let question = question.accepted()?;
     let is_shown = |option: &Choice| match &option.claim {
         Claim::Log(log) => option.right || breaks_log_matching(&question.scene.servers, log),
         _ => false,
@@ -271,14 +271,14 @@ fn beside_others(name: Name, chance: &mut Generator) -> Option<Question> {
 }
 
 /// The log with another term before an entry that a server shown has, too.
-fn spoiled(log: &[Term], shown: &[ServerInScene], chance: &mut Generator) -> Option<Vec<Term>> {
-    let other = shown.get(chance.below(shown.len() as u64) as usize)?;
+fn spoiled(log: &[Term], shown: &[ServerInScene], rng: &mut Generator) -> Option<Vec<Term>> {
+    let other = shown.get(rng.below(shown.len() as u64) as usize)?;
     // From the other's log, where this one has nothing in common with it but the beginning.
-    let mut spoiled = if chance.below(2) == 0 { log.to_vec() } else { other.log.clone() };
-    let place = chance.below(spoiled.len() as u64 - 1) as usize;
+    let mut spoiled = if rng.below(2) == 0 { log.to_vec() } else { other.log.clone() };
+    let place = rng.below(spoiled.len() as u64 - 1) as usize;
     let lowest = place.checked_sub(1).and_then(|before| spoiled.get(before)).map_or(1, |term| term.0);
     let highest = spoiled.get(place + 1)?.0;
-    let term = Term(lowest + chance.below(highest.checked_sub(lowest)? + 1));
+    let term = Term(lowest + rng.below(highest.checked_sub(lowest)? + 1));
     *spoiled.get_mut(place)? = term;
     Some(spoiled)
 }
@@ -314,24 +314,24 @@ fn different(logs: impl Iterator<Item = Vec<Term>>) -> Option<Vec<Vec<Term>>> {
 }
 
 /// Puts options into any order.
-pub(super) fn shuffle<T>(all: &mut [T], chance: &mut Generator) {
+pub(super) fn shuffle<T>(all: &mut [T], rng: &mut Generator) {
     for place in (1..all.len()).rev() {
-        all.swap(place, chance.below(place as u64 + 1) as usize);
+        all.swap(place, rng.below(place as u64 + 1) as usize);
     }
 }
 
 /// What a server's log is now.
-pub(super) fn has_its_log(tale: &Tale, server: ServerId) -> Option<Line> {
-    let log = tale.cluster.disk(server)?.log();
+pub(super) fn has_its_log(scenario: &Scenario, server: ServerId) -> Option<Line> {
+    let log = scenario.cluster.disk(server)?.log();
     let entries = log.iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry)).collect();
     Some(expect(server, Fact::Log(entries)))
 }
 
 /// A server gets another log: an entry that somebody has is the same there.
-fn holds(tale: &Tale, server: ServerId, log: &[Term]) -> Option<Line> {
-    let disks = || tale.cluster.members().iter().filter_map(|id| tale.cluster.disk(id));
+fn holds(scenario: &Scenario, server: ServerId, log: &[Term]) -> Option<Line> {
+    let disks = || scenario.cluster.members().iter().filter_map(|id| scenario.cluster.disk(id));
     let newest = disks().map(Durable::term).max()?;
-    let mut new = tale.clone();
+    let mut new = scenario.clone();
     let entry = |(index, term): (u64, &Term)| {
         let known = disks().find_map(|disk| disk.log().get(Index(index)).filter(|entry| entry.term == *term));
         known.map_or_else(|| LogEntry { term: *term, command: Some(new.take_command()) }, LogEntry::of)

@@ -144,16 +144,16 @@ impl Question {
     const OPTIONS: usize = 3;
 
     /// Keeps a question if enough misconceptions err. Of those that lead to the same answer the first is named.
-    pub(super) fn kept(self) -> Option<Question> {
+    pub(super) fn accepted(self) -> Option<Question> {
         if !matches!(self.answers, Answers::Number { .. }) && self.options().len() < Question::OPTIONS {
             return None;
         }
-        let question = self.tidied();
+        let question = self.deduplicated();
         (question.mistakes.len() >= Question::MISTAKES).then_some(question)
     }
 
     /// The same without misconceptions that lead to the right answer, or to that of another one.
-    pub(super) fn tidied(self) -> Question {
+    pub(super) fn deduplicated(self) -> Question {
         let right = self.right();
         let mut mistakes: Vec<(Misconception, Answer)> = Vec::new();
         for (why, answer) in self.mistakes {

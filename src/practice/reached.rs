@@ -1,4 +1,4 @@
-//! What a question shows can be watched: the simulator comes to the same state, though messages and disks take time there.
+//! Checks that the simulator reaches a question's state and answer, although messages and disks take time there.
 
 use super::question::Question;
 use super::scene::ServerInScene;

@@ -1,4 +1,4 @@
-//! What can be seen of a cluster at the moment that a question is about.
+//! A snapshot of the servers at the moment that a question is about.
 
 use super::cluster::Cluster;
 use crate::raft::{Durable, Entry, EntryId, Index, Log, Options, ServerId, ServerSet, Term};
@@ -87,7 +87,7 @@ impl Scene {
     }
 
     /// Whether it is worth reading: logs of two entries at least and not too long ones, and some variety.
-    pub(super) fn is_rich(&self) -> bool {
+    pub(super) fn is_varied(&self) -> bool {
         let lengths = 2..=Scene::LONGEST_LOG;
         let mut last_terms: Vec<Term> = self.servers.iter().map(|server| server.last().term).collect();
         last_terms.sort_unstable();

@@ -1,4 +1,4 @@
-//! Questions that are answered one after the other, and what that is worth.
+//! A series of questions with its answers and its score.
 
 use super::misconception::Misconception;
 use super::name::{Kind, Name};

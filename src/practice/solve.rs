@@ -1,7 +1,7 @@
 //! Answers to what somebody else asks of a scene that he has written down: the servers are made from its disks, and say it.
 
 mod answered;
-mod handed;
+mod manual_server;
 mod together;
 mod whole;
 
@@ -20,7 +20,7 @@ impl Scene {
     #[must_use]
     pub fn votes(&self) -> Vec<(ServerId, ServerSet)> {
         let cluster = self.cluster();
-        self.running().map(|server| (server.id, cluster.clone().stand(server.id).votes)).collect()
+        self.running().map(|server| (server.id, cluster.clone().campaign(server.id).votes)).collect()
     }
 
     /// A server that can be elected without an entry; the entry is lost then.
@@ -28,7 +28,7 @@ impl Scene {
     pub fn lost_to(&self, entry: EntryId) -> Option<ServerId> {
         let cluster = self.cluster();
         let mut lacking = self.running().filter(|server| !server.has(entry));
-        lacking.find(|server| cluster.clone().stand(server.id).won).map(|server| server.id)
+        lacking.find(|server| cluster.clone().campaign(server.id).won).map(|server| server.id)
     }
 
     /// A server that can be elected with an entry, and then commits it.
@@ -37,7 +37,7 @@ impl Scene {
         let cluster = self.cluster();
         let commits = |server: &ServerId| {
             let mut cluster = cluster.clone();
-            let took = cluster.stand(*server).won && cluster.propose(*server, "next");
+            let took = cluster.campaign(*server).won && cluster.propose(*server, "next");
             took && cluster.raft(*server).is_some_and(|raft| raft.commit_index() >= entry.index)
         };
         self.running().filter(|server| server.has(entry)).map(|server| server.id).find(commits)

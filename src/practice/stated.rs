@@ -5,9 +5,9 @@ use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::possible::shuffle;
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{Scenario, act, expect, stands, tries};
 use super::scene::{Scene, ServerInScene};
 use super::statement::{Because, Stated, Statement};
-use super::tale::{Tale, act, expect, stands, tries};
 use crate::raft::{Raft, ServerId, ServerSet};
 use crate::script::{Comparison, Fact, Line, Number, Operator};
 use crate::sim::{Action, Generator};
@@ -15,26 +15,25 @@ use crate::sim::{Action, Generator};
 /// How many statements there are to judge.
 const OPTIONS: usize = 4;
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
-    let (tale, scene, leads) = if name.level == Level::Hard { disputed(chance)? } else { led(chance)? };
-    let commit = tale.cluster.raft(leads.leader)?.commit_index();
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
+    let (scenario, scene, leads) = if name.level == Level::Hard { disputed(rng)? } else { led(rng)? };
+    let commit = scenario.cluster.raft(leads.leader)?.commit_index();
     // Best about an entry that a majority has and that is not safe.
     let is_unsafe = |copies: &&Copies| copies.on.len() >= scene.majority() && copies.entry.index > commit;
     let unsafe_one = leads.entries.iter().find(is_unsafe).map(|copies| copies.entry);
     let mut all = Vec::new();
     for place in 0..OPTIONS {
-        let (server, other) =
-            (follower(&scene, leads.leader, chance)?, follower(&scene, leads.leader, chance)?);
-        let drawn = leads.entries.get(chance.below(leads.entries.len() as u64) as usize)?.entry;
+        let (server, other) = (follower(&scene, leads.leader, rng)?, follower(&scene, leads.leader, rng)?);
+        let drawn = leads.entries.get(rng.below(leads.entries.len() as u64) as usize)?.entry;
         let entry = if place > 1 || name.level == Level::Easy || name.seed.version() == 1 {
-            unsafe_one.filter(|_| chance.below(2) == 0 || place == 0).unwrap_or(drawn)
+            unsafe_one.filter(|_| rng.below(2) == 0 || place == 0).unwrap_or(drawn)
         } else {
             // By the seed alone, so that what is said of an entry is as often true as false.
             let is_safe = name.seed.chance("committed", place as u64).below(2) == 0;
             let fits = |copies: &&Copies| (copies.entry.index <= commit) == is_safe;
             let fitting: Vec<&Copies> = leads.entries.iter().filter(fits).collect();
-            let drawn = fitting.get(chance.below(fitting.len() as u64) as usize)?.entry;
-            unsafe_one.filter(|_| !is_safe && chance.below(2) == 0).unwrap_or(drawn)
+            let drawn = fitting.get(rng.below(fitting.len() as u64) as usize)?.entry;
+            unsafe_one.filter(|_| !is_safe && rng.below(2) == 0).unwrap_or(drawn)
         };
         let votes = Statement::Votes { voter: other, candidate: server };
         let wins = |without| Statement::Wins { server, without };
@@ -49,11 +48,11 @@ pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
             (Level::Hard, _) => wins(Some(leads.leader)),
         });
     }
-    shuffle(&mut all, chance);
+    shuffle(&mut all, rng);
     if (1..all.len()).any(|place| all[..place].contains(&all[place])) {
         return None;
     }
-    let tried = all.iter().map(|statement| try_out(*statement, &tale, &scene, &leads));
+    let tried = all.iter().map(|statement| try_out(*statement, &scenario, &scene, &leads));
     let tried: Vec<(Stated, Vec<Line>)> = tried.collect::<Option<_>>()?;
     let right = tried.iter().filter(|(stated, _)| stated.holds).count();
     if !(1..OPTIONS).contains(&right) {
@@ -78,54 +77,54 @@ pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
         shows,
     });
     let answers = Answers::All(options.collect());
-    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: tale.lines }.kept()
+    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before: scenario.lines }.accepted()
 }
 
 /// An entry of an old term gets onto a majority, while somebody has a newer log without it: as in Figure 8, with any servers.
-fn disputed(chance: &mut Generator) -> Option<(Tale, Scene, Committed)> {
-    let mut tale = Tale::new(5);
-    let mut cast: Vec<ServerId> = tale.cluster.members().iter().collect();
-    shuffle(&mut cast, chance);
+fn disputed(rng: &mut Generator) -> Option<(Scenario, Scene, Committed)> {
+    let mut scenario = Scenario::new(5);
+    let mut cast: Vec<ServerId> = scenario.cluster.members().iter().collect();
+    shuffle(&mut cast, rng);
     let &[first, second, _, _, last] = &cast[..] else { return None };
     let group = |servers: &[ServerId]| servers.iter().copied().collect::<ServerSet>();
-    tale.stand(first);
-    (0..2 + chance.below(2)).for_each(|_| tale.propose(first));
-    tale.connect(group(&[first, second]));
-    (0..=chance.below(2)).for_each(|_| tale.propose(first));
-    tale.stand(last);
-    tale.connect(group(&[last]));
-    (0..=chance.below(2)).for_each(|_| tale.propose(last));
+    scenario.campaign(first);
+    (0..2 + rng.below(2)).for_each(|_| scenario.propose(first));
+    scenario.connect(group(&[first, second]));
+    (0..=rng.below(2)).for_each(|_| scenario.propose(first));
+    scenario.campaign(last);
+    scenario.connect(group(&[last]));
+    (0..=rng.below(2)).for_each(|_| scenario.propose(last));
     // It would still believe that it leads.
-    tale.cluster.crash(last);
-    tale.cluster.restart(last);
-    tale.lines.push(act(Action::Reload { server: last }));
-    let heard = 3 + chance.below(2) as usize;
-    tale.connect(group(cast.get(..heard)?));
-    let won = tale.stand(first).won;
-    let known = tale.cluster.raft(first)?.commit_index();
-    if chance.below(2) == 0 {
-        tale.connect(group(&[first, second]));
-        tale.propose(first);
+    scenario.cluster.crash(last);
+    scenario.cluster.restart(last);
+    scenario.lines.push(act(Action::Reload { server: last }));
+    let heard = 3 + rng.below(2) as usize;
+    scenario.connect(group(cast.get(..heard)?));
+    let won = scenario.campaign(first).won;
+    let known = scenario.cluster.raft(first)?.commit_index();
+    if rng.below(2) == 0 {
+        scenario.connect(group(&[first, second]));
+        scenario.propose(first);
     }
-    won.then(|| seen(tale, first, known)).flatten()
+    won.then(|| seen(scenario, first, known)).flatten()
 }
 
-fn follower(scene: &Scene, leader: ServerId, chance: &mut Generator) -> Option<ServerId> {
-    super::tale::one(scene.set(|server| server.id != leader), chance)
+fn follower(scene: &Scene, leader: ServerId, rng: &mut Generator) -> Option<ServerId> {
+    super::scenario::one(scene.set(|server| server.id != leader), rng)
 }
 
 /// What the cluster says of a statement, and the lines that show it. `None` for one that cannot be told from the logs alone.
 fn try_out(
     statement: Statement,
-    tale: &Tale,
+    scenario: &Scenario,
     scene: &Scene,
     Committed { leader, .. }: &Committed,
 ) -> Option<(Stated, Vec<Line>)> {
     let newest = scene.servers.iter().map(|server| server.term).max()?;
     let (holds, because, lines) = match statement {
         Statement::Votes { voter, candidate } => {
-            let mut next = connected(tale);
-            let election = next.cluster.stand(candidate);
+            let mut next = connected(scenario);
+            let election = next.cluster.campaign(candidate);
             if voter == candidate || election.term <= newest {
                 return None;
             }
@@ -135,7 +134,7 @@ fn try_out(
             (votes, Because::Votes(election.votes), next.lines)
         }
         Statement::Wins { server, without } => {
-            let mut next = connected(tale);
+            let mut next = connected(scenario);
             if without == Some(server) {
                 return None;
             }
@@ -143,13 +142,13 @@ fn try_out(
                 next.cluster.crash(crashed);
                 next.lines.push(act(Action::Crash { server: crashed }));
             }
-            let election = next.cluster.stand(server);
+            let election = next.cluster.campaign(server);
             next.lines.extend(stands(server, election));
             (election.won, Because::Votes(election.votes), next.lines)
         }
         Statement::Committed(entry) | Statement::Lost(entry) => {
-            let commit = tale.cluster.raft(*leader).map(Raft::commit_index)?;
-            let loss = loses(tale, *leader, entry);
+            let commit = scenario.cluster.raft(*leader).map(Raft::commit_index)?;
+            let loss = loses(scenario, *leader, entry);
             // Everything else is a question for philosophers: nobody can be sure, or only somebody who knows more.
             if (commit >= entry.index) == loss.is_some() {
                 return None;
@@ -161,7 +160,7 @@ fn try_out(
             } else if let Some((winner, lines)) = loss {
                 (true, Because::CanWinWithout(winner), lines)
             } else {
-                (false, Because::NobodyWins, stays(tale, *leader, entry)?)
+                (false, Because::NobodyWins, stays(scenario, *leader, entry)?)
             }
         }
     };

@@ -1,6 +1,6 @@
 //! Stories of cuts and crashes: what happens to some servers, step by step, as it can be told.
 
-use super::tale::{Tale, act, one, step, wait};
+use super::scenario::{Scenario, act, one, step, wait};
 use crate::raft::{Durable, Index, Options, Rules, ServerId, ServerSet, Term};
 use crate::script::{DiskState, LogEntry, Step};
 use crate::sim::{Action, Generator, Micros};
@@ -52,10 +52,10 @@ pub enum Forgotten {
     CommitIndex,
 }
 
-/// A tale that is told to somebody. Leaders send heartbeats all the time.
+/// A scenario whose steps the question lists. Leaders send heartbeats all the time.
 #[derive(Clone, Debug)]
 pub(super) struct Story {
-    pub(super) tale: Tale,
+    pub(super) scenario: Scenario,
     pub(super) events: Vec<Happens>,
 }
 
@@ -69,54 +69,57 @@ impl Story {
 
     /// Of servers that follow other rules than the paper's.
     pub(super) fn changed(servers: u8, options: Options, rules: Rules) -> Story {
-        Story { tale: Tale::beating(servers, Story::REST, options, rules), events: Vec::new() }
+        Story {
+            scenario: Scenario::with_heartbeats(servers, Story::REST, options, rules),
+            events: Vec::new(),
+        }
     }
 
     /// `false` if it does not win; that is no story.
     pub(super) fn elect(&mut self, server: ServerId) -> bool {
-        let won = self.tale.stand(server).won;
-        let term = self.tale.term(server);
+        let won = self.scenario.campaign(server).won;
+        let term = self.scenario.term(server);
         self.tell(Happens::Elected { server, term });
         won
     }
 
     pub(super) fn take(&mut self, leader: ServerId) {
-        let command = self.tale.next_command();
-        self.tale.propose(leader);
-        let term = self.tale.term(leader);
+        let command = self.scenario.next_command();
+        self.scenario.propose(leader);
+        let term = self.scenario.term(leader);
         self.tell(Happens::Takes { leader, term, command });
     }
 
     /// `false` if the network is split in this way already.
     pub(super) fn split(&mut self, one: ServerSet) -> bool {
-        let other = self.tale.cluster.members().iter().filter(|server| !one.contains(*server)).collect();
-        let changed = self.tale.connect(one);
-        self.tale.lines.push(wait(Story::REST));
+        let other = self.scenario.cluster.members().iter().filter(|server| !one.contains(*server)).collect();
+        let changed = self.scenario.connect(one);
+        self.scenario.lines.push(wait(Story::REST));
         self.tell(Happens::Splits { one, other });
         changed
     }
 
     pub(super) fn heal(&mut self) {
-        self.tale.connect(self.tale.cluster.members());
-        self.tale.lines.push(wait(Story::REST));
+        self.scenario.connect(self.scenario.cluster.members());
+        self.scenario.lines.push(wait(Story::REST));
         self.tell(Happens::Heals);
     }
 
     pub(super) fn crash(&mut self, server: ServerId) {
-        self.tale.cluster.crash(server);
-        self.tale.lines.extend([act(Action::Crash { server }), wait(Story::REST)]);
+        self.scenario.cluster.crash(server);
+        self.scenario.lines.extend([act(Action::Crash { server }), wait(Story::REST)]);
         self.tell(Happens::Crashes(server));
     }
 
     pub(super) fn restart(&mut self, server: ServerId) {
-        self.tale.cluster.restart(server);
-        self.tale.lines.extend([act(Action::Restart { server }), wait(Story::REST)]);
+        self.scenario.cluster.restart(server);
+        self.scenario.lines.extend([act(Action::Restart { server }), wait(Story::REST)]);
         self.tell(Happens::Restarts(server));
     }
 
     /// A server crashes and restarts, and lacks something then; `None` if it has none of that.
     pub(super) fn forget(&mut self, server: ServerId, what: Forgotten) -> Option<()> {
-        let disk = self.tale.cluster.disk(server)?.clone();
+        let disk = self.scenario.cluster.disk(server)?.clone();
         let has_it = match what {
             Forgotten::Vote => disk.vote().is_some(),
             Forgotten::LastEntry => disk.log().last_index() > Index::ZERO,
@@ -131,37 +134,36 @@ impl Story {
         }
         let entries = log.iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry)).collect();
         let state = DiskState { term: disk.term(), vote, log: entries };
-        self.tale.cluster.crash(server);
-        self.tale.cluster.set_disk(server, Durable::recovered(disk.term(), vote, log));
-        self.tale.cluster.restart(server);
+        self.scenario.cluster.crash(server);
+        self.scenario.cluster.set_disk(server, Durable::recovered(disk.term(), vote, log));
+        self.scenario.cluster.restart(server);
         let holds = (what != Forgotten::CommitIndex).then(|| step(Step::Holds(server, state)));
         let lines = [act(Action::Crash { server })].into_iter().chain(holds);
-        self.tale.lines.extend(lines.chain([act(Action::Restart { server }), wait(Story::REST)]));
+        self.scenario.lines.extend(lines.chain([act(Action::Restart { server }), wait(Story::REST)]));
         self.tell(Happens::Forgets(server, what));
         Some(())
     }
 
     fn tell(&mut self, event: Happens) {
-        self.tale.cluster.beat();
+        self.scenario.cluster.send_heartbeats();
         self.events.push(event);
     }
 
-    /// Somebody who leads.
-    pub(super) fn leader(&self, chance: &mut Generator) -> Option<ServerId> {
-        let members = self.tale.cluster.members();
-        one(members.iter().filter(|server| self.tale.cluster.leads(*server)).collect(), chance)
+    /// A random one of the leaders.
+    pub(super) fn leader(&self, rng: &mut Generator) -> Option<ServerId> {
+        let members = self.scenario.cluster.members();
+        one(members.iter().filter(|server| self.scenario.cluster.leads(*server)).collect(), rng)
     }
 
-    /// Who does not run.
     pub(super) fn down(&self) -> ServerSet {
-        let members = self.tale.cluster.members();
-        members.iter().filter(|server| self.tale.cluster.raft(*server).is_none()).collect()
+        let members = self.scenario.cluster.members();
+        members.iter().filter(|server| self.scenario.cluster.raft(*server).is_none()).collect()
     }
 
     /// Some servers, but neither none nor all.
-    pub(super) fn some(&self, chance: &mut Generator) -> Option<ServerSet> {
-        let members = self.tale.cluster.members();
-        let some: ServerSet = members.iter().filter(|_| chance.below(2) == 0).collect();
+    pub(super) fn some(&self, rng: &mut Generator) -> Option<ServerSet> {
+        let members = self.scenario.cluster.members();
+        let some: ServerSet = members.iter().filter(|_| rng.below(2) == 0).collect();
         (!some.is_empty() && some != members).then_some(some)
     }
 }

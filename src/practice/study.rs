@@ -7,9 +7,9 @@ use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::possible::{Flaw, Possible, grown, has_its_log};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::Scenario;
 use super::scene::{Scene, ServerInScene};
 use super::solve::Existence;
-use super::tale::Tale;
 use crate::raft::{Body, Entry, EntryId, Index, Message, ServerId, Term};
 use crate::script::{self, Line, Script};
 
@@ -90,9 +90,14 @@ fn alone(name: Name) -> Option<Question> {
         };
         // Leaders append one entry after the other, so that nothing is ever missing.
         let whole: Vec<Term> = log.iter().copied().filter(|term| *term > Term::ZERO).collect();
-        let tale = grown(&whole)?;
-        let shows =
-            tale.lines.iter().skip(1).cloned().chain([has_its_log(&tale, ServerId::new(1)?)?]).collect();
+        let scenario = grown(&whole)?;
+        let shows = scenario
+            .lines
+            .iter()
+            .skip(1)
+            .cloned()
+            .chain([has_its_log(&scenario, ServerId::new(1)?)?])
+            .collect();
         Some(Choice { claim: Claim::Log(log), right, shows })
     };
     let options = LOGS.iter().map(&mut option).collect::<Option<Vec<Choice>>>()?;
@@ -101,7 +106,7 @@ fn alone(name: Name) -> Option<Question> {
         (Misconception::AnyTerms, Answer::Chosen(vec![0, 1, 2])),
     ];
     let asked = Prompt::Possible(Possible { leader: None, flaws });
-    Some(made(name, nobody, asked, Answers::All(options), mistakes, Tale::new(3).lines))
+    Some(made(name, nobody, asked, Answers::All(options), mistakes, Scenario::new(3).lines))
 }
 
 fn servers(term: u64, logs: &[&[u64]]) -> Scene {
@@ -119,15 +124,15 @@ fn safe_to_apply(name: Name) -> Option<Question> {
         servers(4, &[&[1, 1, 2, 2, 2, 2, 4], &[1, 1, 1, 3], &[1, 1, 2, 2, 2], &[1], &[1, 1, 2, 2, 2, 2]]);
     scene.servers.iter_mut().take(1).for_each(|server| server.leads = true);
     let leader = scene.servers.first()?;
-    let tale = Tale::from_disks(&scene);
+    let scenario = Scenario::from_disks(&scene);
     let mut entries = Vec::new();
     let mut option = |entry: EntryId| {
-        let loss = loses(&tale, leader.id, entry);
+        let loss = loses(&scenario, leader.id, entry);
         let lost_to = loss.as_ref().map(|(to, _)| *to);
         entries.push(Copies { entry, on: scene.set(|server| server.has(entry)), lost_to });
         let shows = match loss {
             Some((_, lines)) => lines,
-            None => stays(&tale, leader.id, entry)?,
+            None => stays(&scenario, leader.id, entry)?,
         };
         Some(Choice { claim: Claim::Entry(entry), right: lost_to.is_none(), shows })
     };
@@ -139,7 +144,7 @@ fn safe_to_apply(name: Name) -> Option<Question> {
         (Misconception::LeaderDecides, on(0)),
     ];
     let asked = Committed { leader: leader.id, term: leader.term, known: None, entries };
-    let before = tale.lines.clone();
+    let before = scenario.lines.clone();
     Some(made(name, scene, Prompt::Committed(asked), Answers::All(options), mistakes, before))
 }
 
@@ -206,7 +211,7 @@ fn corrupted_next_index(name: Name) -> Option<Question> {
     }
     let options = said(name, [!deletes && !skips, deletes, skips], &[]);
     let mistakes = vec![(Misconception::AlwaysCuts, Answer::Chosen(vec![1]))];
-    Some(studied(name, options, mistakes, Tale::new(3).lines))
+    Some(studied(name, options, mistakes, Scenario::new(3).lines))
 }
 
 /// What has to change where messages take long? Whether somebody leads and stays the leader decides.
@@ -295,5 +300,5 @@ fn made(
     mistakes: Vec<(Misconception, Answer)>,
     before: Vec<Line>,
 ) -> Question {
-    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before }.tidied()
+    Question { name, scene, story: Vec::new(), asked, answers, mistakes, before }.deduplicated()
 }

@@ -4,8 +4,8 @@ use super::misconception::Misconception;
 use super::name::{Level, Name};
 use super::possible::shuffle;
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{act, expect, one, step, wait};
 use super::scene::Scene;
-use super::tale::{act, expect, one, step, wait};
 use crate::raft::{Options, Raft, Role, ServerId, ServerSet, Term};
 use crate::script::{self, Being, Condition, Fact, Header, Line, Script, ServerSelector, Step};
 use crate::sim::{Action, Generator, Micros, Setup, Span, World};
@@ -71,27 +71,27 @@ impl Timing {
 /// All is over by then: the last timer, and a message there and back.
 const END: Micros = Micros::from_millis(400);
 
-pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
-    let servers = if name.level == Level::Easy && chance.below(2) == 0 { 3 } else { 5 };
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
+    let servers = if name.level == Level::Easy && rng.below(2) == 0 { 3 } else { 5 };
     let members = ServerSet::up_to(servers);
-    let crashed = one(members, chance)?;
+    let crashed = one(members, rng)?;
     let mut running: Vec<ServerId> = members.iter().filter(|server| *server != crashed).collect();
     // Timers lie an odd number of milliseconds apart and messages take an even one, so that nothing comes at the same time.
-    let same = 2 * (3 + chance.below(8));
+    let same = 2 * (3 + rng.below(8));
     let mut delays = Vec::new();
     for (place, one) in running.iter().enumerate() {
         for other in running.iter().skip(place + 1) {
             delays.push((
                 *one,
                 *other,
-                if name.level == Level::Easy { same } else { 2 * (2 + chance.below(14)) },
+                if name.level == Level::Easy { same } else { 2 * (2 + rng.below(14)) },
             ));
         }
     }
-    shuffle(&mut running, chance);
-    let first = 100 + 10 * chance.below(15);
+    shuffle(&mut running, rng);
+    let first = 100 + 10 * rng.below(15);
     let timers: Vec<(ServerId, u64)> =
-        running.iter().copied().zip([first, first + 1 + 2 * chance.below(12)]).collect();
+        running.iter().copied().zip([first, first + 1 + 2 * rng.below(12)]).collect();
     let asks_when = name.level == Level::Hard;
     // By the seed alone: some ends are much rarer than others.
     let end = name.seed.chance("end", 0).below(3);
@@ -119,7 +119,7 @@ pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
             expect(winner, leads),
         ];
         let answers = Answers::Number { right: at, shows };
-        return Question { name, scene, story, asked, answers, mistakes, before }.kept();
+        return Question { name, scene, story, asked, answers, mistakes, before }.accepted();
     }
     let winner = timing.won.map(|(winner, _)| winner);
     // With equal delays, the second candidate cannot win.
@@ -150,7 +150,7 @@ pub(super) fn draw(name: Name, chance: &mut Generator) -> Option<Question> {
         shows: vec![wait(END), ends.clone()],
     };
     let answers = Answers::One(claims.iter().map(option).collect());
-    Question { name, scene, story, asked, answers, mistakes, before }.kept()
+    Question { name, scene, story, asked, answers, mistakes, before }.accepted()
 }
 
 impl Timing {

@@ -65,17 +65,17 @@ impl Traced {
         questions: usize,
         servers: impl Fn(&Test) -> Vec<ServerId>,
     ) -> Vec<Traced> {
-        let mut chance = seed.chance("trace", 0);
+        let mut rng = seed.chance("trace", 0);
         let mut tests: Vec<(usize, &Test)> = trace.tests.iter().enumerate().collect();
-        shuffle(&mut tests, &mut chance);
+        shuffle(&mut tests, &mut rng);
         let tests = tests.into_iter().take(MOST_TESTS);
-        let moments = tests.flat_map(|(place, test)| moments((place, test), &servers(test), &mut chance));
+        let moments = tests.flat_map(|(place, test)| moments((place, test), &servers(test), &mut rng));
         let mut moments: Vec<Moment> = moments.collect();
-        shuffle(&mut moments, &mut chance);
+        shuffle(&mut moments, &mut rng);
         moments.truncate(MOST_MOMENTS);
         let ways = WAYS.map(|way| {
             let ask = |moment: &Moment| {
-                let question = moment.ask(trace.tests.get(moment.test)?, way, seed, &mut chance)?;
+                let question = moment.ask(trace.tests.get(moment.test)?, way, seed, &mut rng)?;
                 // Whoever ticks everything has not answered.
                 question.options().iter().find(|option| !option.right)?;
                 let servers = moment.servers.clone();
@@ -149,7 +149,7 @@ fn chosen(ways: [Vec<Traced>; WAYS.len()], questions: usize) -> Vec<Traced> {
 }
 
 /// The moments of a test that are worth a look, up to its first error: what comes after one is no Raft any more.
-fn moments((place, test): (usize, &Test), servers: &[ServerId], chance: &mut Generator) -> Vec<Moment> {
+fn moments((place, test): (usize, &Test), servers: &[ServerId], rng: &mut Generator) -> Vec<Moment> {
     if !(3..=MOST_SERVERS).contains(&servers.len()) || test.unread.is_some() {
         return Vec::new();
     }
@@ -163,9 +163,9 @@ fn moments((place, test): (usize, &Test), servers: &[ServerId], chance: &mut Gen
     let first = test.events.iter().position(|event| event.call().is_some()).unwrap_or(until);
     let mut led = BTreeSet::new();
     let before = test.events.iter().enumerate().take(until).skip(first);
-    let telling = before.filter(|(_, event)| is_telling(event, &mut led));
+    let telling = before.filter(|(_, event)| is_interesting(event, &mut led));
     let mut events: Vec<usize> = telling.map(|(place, _)| place).collect();
-    shuffle(&mut events, chance);
+    shuffle(&mut events, rng);
     events.truncate(MOST_MOMENTS);
     let states = test.states_before(events.iter().copied());
     let moment = |(event, states): (usize, Vec<ServerState>)| {
@@ -177,7 +177,7 @@ fn moments((place, test): (usize, &Test), servers: &[ServerId], chance: &mut Gen
 }
 
 /// Whether somebody asks for a vote, sends entries or the first heartbeat of a term, refuses them, or is stopped.
-fn is_telling(event: &Event, led: &mut BTreeSet<(ServerId, ServerId, Term)>) -> bool {
+fn is_interesting(event: &Event, led: &mut BTreeSet<(ServerId, ServerId, Term)>) -> bool {
     let (call, reply) = match &event.what {
         EventKind::Crash(_) => return true,
         EventKind::Call(call) => match call.handled() {
@@ -231,7 +231,7 @@ impl Moment {
     }
 
     /// A question; `None` where this way does not fit.
-    fn ask(&self, test: &Test, way: QuestionForm, seed: Seed, chance: &mut Generator) -> Option<Question> {
+    fn ask(&self, test: &Test, way: QuestionForm, seed: Seed, rng: &mut Generator) -> Option<Question> {
         let event = test.events.get(self.event)?;
         let message = event.call().and_then(|call| match &call.request {
             Request::Message(message) => Some((call, message)),
@@ -239,7 +239,7 @@ impl Moment {
         });
         if way == QuestionForm::Message {
             let (call, message) = message?;
-            return self.ask_about(message, call.handled()?.1.agreed, seed, chance);
+            return self.ask_about(message, call.handled()?.1.agreed, seed, rng);
         }
         if !self.is_whole() {
             return None;
@@ -269,7 +269,7 @@ impl Moment {
         message: &Message,
         agreed: bool,
         seed: Seed,
-        chance: &mut Generator,
+        rng: &mut Generator,
     ) -> Option<Question> {
         /// Options with longer logs are no pleasure to read.
         const LONGEST: u64 = 9;
@@ -288,7 +288,7 @@ impl Moment {
         let server = scene.servers.iter_mut().find(|server| server.id == to)?;
         (server.commit, server.leads) = (Some(state.commit_index), state.condition == Condition::Leader);
         let message = Message { from, to, ..message.clone() };
-        let question = message::observed(Name { kind: Kind::Message, level, seed }, scene, &message, chance)?;
+        let question = message::observed(Name { kind: Kind::Message, level, seed }, scene, &message, rng)?;
         let is_same = question.options().iter().any(|option| {
             option.right
                 && match &option.claim {

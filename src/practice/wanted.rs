@@ -1,4 +1,4 @@
-//! Which questions somebody wants, as addresses name them: `elected`, `elected-2`, `elected-2-71`, and `elected*5` for five of them.
+//! A filter for questions, as URLs name it: `elected`, `elected-2`, `elected-2-71`, and `elected*5` for five of them.
 
 use super::name::{Kind, Level, Name, Seed};
 use super::series::Series;

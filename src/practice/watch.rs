@@ -1,7 +1,7 @@
 //! What of a question can be seen in the cluster: its state while it is asked, and afterwards the run that shows what is right.
 
 use super::question::{Answer, Answers, Prompt, Question};
-use super::tale::wait;
+use super::scenario::wait;
 use super::timing::Timing;
 use crate::script::{Line, Script, Step, Wait};
 use crate::sim::{Action, Micros};

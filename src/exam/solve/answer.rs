@@ -1,6 +1,6 @@
-//! The answer: found by the core, and held against each option.
+//! Computes the answer with the Raft core, and compares each option with it.
 
-use super::asks::{Asks, statement};
+use super::asks::{Query, statement};
 use super::read::{Task, field, read_log};
 use super::words::{self, says};
 use crate::exam::letter;
@@ -15,7 +15,7 @@ use crate::trace::Json;
 
 /// What is right, before it is held against the options.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Right {
+pub(super) enum RightAnswer {
     Servers(ServerSet),
     Entries(Vec<EntryId>),
     Number(u64),
@@ -27,13 +27,13 @@ pub(super) enum Right {
 
 /// The answer with its reason.
 pub(super) struct Answer {
-    pub(super) right: Right,
+    pub(super) right: RightAnswer,
     pub(super) told: Sentence,
 }
 
 impl Answer {
     /// What is right, with the numbers that decide.
-    fn of(right: Right, asked: &Prompt, scene: &Scene) -> Answer {
+    fn of(right: RightAnswer, asked: &Prompt, scene: &Scene) -> Answer {
         let mut told = practised::why(asked, scene, &[]);
         let leader = match asked {
             Prompt::Committed(committed) => Some(committed.leader),
@@ -51,20 +51,20 @@ impl Answer {
         Answer { right, told }
     }
 
-    fn stated(right: Right, all: Vec<Stated>, scene: &Scene) -> Answer {
+    fn stated(right: RightAnswer, all: Vec<Stated>, scene: &Scene) -> Answer {
         Answer::of(right, &Prompt::Statements(all), scene)
     }
 }
 
 /// Finds the answer. Where something is missing, the error names it.
-pub(super) fn answer(task: &Task<'_>, asks: Asks) -> Result<Answer, String> {
+pub(super) fn answer(task: &Task<'_>, asks: Query) -> Result<Answer, String> {
     let scene = &task.scene;
-    let is_about_servers = !matches!(asks, Asks::Possible | Asks::Statements | Asks::Timing(_));
+    let is_about_servers = !matches!(asks, Query::Possible | Query::Statements | Query::Timing(_));
     if scene.servers.is_empty() && is_about_servers {
         return Err(said::no_field("servers"));
     }
     let gap = scene.servers.iter().find(|server| server.log.contains(&Term(0)));
-    if let Some(server) = gap.filter(|_| asks != Asks::Possible) {
+    if let Some(server) = gap.filter(|_| asks != Query::Possible) {
         return Err(said::unread_log(task.names.of(server.id)));
     }
     let is_yes_or_no = !task.options.is_empty()
@@ -74,30 +74,35 @@ pub(super) fn answer(task: &Task<'_>, asks: Asks) -> Result<Answer, String> {
     }
     let is_one_of_many = matches!(
         asks,
-        Asks::Voters { counts: false, .. } | Asks::Winners | Asks::Committed | Asks::Committable | Asks::Lost
+        Query::Voters { counts: false, .. }
+            | Query::Winners
+            | Query::Committed
+            | Query::Committable
+            | Query::Lost
     );
     if task.options.is_empty()
-        && (is_one_of_many || asks == Asks::Statements)
+        && (is_one_of_many || asks == Query::Statements)
         && (task.stated_truth().is_some() || words::asks_for_truth(&task.question))
     {
         return truth(task, &asks);
     }
     match asks {
-        Asks::Voters { candidate, counts } => {
+        Query::Voters { candidate, counts } => {
             let votes = scene.votes().into_iter().find(|(server, _)| *server == candidate);
             let (_, voters) = votes.ok_or_else(|| said::no_field("candidate"))?;
             let elected = Elected { candidate: Some(candidate), votes: vec![(candidate, voters)] };
-            let right = if counts { Right::Number(voters.len() as u64) } else { Right::Servers(voters) };
+            let right =
+                if counts { RightAnswer::Number(voters.len() as u64) } else { RightAnswer::Servers(voters) };
             Ok(Answer::of(right, &Prompt::Elected(elected), scene))
         }
-        Asks::Winners if says(&task.question, &["how many votes", "多少票", "几票"]) => {
+        Query::Winners if says(&task.question, &["how many votes", "多少票", "几票"]) => {
             let (majority, all) = (scene.majority(), scene.servers.len());
             Ok(Answer {
-                right: Right::Number(majority as u64),
+                right: RightAnswer::Number(majority as u64),
                 told: Sentence::new("§5.2", said::majority(majority, all)),
             })
         }
-        Asks::Winners => {
+        Query::Winners => {
             let votes = scene.votes();
             let among = task.among();
             let won = votes
@@ -106,12 +111,12 @@ pub(super) fn answer(task: &Task<'_>, asks: Asks) -> Result<Answer, String> {
                 .map(|(server, _)| *server);
             let winners = won.filter(|server| among.is_empty() || among.contains(*server)).collect();
             Ok(Answer::of(
-                Right::Servers(winners),
+                RightAnswer::Servers(winners),
                 &Prompt::Elected(Elected { candidate: None, votes }),
                 scene,
             ))
         }
-        Asks::CommitIndex(leader) => {
+        Query::CommitIndex(leader) => {
             let mut scene = scene.clone();
             let told =
                 says(&task.question, &["commitindex was"]).then(|| words::after(&task.question, &["was"]));
@@ -119,54 +124,54 @@ pub(super) fn answer(task: &Task<'_>, asks: Asks) -> Result<Answer, String> {
             let leads = scene.servers.iter_mut().filter(|server| server.id == leader);
             leads.for_each(|server| server.commit = known.map(Index).or(server.commit));
             let (committed, index) = scene.committed(leader).ok_or_else(|| said::no_field("term"))?;
-            Ok(Answer::of(Right::Number(index.0), &Prompt::Committed(committed), &scene))
+            Ok(Answer::of(RightAnswer::Number(index.0), &Prompt::Committed(committed), &scene))
         }
-        Asks::Committed | Asks::Committable | Asks::Lost if words::counts_servers(&task.question) => {
+        Query::Committed | Query::Committable | Query::Lost if words::counts_servers(&task.question) => {
             let (majority, all) = (scene.majority(), scene.servers.len());
             let fail = says(&task.question, &["fail", "crash", "toler", "崩溃"]);
             let right = if fail { all - majority } else { majority };
             Ok(Answer {
-                right: Right::Number(right as u64),
+                right: RightAnswer::Number(right as u64),
                 told: Sentence::new("§5.3", said::majority(majority, all)),
             })
         }
-        Asks::Committed | Asks::Committable | Asks::Lost => entries(task, &asks),
-        Asks::Possible => possible(task),
-        Asks::Message(message) => replied(scene, message),
-        Asks::Refusals { leader, follower, backtracking, next_index } => {
+        Query::Committed | Query::Committable | Query::Lost => entries(task, &asks),
+        Query::Possible => possible(task),
+        Query::Message(message) => replied(scene, message),
+        Query::Refusals { leader, follower, backtracking, next_index } => {
             let both =
                 scene.server(leader).zip(scene.server(follower)).ok_or_else(|| said::no_field("servers"))?;
             let refused = both.1.refuses(both.0, backtracking).ok_or_else(|| said::no_field("leader"))?;
             let (agrees, first) = (both.0.agrees_with(both.1), both.0.last().index.next());
             let asked = Refusals { leader, follower, backtracking, agrees, next_index: first };
-            let right = Right::Number(if next_index { refused.1.0 } else { refused.0 });
+            let right = RightAnswer::Number(if next_index { refused.1.0 } else { refused.0 });
             Ok(Answer::of(right, &Prompt::Refusals(asked), scene))
         }
-        Asks::Timing(timing) => {
+        Query::Timing(timing) => {
             let timing = timing.elect().ok_or_else(|| said::no_field("timers"))?;
             let winner = timing.won.map(|(winner, _)| winner);
             let right = match timing.won {
-                Some((_, after)) if timing.asks_when => Right::Number(after),
-                _ => Right::Servers(winner.into_iter().collect()),
+                Some((_, after)) if timing.asks_when => RightAnswer::Number(after),
+                _ => RightAnswer::Servers(winner.into_iter().collect()),
             };
             Ok(Answer::of(right, &Prompt::Timing(timing), scene))
         }
-        Asks::Statements => statements(task),
+        Query::Statements => statements(task),
     }
 }
 
 /// The question is itself a statement.
-fn truth(task: &Task<'_>, asks: &Asks) -> Result<Answer, String> {
-    if let (Asks::Committable, Some(entry)) = (asks, words::entry(&task.question, &task.scene)) {
+fn truth(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
+    if let (Query::Committable, Some(entry)) = (asks, words::entry(&task.question, &task.scene)) {
         let stated = committable(&task.scene, entry);
-        return Ok(Answer::stated(Right::Truth(stated.holds), vec![stated], &task.scene));
+        return Ok(Answer::stated(RightAnswer::Truth(stated.holds), vec![stated], &task.scene));
     }
     let unread = || said::unread_question(&task.question);
     // What comes before the question may name other servers.
     let read = statement(words::asked(&task.question), task).or_else(|| statement(&task.question, task));
     let (what, not) = read.ok_or_else(unread)?;
     let stated = judged(task, what).ok_or_else(unread)?;
-    Ok(Answer::stated(Right::Truth(stated.holds != not), vec![stated], &task.scene))
+    Ok(Answer::stated(RightAnswer::Truth(stated.holds != not), vec![stated], &task.scene))
 }
 
 /// Without a leader, committed is what can no longer be lost.
@@ -189,7 +194,7 @@ fn committable(scene: &Scene, entry: EntryId) -> Stated {
 }
 
 /// Each entry of any log is tried.
-fn entries(task: &Task<'_>, asks: &Asks) -> Result<Answer, String> {
+fn entries(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
     let scene = &task.scene;
     let leader = scene.servers.iter().find(|server| server.leads);
     let shown: Vec<_> =
@@ -198,8 +203,8 @@ fn entries(task: &Task<'_>, asks: &Asks) -> Result<Answer, String> {
     all.sort_unstable_by_key(|entry| (entry.index, entry.term));
     all.dedup();
     let try_out = |entry: EntryId| match asks {
-        Asks::Lost => judged(task, Statement::Lost(entry)),
-        Asks::Committable => Some(committable(scene, entry)),
+        Query::Lost => judged(task, Statement::Lost(entry)),
+        Query::Committable => Some(committable(scene, entry)),
         _ => judged(task, Statement::Committed(entry)),
     };
     let stated: Vec<Stated> = all.iter().filter_map(|entry| try_out(*entry)).collect();
@@ -222,9 +227,9 @@ fn entries(task: &Task<'_>, asks: &Asks) -> Result<Answer, String> {
         ],
     );
     let right = if is_last {
-        Right::Number(right.last().map_or(0, |entry| entry.index.0))
+        RightAnswer::Number(right.last().map_or(0, |entry| entry.index.0))
     } else {
-        Right::Entries(right)
+        RightAnswer::Entries(right)
     };
     Ok(Answer::stated(right, stated, scene))
 }
@@ -233,7 +238,7 @@ fn replied(scene: &Scene, message: Message) -> Result<Answer, String> {
     let server = scene.server(message.to).ok_or_else(|| said::no_argument("to"))?;
     let outcome = server.answer(&message).ok_or_else(|| said::IMPOSSIBLE_MESSAGE.to_string())?;
     let asked = Prompt::Message(Arrives { message, late: false });
-    Ok(Answer::of(Right::Outcome(outcome), &asked, scene))
+    Ok(Answer::of(RightAnswer::Outcome(outcome), &asked, scene))
 }
 
 /// Each option is a log, or the name of a server that has one. Without options, it is about all logs that are shown.
@@ -297,7 +302,8 @@ fn possible(task: &Task<'_>) -> Result<Answer, String> {
         right.push(matches!(existence, Existence::Reached(_)));
     }
     let asked = Prompt::Possible(Possible { leader, flaws });
-    let right = if yes_or_no { Right::Truth(right.first() == Some(&true)) } else { Right::Each(right) };
+    let right =
+        if yes_or_no { RightAnswer::Truth(right.first() == Some(&true)) } else { RightAnswer::Each(right) };
     let mut answer = Answer::of(right, &asked, &task.scene);
     if reached > 0 {
         let run = said::reached(reached);
@@ -323,7 +329,7 @@ fn followers(task: &Task<'_>, leader: ServerId) -> Result<Answer, String> {
         }
     }
     let asked = Prompt::Possible(Possible { leader: Some(leader), flaws });
-    Ok(Answer::of(Right::Servers(right), &asked, &beside))
+    Ok(Answer::of(RightAnswer::Servers(right), &asked, &beside))
 }
 
 /// Whether all servers of a cluster can have these logs.
@@ -337,11 +343,11 @@ fn whole_cluster(scene: &Scene) -> Result<Answer, String> {
     });
     if let Some(flaw) = flaw {
         let asked = Prompt::Possible(Possible { leader: None, flaws: vec![flaw] });
-        return Ok(Answer::of(Right::Truth(false), &asked, scene));
+        return Ok(Answer::of(RightAnswer::Truth(false), &asked, scene));
     }
     if let Some((server, commit)) = scene.uncommitted() {
         let told = Sentence::new("§5.4", said::uncommitted(server, commit));
-        return Ok(Answer { right: Right::Truth(false), told });
+        return Ok(Answer { right: RightAnswer::Truth(false), told });
     }
     let (right, sentence) = match scene.is_whole_cluster() {
         Existence::Reached(servers) => (true, said::reached(servers)),
@@ -351,7 +357,7 @@ fn whole_cluster(scene: &Scene) -> Result<Answer, String> {
             return Err(said::unknown_log(&logs.join(" | ")));
         }
     };
-    Ok(Answer { right: Right::Truth(right), told: Sentence::new("§5.2, §5.4.1", sentence) })
+    Ok(Answer { right: RightAnswer::Truth(right), told: Sentence::new("§5.2, §5.4.1", sentence) })
 }
 
 /// Each option is a statement.
@@ -368,24 +374,26 @@ fn statements(task: &Task<'_>) -> Result<Answer, String> {
         right.push(stated.holds != not);
         all.push(stated);
     }
-    Ok(Answer::stated(Right::Each(right), all, &task.scene))
+    Ok(Answer::stated(RightAnswer::Each(right), all, &task.scene))
 }
 
 /// Whether each option is right.
-pub(super) fn marked(task: &Task<'_>, right: &Right) -> Result<Vec<bool>, String> {
+pub(super) fn marked(task: &Task<'_>, right: &RightAnswer) -> Result<Vec<bool>, String> {
     let read = |read: &dyn Fn(&str) -> Option<bool>| {
-        let mark = |(place, option): (usize, &super::read::Offered)| {
+        let mark = |(place, option): (usize, &super::read::AnswerOption)| {
             read(&option.text).ok_or_else(|| said::unread_option(letter(place), &option.text))
         };
         task.options.iter().enumerate().map(mark).collect::<Result<Vec<bool>, String>>()
     };
     match right {
-        Right::Each(right) => Ok(right.clone()),
-        Right::Truth(truth) => read(&|text| Some(words::yes_or_no(text)? == *truth)),
-        Right::Number(number) => read(&|text| Some(words::number(text)? == *number)),
-        Right::Entries(entries) => read(&|text| Some(entries.contains(&words::entry(text, &task.scene)?))),
-        Right::Outcome(outcome) => read(&|text| agrees(text, outcome, task)),
-        Right::Servers(servers) => {
+        RightAnswer::Each(right) => Ok(right.clone()),
+        RightAnswer::Truth(truth) => read(&|text| Some(words::yes_or_no(text)? == *truth)),
+        RightAnswer::Number(number) => read(&|text| Some(words::number(text)? == *number)),
+        RightAnswer::Entries(entries) => {
+            read(&|text| Some(entries.contains(&words::entry(text, &task.scene)?)))
+        }
+        RightAnswer::Outcome(outcome) => read(&|text| agrees(text, outcome, task)),
+        RightAnswer::Servers(servers) => {
             // Each option is a server, or all that it takes.
             let each = task
                 .options

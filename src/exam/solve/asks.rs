@@ -1,4 +1,4 @@
-//! What a question asks: said by its fields, else by its words.
+//! Finds out what a question asks: from its JSON fields, or else from its wording.
 
 use super::read::{Task, field, read_log};
 use super::words::{self, says};
@@ -9,7 +9,7 @@ use crate::trace::Json;
 
 /// What is asked of a cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Asks {
+pub(super) enum Query {
     /// Who votes for this server, or how many do?
     Voters { candidate: ServerId, counts: bool },
     /// Who can become the next leader?
@@ -94,7 +94,7 @@ pub(super) fn kind(task: &Task<'_>) -> Result<Kind, String> {
 }
 
 /// What is asked. Where something is missing, the error names it.
-pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Asks, String> {
+pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Query, String> {
     let text = &task.question;
     let asks = field(task.object, &["asks"]).and_then(Json::text).unwrap_or_default();
     let has = |name: &str, words: &[&str]| if asks.is_empty() { says(text, words) } else { asks == name };
@@ -105,13 +105,13 @@ pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Asks, String> {
                 || has("voters", &["vote for", "whose vote", "votes for", "voting for", "grant", "投票给"]);
             let named = task.names.find(text).last().copied().filter(|_| is_voters);
             let candidate = task.named(&["candidate"]).or(named);
-            Ok(candidate.map_or(Asks::Winners, |candidate| Asks::Voters { candidate, counts }))
+            Ok(candidate.map_or(Query::Winners, |candidate| Query::Voters { candidate, counts }))
         }
         Kind::Committed => {
             if has("commitIndex", &["commitindex", "commit index"]) {
                 let leader = task.scene.servers.iter().find(|server| server.leads);
                 return leader
-                    .map(|leader| Asks::CommitIndex(leader.id))
+                    .map(|leader| Query::CommitIndex(leader.id))
                     .ok_or_else(|| said::no_field("leader"));
             }
             let keeps =
@@ -129,14 +129,14 @@ pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Asks, String> {
                 return Err(said::POSSIBLE_COMMIT.to_string());
             }
             Ok(match (is_lost, later) {
-                (true, _) if !keeps || !asks.is_empty() => Asks::Lost,
-                (false, true) => Asks::Committable,
-                _ => Asks::Committed,
+                (true, _) if !keeps || !asks.is_empty() => Query::Lost,
+                (false, true) => Query::Committable,
+                _ => Query::Committed,
             })
         }
-        Kind::Possible => Ok(Asks::Possible),
-        Kind::Statements => Ok(Asks::Statements),
-        Kind::Timing => timing(task).map(Asks::Timing),
+        Kind::Possible => Ok(Query::Possible),
+        Kind::Statements => Ok(Query::Statements),
+        Kind::Timing => timing(task).map(Query::Timing),
         Kind::Message
             if task.object.get("message").is_none()
                 && has("refusals", &["nextindex", "refus", "reject", "拒绝", "how many", "how often"])
@@ -144,12 +144,12 @@ pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Asks, String> {
         {
             refusals(task)
         }
-        Kind::Message => message(task).map(Asks::Message),
+        Kind::Message => message(task).map(Query::Message),
         _ => Err(said::unanswered(kind)),
     }
 }
 
-fn refusals(task: &Task<'_>) -> Result<Asks, String> {
+fn refusals(task: &Task<'_>) -> Result<Query, String> {
     let text = &task.question;
     let leads = || task.scene.servers.iter().find(|server| server.leads).map(|server| server.id);
     let leader = task.named(&["leader"]).or_else(leads).or_else(|| task.names.find(text).first().copied());
@@ -164,7 +164,7 @@ fn refusals(task: &Task<'_>) -> Result<Asks, String> {
         says(way, &["term", "任期"]) || says(text, &["whole term", "one term", "a term", "整个任期"]);
     let backtracking = if by_term { Backtracking::ByTerm } else { Backtracking::OneByOne };
     let counts = says(text, &["how many", "how often", "refus", "reject", "fail", "多少", "几次"]);
-    Ok(Asks::Refusals { leader, follower, backtracking, next_index: !counts })
+    Ok(Query::Refusals { leader, follower, backtracking, next_index: !counts })
 }
 
 /// Timers and delays, from their fields. A delay may go for all messages.

@@ -1,4 +1,4 @@
-//! A file becomes questions: one object, an array of them, or one a line; and each object a cluster, a text and its options.
+//! Parses a JSON file of questions: one object, an array of them, or one a line; and each object a cluster, a text and its options.
 
 use super::words::{self, Names};
 use crate::practice::{Scene, ServerInScene};
@@ -19,12 +19,12 @@ pub(super) struct Task<'a> {
     pub(super) names: Names,
     pub(super) scene: Scene,
     pub(super) question: String,
-    pub(super) options: Vec<Offered>,
+    pub(super) options: Vec<AnswerOption>,
 }
 
 /// An option with what the file says of it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Offered {
+pub(super) struct AnswerOption {
     pub(super) text: String,
     pub(super) right: Option<bool>,
 }
@@ -32,11 +32,11 @@ pub(super) struct Offered {
 /// The text of a file as JSON has it, whatever editors and people have made of it.
 pub(super) fn text(bytes: &[u8]) -> Result<String, String> {
     let text = typed::decode(bytes).map_err(|_| said::NOT_TEXT.to_string())?;
-    Ok(if objects(&text).is_ok() { text.into_owned() } else { tidied(&text) })
+    Ok(if objects(&text).is_ok() { text.into_owned() } else { strict_json(&text) })
 }
 
 /// The text without comments and without commas before a closing bracket, and with plain quotes. All lines stay.
-fn tidied(text: &str) -> String {
+fn strict_json(text: &str) -> String {
     let mut tidy = String::new();
     let mut letters = text.chars().peekable();
     let mut quoted = false;
@@ -304,20 +304,20 @@ pub(super) fn read_log(value: &Json<'_>) -> Option<Vec<Term>> {
     entries.iter().map(term).collect()
 }
 
-fn options(object: &Json<'_>) -> Vec<Offered> {
+fn options(object: &Json<'_>) -> Vec<AnswerOption> {
     let Some(options) = field(object, &["options", "choices", "answers"]) else { return Vec::new() };
     let offered = |option: &Json<'_>| match option {
-        Json::Object(_) => Offered {
+        Json::Object(_) => AnswerOption {
             text: field(option, &["text", "option", "answer"]).and_then(as_text).unwrap_or_default(),
             right: field(option, &["right", "correct"]).and_then(Json::yes),
         },
         Json::List(_) => {
             let log = read_log(option).unwrap_or_default();
-            Offered { text: log.iter().map(Term::to_string).collect::<Vec<_>>().join(" "), right: None }
+            AnswerOption { text: log.iter().map(Term::to_string).collect::<Vec<_>>().join(" "), right: None }
         }
-        _ => Offered { text: as_text(option).unwrap_or_default(), right: None },
+        _ => AnswerOption { text: as_text(option).unwrap_or_default(), right: None },
     };
-    let mut options: Vec<Offered> = match options {
+    let mut options: Vec<AnswerOption> = match options {
         Json::Object(fields) => fields.iter().map(|field| offered(&field.value)).collect(),
         list => list.items().iter().map(offered).collect(),
     };

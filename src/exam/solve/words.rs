@@ -1,4 +1,4 @@
-//! What people write in a question: servers, entries, logs and numbers, in the order in which they stand.
+//! The tokenizer for a question's text: finds servers, entries, logs and numbers, in their order.
 
 use crate::practice::{Scene, ServerInScene};
 use crate::raft::{EntryId, Index, ServerId, ServerSet, Term};
@@ -12,33 +12,32 @@ pub(super) struct Names {
     shown: usize,
 }
 
-/// A piece of a text.
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum Piece {
+enum Token {
     /// Letters of one script, in lower case, perhaps with digits behind them.
     Word(String),
     Number(u64),
     Sign(char),
 }
 
-fn pieces(text: &str) -> Vec<Piece> {
-    let mut pieces: Vec<Piece> = Vec::new();
+fn tokens(text: &str) -> Vec<Token> {
+    let mut tokens: Vec<Token> = Vec::new();
     let mut last = ' ';
     for letter in text.chars().flat_map(char::to_lowercase) {
         let joins = last.is_alphanumeric() && last.is_ascii() == letter.is_ascii();
-        match (letter.to_digit(10), pieces.last_mut()) {
-            (Some(digit), Some(Piece::Number(number))) if joins => {
+        match (letter.to_digit(10), tokens.last_mut()) {
+            (Some(digit), Some(Token::Number(number))) if joins => {
                 *number = number.saturating_mul(10).saturating_add(digit.into());
             }
-            (_, Some(Piece::Word(word))) if joins && letter.is_alphanumeric() => word.push(letter),
-            (Some(digit), _) => pieces.push(Piece::Number(digit.into())),
-            _ if letter.is_alphanumeric() => pieces.push(Piece::Word(letter.into())),
+            (_, Some(Token::Word(word))) if joins && letter.is_alphanumeric() => word.push(letter),
+            (Some(digit), _) => tokens.push(Token::Number(digit.into())),
+            _ if letter.is_alphanumeric() => tokens.push(Token::Word(letter.into())),
             _ if letter.is_whitespace() => {}
-            _ => pieces.push(Piece::Sign(letter)),
+            _ => tokens.push(Token::Sign(letter)),
         }
         last = letter;
     }
-    pieces
+    tokens
 }
 
 /// Whether a text has one of these words or beginnings of words.
@@ -51,9 +50,9 @@ pub(super) fn says(text: &str, words: &[&str]) -> bool {
 pub(super) fn yes_or_no(text: &str) -> Option<bool> {
     const YES: [&str; 8] = ["yes", "true", "possible", "correct", "是", "能", "可能", "正确"];
     const NO: [&str; 9] = ["no", "false", "impossible", "wrong", "incorrect", "否", "不能", "不可能", "错误"];
-    match pieces(text).into_iter().find(|piece| !matches!(piece, Piece::Sign(_)))? {
-        Piece::Word(word) if YES.contains(&&*word) => Some(true),
-        Piece::Word(word) if NO.contains(&&*word) => Some(false),
+    match tokens(text).into_iter().find(|token| !matches!(token, Token::Sign(_)))? {
+        Token::Word(word) if YES.contains(&&*word) => Some(true),
+        Token::Word(word) if NO.contains(&&*word) => Some(false),
         _ => None,
     }
 }
@@ -77,8 +76,8 @@ pub(super) fn asks_for_truth(text: &str) -> bool {
         return true;
     }
     let asked = asked(text);
-    let first = |clause: &str| match pieces(clause).into_iter().next() {
-        Some(Piece::Word(word)) => word,
+    let first = |clause: &str| match tokens(clause).into_iter().next() {
+        Some(Token::Word(word)) => word,
         _ => String::new(),
     };
     let clauses: Vec<String> = asked.split([',', '，', ':', '：']).map(first).collect();
@@ -102,17 +101,17 @@ pub(super) fn asks_for_possible_commit(text: &str) -> bool {
 
 /// All numbers in a text, in their order.
 pub(super) fn all_numbers(text: &str) -> Vec<u64> {
-    numbers(&pieces(text))
+    numbers(&tokens(text))
 }
 
-fn numbers(pieces: &[Piece]) -> Vec<u64> {
-    let number = |piece: &Piece| if let Piece::Number(number) = piece { Some(*number) } else { None };
-    pieces.iter().filter_map(number).collect()
+fn numbers(tokens: &[Token]) -> Vec<u64> {
+    let number = |token: &Token| if let Token::Number(number) = token { Some(*number) } else { None };
+    tokens.iter().filter_map(number).collect()
 }
 
 /// The only number in a text.
 pub(super) fn number(text: &str) -> Option<u64> {
-    if let [number] = numbers(&pieces(text))[..] { Some(number) } else { None }
+    if let [number] = numbers(&tokens(text))[..] { Some(number) } else { None }
 }
 
 /// The number behind one of these words, as in `prevLogIndex: 2` or `term=3`.
@@ -122,31 +121,31 @@ pub(super) fn after(text: &str, words: &[&str]) -> Option<u64> {
 
 /// The numbers behind one of these words, up to the next word.
 pub(super) fn numbers_after(text: &str, words: &[&str]) -> Option<Vec<u64>> {
-    let pieces = pieces(text);
+    let tokens = tokens(text);
     // Between Chinese words there are no spaces.
     let is_one = |word: &str| words.iter().any(|one| word == *one || !one.is_ascii() && word.ends_with(one));
-    let is = |piece: &Piece| matches!(piece, Piece::Word(word) if is_one(word));
+    let is = |token: &Token| matches!(token, Token::Word(word) if is_one(word));
     let behind = |place: usize| {
-        let rest = pieces.get(place + 1..).unwrap_or_default();
-        let length = rest.iter().take_while(|piece| !matches!(piece, Piece::Word(_))).count();
+        let rest = tokens.get(place + 1..).unwrap_or_default();
+        let length = rest.iter().take_while(|token| !matches!(token, Token::Word(_))).count();
         Some(numbers(&rest[..length])).filter(|numbers| !numbers.is_empty())
     };
-    (0..pieces.len()).filter(|place| pieces.get(*place).is_some_and(is)).find_map(behind)
+    (0..tokens.len()).filter(|place| tokens.get(*place).is_some_and(is)).find_map(behind)
 }
 
 /// A log, where nothing else is written: `1 1 2`, `[1, 1, 2]`. A gap is an entry of term 0.
 pub(super) fn log(text: &str) -> Option<Vec<Term>> {
     let mut log = Vec::new();
-    for piece in pieces(text) {
-        match piece {
-            Piece::Number(term) => log.push(Term(term)),
-            Piece::Sign('-' | '_' | '–' | '—' | '·') => log.push(Term(0)),
-            Piece::Sign(_) => {}
+    for token in tokens(text) {
+        match token {
+            Token::Number(term) => log.push(Term(term)),
+            Token::Sign('-' | '_' | '–' | '—' | '·') => log.push(Term(0)),
+            Token::Sign(_) => {}
             // An empty log, which others would write as nothing.
-            Piece::Word(word) if ["empty", "none", "无", "空"].contains(&&*word) => {
+            Token::Word(word) if ["empty", "none", "无", "空"].contains(&&*word) => {
                 return log.is_empty().then_some(log);
             }
-            Piece::Word(_) => return None,
+            Token::Word(_) => return None,
         }
     }
     (!log.is_empty()).then_some(log)
@@ -163,8 +162,8 @@ impl Names {
 
     /// Adds the servers that a text speaks of and that are not shown: those that are called S1, S2 and so on.
     pub(super) fn meet(&mut self, text: &str) {
-        for piece in pieces(text) {
-            let Piece::Word(word) = piece else { continue };
+        for token in tokens(text) {
+            let Token::Word(word) = token else { continue };
             let is_server = word.strip_prefix('s').is_some_and(|number| number.parse::<u8>().is_ok());
             if is_server && self.called(&word).is_none() {
                 self.all.push(word.to_uppercase());
@@ -213,18 +212,18 @@ impl Names {
 
     /// The servers that are named in a text, in this order.
     pub(super) fn find(&self, text: &str) -> Vec<ServerId> {
-        let pieces = pieces(text);
+        let tokens = tokens(text);
         let mut found = Vec::new();
         let mut place = 0;
-        while let Some(piece) = pieces.get(place) {
-            let next = match pieces.get(place + 1) {
-                Some(Piece::Number(number)) => number.to_string(),
+        while let Some(token) = tokens.get(place) {
+            let next = match tokens.get(place + 1) {
+                Some(Token::Number(number)) => number.to_string(),
                 _ => String::new(),
             };
-            let server = match piece {
+            let server = match token {
                 // A letter is a name only where it cannot be the article.
-                Piece::Word(word) if word == "a" && !is_marked(&pieces, place) => None,
-                Piece::Word(word) => self
+                Token::Word(word) if word == "a" && !is_marked(&tokens, place) => None,
+                Token::Word(word) => self
                     .called(word)
                     .or_else(|| self.called(&format!("{word}{next}")).filter(|_| !next.is_empty())),
                 _ => None,
@@ -250,11 +249,11 @@ impl Names {
         const ALL: [&str; 6] = ["all", "any", "every", "everybody", "全部", "所有"];
         let mut servers = ServerSet::EMPTY;
         let mut named = false;
-        for piece in pieces(text) {
-            let name = match &piece {
-                Piece::Sign(_) => continue,
-                Piece::Number(number) => number.to_string(),
-                Piece::Word(word) => word.clone(),
+        for token in tokens(text) {
+            let name = match &token {
+                Token::Sign(_) => continue,
+                Token::Number(number) => number.to_string(),
+                Token::Word(word) => word.clone(),
             };
             if let Some(server) = self.called(&name) {
                 servers.insert(server);
@@ -273,8 +272,8 @@ impl Names {
     }
 }
 
-fn is_marked(pieces: &[Piece], place: usize) -> bool {
-    pieces.len() == 1 || place.checked_sub(1).and_then(|before| pieces.get(before)) == Some(&Piece::Sign('('))
+fn is_marked(tokens: &[Token], place: usize) -> bool {
+    tokens.len() == 1 || place.checked_sub(1).and_then(|before| tokens.get(before)) == Some(&Token::Sign('('))
 }
 
 /// What two names have in common that mean the same server: `S1`, `s1`, `server 1`, `1`.
@@ -295,7 +294,7 @@ pub(super) fn entry(text: &str, scene: &Scene) -> Option<EntryId> {
     let text = text.split(['.', '。', '?', '？']).find(sentence).unwrap_or(text);
     let exists = |entry: &EntryId| scene.servers.iter().any(|server| server.has(*entry));
     let id = |index: u64, term: u64| EntryId { index: Index(index), term: Term(term) };
-    let named = numbers_after(text, &INDEX).unwrap_or_else(|| numbers(&pieces(text)));
+    let named = numbers_after(text, &INDEX).unwrap_or_else(|| numbers(&tokens(text)));
     if let (&[index], Some(term)) = (&named[..], after(text, &["term", "任期"])) {
         return Some(id(index, term)).filter(exists);
     }

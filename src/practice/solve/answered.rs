@@ -1,6 +1,6 @@
 //! What a server does with a message, and how a new leader finds the place where a follower's log agrees with its own.
 
-use super::handed::Handed;
+use super::manual_server::ManualServer;
 use crate::practice::cluster::{Cluster, HandledMessage};
 use crate::practice::message::outcome;
 use crate::practice::{Outcome, ServerInScene};
@@ -20,7 +20,8 @@ impl ServerInScene {
     pub(in crate::practice) fn hears(&self, message: &Message) -> Option<HandledMessage> {
         let members = ServerSet::up_to(ServerId::MAX);
         let vote = self.vote.or(self.leads.then_some(self.id));
-        let mut server = Handed::start(self.id, members, Durable::recovered(self.term, vote, self.as_log()));
+        let mut server =
+            ManualServer::start(self.id, members, Durable::recovered(self.term, vote, self.as_log()));
         if let Some(commit) = self.commit.filter(|commit| *commit > Index::ZERO) {
             // It has heard so from the leader of its term: in an AppendEntries of that term, from its sender.
             let is_leaders = message.term == self.term && matches!(message.body, Body::AppendEntries { .. });
@@ -49,18 +50,18 @@ impl ServerInScene {
         let disks = [disk(leader.as_log()), disk(self.as_log()), disk(Log::default())];
         let options = Options { backtracking, ..Options::default() };
         let mut cluster = Cluster::of(disks.into_iter(), options);
-        cluster.part([first, third].into_iter().collect());
-        if !cluster.stand(first).won {
+        cluster.partition([first, third].into_iter().collect());
+        if !cluster.campaign(first).won {
             return None;
         }
-        cluster.part(cluster.members());
-        cluster.listen(second);
+        cluster.partition(cluster.members());
+        cluster.record_inbox(second);
         cluster.time_out(first);
-        let replies = || cluster.heard().iter();
+        let replies = || cluster.inbox().iter();
         let accepted = replies().position(|heard| {
             matches!(heard.reply, Some(Body::AppendEntriesReply(AppendReply::Matched { .. })))
         })?;
-        match &cluster.heard().get(accepted)?.message.body {
+        match &cluster.inbox().get(accepted)?.message.body {
             Body::AppendEntries { prev_log, .. } => Some((accepted as u64, prev_log.index.next())),
             _ => None,
         }

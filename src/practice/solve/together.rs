@@ -1,6 +1,6 @@
 //! Can these logs exist at the same time? Those that can are brought about: servers are elected, write and send as it takes.
 
-use super::handed::Handed;
+use super::manual_server::ManualServer;
 use crate::practice::{Flaw, Scene, ServerInScene};
 use crate::raft::{Durable, EntryId, Index, Message, Role, ServerId, ServerSet, Term, Timer};
 
@@ -125,8 +125,8 @@ fn reached(logs: &[&[Term]]) -> Option<u8> {
     let busy = logs.len() + terms.len();
     let all = u8::try_from(2 * busy + 1).ok().filter(|all| *all <= ServerId::MAX)?;
     let members = ServerSet::up_to(all);
-    let mut servers: Vec<Handed> =
-        members.iter().map(|id| Handed::start(id, members, Durable::default())).collect();
+    let mut servers: Vec<ManualServer> =
+        members.iter().map(|id| ManualServer::start(id, members, Durable::default())).collect();
     // The whole log of each term's leader at the end of its term.
     let led = |term: Term| {
         let until = |log: &&[Term]| log.iter().rposition(|other| *other == term).map(|last| last + 1);
@@ -159,16 +159,16 @@ fn reached(logs: &[&[Term]]) -> Option<u8> {
             }
         }
     }
-    let is_reached = |(server, log): (&Handed, &&[Term])| terms_of(server).eq(log.iter().copied());
+    let is_reached = |(server, log): (&ManualServer, &&[Term])| terms_of(server).eq(log.iter().copied());
     servers.iter().zip(logs).all(is_reached).then_some(all)
 }
 
-fn terms_of(server: &Handed) -> impl Iterator<Item = Term> {
+fn terms_of(server: &ManualServer) -> impl Iterator<Item = Term> {
     server.raft.log().iter_from(Index(1)).map(|(_, entry)| entry.term)
 }
 
 /// A server becomes the leader of exactly this term, with the votes of those from a place on.
-fn elect(servers: &mut [Handed], candidate: usize, term: Term, voters: usize) -> Option<()> {
+fn elect(servers: &mut [ManualServer], candidate: usize, term: Term, voters: usize) -> Option<()> {
     /// Terms are small in exams; each takes an election.
     const MOST: u64 = 10_000;
     if term.0 > MOST {
@@ -188,7 +188,7 @@ fn elect(servers: &mut [Handed], candidate: usize, term: Term, voters: usize) ->
 }
 
 /// A follower, and nobody else, hears from a leader until both have the same log.
-fn send(servers: &mut [Handed], leader: usize, follower: usize) -> Option<()> {
+fn send(servers: &mut [ManualServer], leader: usize, follower: usize) -> Option<()> {
     const MOST: usize = 1_000;
     let mut mail: Vec<Message> =
         servers.get_mut(leader)?.call(|raft, output| raft.timeout(Timer::Heartbeat, output));

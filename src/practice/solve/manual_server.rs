@@ -1,24 +1,24 @@
-//! A server whose messages are handed over one by one, to those who are to get them.
+//! A server whose messages the caller delivers by hand, one by one.
 
 use crate::raft::{Durable, Message, Options, Output, Raft, Rules, ServerId, ServerSet};
 
-/// A server with its disk, which is done at once.
-pub(super) struct Handed {
+/// A server whose disk writes complete at once.
+pub(super) struct ManualServer {
     pub(super) raft: Raft,
     disk: Durable,
     output: Output,
 }
 
-impl Handed {
-    pub(super) fn start(id: ServerId, members: ServerSet, disk: Durable) -> Handed {
+impl ManualServer {
+    pub(super) fn start(id: ServerId, members: ServerSet, disk: Durable) -> ManualServer {
         let mut output = Output::default();
         let raft = Raft::start(id, members, Options::default(), Rules::default(), &disk, &mut output);
-        Handed { raft, disk, output }
+        ManualServer { raft, disk, output }
     }
 
-    /// Does something with the server. Returns what it sends.
+    /// Calls the server, and returns the messages that it sends.
     pub(super) fn call<T>(&mut self, call: impl FnOnce(&mut Raft, &mut Output) -> T) -> Vec<Message> {
-        let Handed { raft, disk, output } = self;
+        let ManualServer { raft, disk, output } = self;
         call(raft, output);
         while !output.writes.is_empty() {
             output.complete_writes(disk);

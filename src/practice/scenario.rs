@@ -1,4 +1,4 @@
-//! How a cluster gets into a state that is worth a question: leaders come and go, and each reaches only some of the others.
+//! Scenarios that bring a cluster into a state worth a question: leaders change, and each reaches only some servers.
 
 use super::cluster::{Cluster, Election};
 use super::scene::{Scene, ServerInScene, header, letters};
@@ -6,9 +6,9 @@ use crate::raft::{Durable, EntryId, Options, Raft, Rules, ServerId, ServerSet, T
 use crate::script::{Being, Condition, Fact, Line, ServerSelector, Step, Wait};
 use crate::sim::{Action, Generator, Micros, Setup};
 
-/// What happens to a cluster, and the lines of a script that do the same to a simulated one.
+/// A cluster that is driven step by step, and the script lines that do the same to a simulated one.
 #[derive(Clone, Debug)]
-pub(super) struct Tale {
+pub(super) struct Scenario {
     pub(super) cluster: Cluster,
     pub(super) lines: Vec<Line>,
     commands: usize,
@@ -40,9 +40,9 @@ pub(super) fn expect(server: ServerId, fact: Fact) -> Line {
     step(Step::Expect(Condition::Servers(ServerSelector::One(server), fact)))
 }
 
-/// One of these servers.
-pub(super) fn one(of: ServerSet, chance: &mut Generator) -> Option<ServerId> {
-    of.iter().nth(chance.below(of.len() as u64) as usize)
+/// A random one of these servers.
+pub(super) fn one(of: ServerSet, rng: &mut Generator) -> Option<ServerId> {
+    of.iter().nth(rng.below(of.len() as u64) as usize)
 }
 
 /// A server's timer runs out as often as it takes, and then it leads or not.
@@ -56,69 +56,74 @@ pub(super) fn tries(candidate: ServerId, tries: usize) -> impl Iterator<Item = L
     (0..tries).flat_map(move |_| [act(Action::Timeout { server: candidate }), wait(ELECTION)])
 }
 
-impl Tale {
+impl Scenario {
     /// New servers, none of which leads.
-    pub(super) fn new(servers: u8) -> Tale {
-        Tale::with(servers, Options::default())
+    pub(super) fn new(servers: u8) -> Scenario {
+        Scenario::with(servers, Options::default())
     }
 
-    /// The same with other options.
-    pub(super) fn with(servers: u8, options: Options) -> Tale {
+    pub(super) fn with(servers: u8, options: Options) -> Scenario {
         let disks = (0..servers).map(|_| Durable::default());
         let cluster = Cluster::of(disks, options);
         let lines = vec![header(servers, options, Setup::LONGEST)];
-        Tale { cluster, lines, commands: 0, rest: REST, proposed: Vec::new() }
+        Scenario { cluster, lines, commands: 0, rest: REST, proposed: Vec::new() }
     }
 
     /// Servers that have just started with what a scene shows.
-    pub(super) fn from_disks(scene: &Scene) -> Tale {
+    pub(super) fn from_disks(scene: &Scene) -> Scenario {
         let commands = scene.commands().len();
-        Tale { cluster: scene.cluster(), lines: scene.lines(), commands, rest: REST, proposed: Vec::new() }
+        Scenario {
+            cluster: scene.cluster(),
+            lines: scene.lines(),
+            commands,
+            rest: REST,
+            proposed: Vec::new(),
+        }
     }
 
     /// The same with leaders that send heartbeats all the time, and as much time between the steps.
-    pub(super) fn beating(servers: u8, rest: Micros, options: Options, rules: Rules) -> Tale {
+    pub(super) fn with_heartbeats(servers: u8, rest: Micros, options: Options, rules: Rules) -> Scenario {
         let mut first = header(servers, options, Micros::from_millis(20));
         if let Line::Setup(header) = &mut first {
             header.setup.rules = rules;
         }
         let disks = (0..servers).map(|_| Durable::default());
         let cluster = Cluster::changed(disks, options, rules);
-        Tale { cluster, lines: vec![first], rest, ..Tale::new(servers) }
+        Scenario { cluster, lines: vec![first], rest, ..Scenario::new(servers) }
     }
 
     /// The same for somebody who watches: with less time between the steps.
-    pub(super) fn paced(self, rest: Micros) -> Tale {
-        Tale { rest, ..self }
+    pub(super) fn paced(self, rest: Micros) -> Scenario {
+        Scenario { rest, ..self }
     }
 
-    /// Leaders come and go, so often.
-    pub(super) fn pass(&mut self, elections: u64, chance: &mut Generator) {
+    /// Runs elections in random partitions; each winner appends one or two entries.
+    pub(super) fn run_elections(&mut self, elections: u64, rng: &mut Generator) {
         for _ in 0..elections {
-            let Some(candidate) = one(self.cluster.members(), chance) else { return };
-            self.part(candidate, 700_000, chance);
-            if !self.stand(candidate).won {
+            let Some(candidate) = one(self.cluster.members(), rng) else { return };
+            self.partition(candidate, 700_000, rng);
+            if !self.campaign(candidate).won {
                 continue;
             }
-            if chance.below(2) == 0 {
-                self.part(candidate, 400_000, chance);
+            if rng.below(2) == 0 {
+                self.partition(candidate, 400_000, rng);
             }
-            for _ in 0..=chance.below(2) {
+            for _ in 0..=rng.below(2) {
                 self.propose(candidate);
             }
         }
     }
 
-    /// From now on a server hears only some of the others: each with this chance in a million.
-    pub(super) fn part(&mut self, server: ServerId, chance_of_each: u32, chance: &mut Generator) {
+    /// Partitions the network: each other server is on this one's side with this probability, in parts per million.
+    pub(super) fn partition(&mut self, server: ServerId, ppm: u32, rng: &mut Generator) {
         let members = self.cluster.members();
-        let hears = |other: &ServerId| chance.chance(chance_of_each) || *other == server;
+        let hears = |other: &ServerId| rng.chance(ppm) || *other == server;
         self.connect(members.iter().filter(hears).collect());
     }
 
-    /// From now on these hear each other only, and so do the others; `false` if that is so already.
+    /// Partitions the network into these servers and the rest; `false` if nothing changes.
     pub(super) fn connect(&mut self, side: ServerSet) -> bool {
-        let changed = self.cluster.part(side);
+        let changed = self.cluster.partition(side);
         if changed {
             let whole = self.cluster.is_whole();
             self.lines.push(act(if whole {
@@ -131,8 +136,8 @@ impl Tale {
     }
 
     /// A server stands for election as often as that can help.
-    pub(super) fn stand(&mut self, candidate: ServerId) -> Election {
-        let election = self.cluster.stand(candidate);
+    pub(super) fn campaign(&mut self, candidate: ServerId) -> Election {
+        let election = self.cluster.campaign(candidate);
         for _ in 0..election.tries {
             self.lines.extend([act(Action::Timeout { server: candidate }), wait(self.rest)]);
         }
@@ -193,7 +198,7 @@ impl Tale {
         letters(self.commands)
     }
 
-    /// What can be seen. Of a server that is down it is what its disk holds.
+    /// A snapshot of the servers; for one that is down, of its disk.
     pub(super) fn scene(&self) -> Scene {
         let seen = |id: ServerId| {
             let (raft, disk) = (self.cluster.raft(id), self.cluster.disk(id)?);
