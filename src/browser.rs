@@ -1,26 +1,23 @@
-//! What only a browser has: animation frames, localStorage, locks between tabs. What is kept there is a [`run`](crate::run).
+//! Browser APIs: animation frames, localStorage, locks between tabs, workers. The stored format is that of [`run`](crate::run).
 //!
 //! | to read | look into |
 //! |---|---|
-//! | a run that is open in the page | `page_session.rs`, `arriving.rs` |
-//! | a file that is | `kept_file.rs` |
-//! | the runs that are kept | `run_notes.rs` |
-//! | one tab writes a run | `lock.rs`, `frames.rs` |
-//! | the page, and the parts of its program | `code_splitting.rs`, `animation.rs`, `leaving.rs`, `preferences.rs`, `random.rs`, `rescue.rs`, `version.rs`, `wait.rs`, `web_storage.rs` |
-//! | the program in a worker | `worker.rs` |
+//! | opening a stored run; importing one from a link or file | `page_session.rs`; `import.rs` |
+//! | keeping the open file across a reload | `kept_file.rs` |
+//! | storage, preferences, metadata of runs | `web_storage.rs`, `preferences.rs`, `run_notes.rs` |
+//! | only one tab writes a run | `lock.rs` |
+//! | unload, reload, new versions; the panic hook | `lifecycle.rs`; `rescue.rs` |
 
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 mod animation;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-mod arriving;
-#[cfg(all(target_arch = "wasm32", feature = "page"))]
 mod code_splitting;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-mod frames;
+mod import;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 mod kept_file;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-mod leaving;
+mod lifecycle;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 mod lock;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
@@ -33,8 +30,6 @@ pub mod random;
 pub mod rescue;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 mod run_notes;
-#[cfg(all(target_arch = "wasm32", feature = "page"))]
-mod version;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 mod wait;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
@@ -56,13 +51,13 @@ pub use crate::run::OpenResult as How;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use animation::{AnimationLoop, NextFrame};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use arriving::{Parcel, Shelf, early_file, pause, take_early_file, unwrap};
-#[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub(crate) use code_splitting::fetched_with;
+#[cfg(all(target_arch = "wasm32", feature = "page"))]
+pub use import::{Parcel, Shelf, early_file, take_early_file, unwrap};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use kept_file::{forget_file, has_kept_file, keep_file, kept_file};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use leaving::Leaving;
+pub use lifecycle::{Leaving, cannot_answer, is_outdated, reload};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use lock::{Locked, TabLock, lock};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
@@ -75,8 +70,6 @@ pub use preferences::{prefer, preference};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use run_notes::{moment, note, note_use, noted, used_last};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use version::{cannot_answer, is_outdated, reload};
-#[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use wait::drawn;
+pub use wait::{drawn, pause};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use web_storage::{Area, WebStorage};

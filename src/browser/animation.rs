@@ -1,4 +1,4 @@
-//! The one loop of animation frames.
+//! The page's only `requestAnimationFrame` loop.
 
 use crate::run::Pace;
 use gloo_events::EventListener;
@@ -8,20 +8,18 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Document, IntersectionObserver, IntersectionObserverEntry, Window};
 
-/// What a frame says to the loop.
+/// Whether the loop requests another frame.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NextFrame {
-    /// Something moves: another frame, please.
     Frame,
-    /// Nothing moves: no frame until [`AnimationLoop::wake`].
+    /// No frame until [`AnimationLoop::wake`].
     Rest,
 }
 
 type Step = Box<dyn FnMut(f64) -> NextFrame>;
 
-/// Calls a function once per animation frame, with the milliseconds since the frame before: one closure, no frame
-/// while nothing moves or the tab is hidden, none after it is dropped. In a frame that is scrolled out of sight there is none
-/// either: browsers see to that only where the frame is of another origin than the page around it.
+/// Calls a function once per animation frame, with the milliseconds since the previous one. It requests no frames while it
+/// rests, while the tab is hidden, or in an iframe that is scrolled out of view: browsers throttle only cross-origin iframes.
 ///
 /// The time of the first frame after a rest or after a hidden tab is 0, and never more than
 /// [`Pace::LONGEST_FRAME_MS`].
@@ -34,25 +32,24 @@ struct Inner {
     document: Document,
     /// Taken out while it runs, so that what it calls may wake or drop the loop.
     step: RefCell<Option<Step>>,
-    /// The request that is under way.
+    /// The id of the pending `requestAnimationFrame`.
     requested: Cell<Option<i32>>,
     /// The time stamp of the frame before, in milliseconds; none after a rest.
     before: Cell<Option<f64>>,
     /// Whether frames are wanted, shown or hidden.
     moving: Cell<bool>,
     dropped: Cell<bool>,
-    /// Whether the page is a frame that is scrolled out of sight.
-    away: Cell<bool>,
+    /// Whether the page is an iframe outside the viewport.
+    scrolled_away: Cell<bool>,
     listeners: RefCell<Option<Listeners>>,
 }
 
 struct Listeners {
     frame: Closure<dyn FnMut(f64)>,
     _visibility: EventListener,
-    sight: Option<VisibilityObserver>,
+    observer: Option<VisibilityObserver>,
 }
 
-/// Sees whether a frame is in sight.
 struct VisibilityObserver {
     observer: IntersectionObserver,
     _closure: Closure<dyn FnMut(js_sys::Array)>,
@@ -72,7 +69,7 @@ impl AnimationLoop {
             before: Cell::new(None),
             moving: Cell::new(false),
             dropped: Cell::new(false),
-            away: Cell::new(false),
+            scrolled_away: Cell::new(false),
             listeners: RefCell::new(None),
         });
         inner.listen();
@@ -85,7 +82,7 @@ impl AnimationLoop {
         self.inner.request();
     }
 
-    /// Whether a frame is on its way.
+    /// Whether a frame is requested.
     #[must_use]
     pub fn running(&self) -> bool {
         self.inner.requested.get().is_some()
@@ -98,7 +95,7 @@ impl Drop for AnimationLoop {
         self.inner.cancel();
         // One of them may be running now; the glue frees it when it returns.
         if let Some(listeners) = self.inner.listeners.take() {
-            listeners.sight.iter().for_each(|sight| sight.observer.disconnect());
+            listeners.observer.iter().for_each(|it| it.observer.disconnect());
         }
     }
 }
@@ -117,18 +114,18 @@ impl Inner {
                 inner.visibility_changed();
             }
         });
-        let sight = self.watch_sight();
-        self.listeners.replace(Some(Listeners { frame, _visibility: visibility, sight }));
+        let observer = self.observe_visibility();
+        self.listeners.replace(Some(Listeners { frame, _visibility: visibility, observer }));
     }
 
-    fn watch_sight(self: &Rc<Inner>) -> Option<VisibilityObserver> {
+    fn observe_visibility(self: &Rc<Inner>) -> Option<VisibilityObserver> {
         let framed = self.window.parent().ok()?.is_some_and(|parent| parent != self.window);
         let root = self.document.document_element().filter(|_| framed)?;
         let inner: Weak<Inner> = Rc::downgrade(self);
         let closure = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             let last = entries.pop().unchecked_into::<IntersectionObserverEntry>();
             if let Some(inner) = inner.upgrade() {
-                inner.away.set(!last.is_intersecting());
+                inner.scrolled_away.set(!last.is_intersecting());
                 inner.visibility_changed();
             }
         });
@@ -137,8 +134,8 @@ impl Inner {
         Some(VisibilityObserver { observer, _closure: closure })
     }
 
-    fn out_of_sight(&self) -> bool {
-        self.document.hidden() || self.away.get()
+    fn is_hidden(&self) -> bool {
+        self.document.hidden() || self.scrolled_away.get()
     }
 
     fn frame(&self, now: f64) {
@@ -160,7 +157,7 @@ impl Inner {
     }
 
     fn visibility_changed(&self) {
-        if self.out_of_sight() {
+        if self.is_hidden() {
             self.cancel();
             self.before.set(None);
         } else {
@@ -170,7 +167,7 @@ impl Inner {
 
     fn request(&self) {
         let idle = self.requested.get().is_none() && self.step.borrow().is_some();
-        if !idle || !self.moving.get() || self.dropped.get() || self.out_of_sight() {
+        if !idle || !self.moving.get() || self.dropped.get() || self.is_hidden() {
             return;
         }
         if let Some(listeners) = &*self.listeners.borrow() {

@@ -1,11 +1,9 @@
-//! One tab writes a run: the lock that says which.
+//! The lock that lets only one tab write a run: a Web Lock, else a lease in storage; between a tab's iframes, a window
+//! property.
 
-use super::frames::FrameLock;
-use super::random;
-use super::wait;
 use super::web_storage::{Area, WebStorage};
-use crate::run::Lease;
-use crate::run::RunId;
+use super::{random, wait};
+use crate::run::{Lease, Permit, RunId};
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use js_sys::{Function, Object, Promise, Reflect};
@@ -14,20 +12,18 @@ use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
+use web_sys::Window;
 
-/// Whether this tab may write a run.
+/// The result of asking for the lock.
 #[derive(Debug)]
 pub enum Locked {
-    /// It may, as long as it keeps the lock.
     Here(TabLock),
-    /// Another tab has the run open.
     Elsewhere,
 }
 
 /// The right to write a run, given back when dropped and when the page goes.
 ///
-/// A browser may show a page again that has gone, as it was (the back-forward cache). Others may have written the run
-/// by then, so such a page loads itself anew.
+/// A page that comes back from the back-forward cache reloads, because another tab may have written the run.
 #[derive(Debug)]
 pub struct TabLock {
     /// `None` once the page has gone.
@@ -37,7 +33,7 @@ pub struct TabLock {
 
 #[derive(Debug)]
 enum Kind {
-    /// The browser's own lock.
+    /// The Web Locks API.
     Web { _lock: WebLock },
     /// Where the browser has no locks, as on plain http, or denies them.
     Lease(LeaseKeeper),
@@ -61,19 +57,24 @@ impl TabLock {
         Some(TabLock { kind, _listeners: listeners })
     }
 
-    /// Whether the right still holds. While the page is there only a lease can be lost: to another tab, while the
-    /// browser kept this one from saying that it is alive.
+    /// Before `pagehide` only a lease can be lost: to another tab, while the browser kept this one from renewing it.
     #[must_use]
     pub fn is_held(&self) -> bool {
         match &*self.kind.borrow() {
-            Some(Kind::Lease(keeper)) => keeper.holds(),
+            // Asks the storage, not the last renewal: a tab that was frozen may write before its next one.
+            Some(Kind::Lease(keeper)) => keeper.lease.is_mine(&keeper.storage),
             kind => kind.is_some(),
         }
     }
 }
 
-/// How often, and how many milliseconds apart, a lock is asked for: that a page has given it back, as the one before a
-/// reload has, is heard of a little later.
+impl Permit for TabLock {
+    fn holds(&self) -> bool {
+        self.is_held()
+    }
+}
+
+/// Attempts, and milliseconds between them: the lock of the page before a reload is released a little late.
 const TRIES: (u32, u32) = (20, 25);
 
 /// Asks for the right to write `run`, without waiting for another tab to be closed.
@@ -82,18 +83,17 @@ const TRIES: (u32, u32) = (20, 25);
 /// is the tab's own, and only its frames have to agree.
 pub async fn lock(run: &RunId, storage: &WebStorage) -> Locked {
     for _ in 1..TRIES.0 {
-        if let Locked::Here(lock) = ask(run, storage).await {
+        if let Locked::Here(lock) = try_lock(run, storage).await {
             return Locked::Here(lock);
         }
         wait::milliseconds(TRIES.1).await;
     }
-    ask(run, storage).await
+    try_lock(run, storage).await
 }
 
-/// Asks once.
-pub(super) async fn ask(run: &RunId, storage: &WebStorage) -> Locked {
+pub(super) async fn try_lock(run: &RunId, storage: &WebStorage) -> Locked {
     let locked = match storage.area() {
-        Area::Session => frame_lock(run),
+        Area::Session => FrameLock::take(run).and_then(|lock| TabLock::new(Kind::Frame { _lock: lock })),
         Area::Local => match web_lock(&format!("raftglass/{run}")).await {
             Some(locked) => return locked,
             None => lease(run, storage).await,
@@ -102,11 +102,7 @@ pub(super) async fn ask(run: &RunId, storage: &WebStorage) -> Locked {
     locked.map_or(Locked::Elsewhere, Locked::Here)
 }
 
-fn frame_lock(run: &RunId) -> Option<TabLock> {
-    TabLock::new(Kind::Frame { _lock: FrameLock::take(run)? })
-}
-
-/// The browser's lock; `None` where there is none to ask.
+/// `None` where Web Locks are missing or denied.
 async fn web_lock(name: &str) -> Option<Locked> {
     let locks = property(&property(web_sys::window()?.as_ref(), "navigator")?, "locks")?;
     let request: Function = property(&locks, "request")?.dyn_into().ok()?;
@@ -152,12 +148,12 @@ fn call(function: &Function, argument: &JsValue) {
     let _ = function.call1(&JsValue::UNDEFINED, argument);
 }
 
-/// A property that is there.
+/// `None` for undefined and null.
 fn property(object: &JsValue, name: &str) -> Option<JsValue> {
     Reflect::get(object, &name.into()).ok().filter(|value| !value.is_undefined() && !value.is_null())
 }
 
-/// The browser's own lock: calling the function gives it back.
+/// Calling the function releases the lock.
 #[derive(Debug)]
 struct WebLock(Function);
 
@@ -192,9 +188,9 @@ struct LeaseKeeper {
 impl LeaseKeeper {
     fn start(lease: Lease, storage: WebStorage) -> LeaseKeeper {
         let document = web_sys::window().and_then(|window| window.document());
-        let (renewed, at, seen) = (lease.clone(), storage.clone(), document.clone());
+        let (renewed, at, page) = (lease.clone(), storage.clone(), document.clone());
         let renew = Rc::new(move || {
-            let is_hidden = seen.as_ref().is_some_and(web_sys::Document::hidden);
+            let is_hidden = page.as_ref().is_some_and(web_sys::Document::hidden);
             let renew = if is_hidden { Lease::renew_hidden } else { Lease::renew };
             renew(&renewed, &mut at.clone(), wait::now());
         });
@@ -204,15 +200,46 @@ impl LeaseKeeper {
             document.map(|document| EventListener::new(&document, "visibilitychange", move |_| renew()));
         LeaseKeeper { lease, storage, _beat: beat, _hides: hides }
     }
-
-    /// Asks the storage and not the last beat: a tab that was frozen may write before its next beat.
-    fn holds(&self) -> bool {
-        self.lease.is_mine(&self.storage)
-    }
 }
 
 impl Drop for LeaseKeeper {
     fn drop(&mut self) {
         self.lease.give_back(&mut self.storage);
+    }
+}
+
+/// Locks a run in sessionStorage with a property of this frame's window, which disappears with the frame. sessionStorage cannot
+/// hold the lock, because it is copied with its tab.
+#[derive(Debug)]
+struct FrameLock {
+    window: Window,
+    name: JsValue,
+}
+
+impl FrameLock {
+    /// `None` if this frame or another one of this tab has the run open.
+    fn take(run: &RunId) -> Option<FrameLock> {
+        let window = web_sys::window()?;
+        let name = JsValue::from(format!("raftglass/{run}"));
+        let top = window.top().ok()??;
+        if is_open_in(&top, &name) {
+            return None;
+        }
+        Reflect::set(&window, &name, &JsValue::TRUE).ok()?;
+        Some(FrameLock { window, name })
+    }
+}
+
+/// Searches a window and its frames. Cross-origin frames do not answer, and have other storages.
+fn is_open_in(window: &JsValue, name: &JsValue) -> bool {
+    let frames = Reflect::get(window, &"length".into()).ok().and_then(|length| length.as_f64());
+    let frame = |number: u32| Reflect::get_u32(window, number).is_ok_and(|frame| is_open_in(&frame, name));
+    Reflect::get(window, name).is_ok_and(|open| open.is_truthy())
+        || (0..frames.unwrap_or(0.0) as u32).any(frame)
+}
+
+impl Drop for FrameLock {
+    fn drop(&mut self) {
+        let _ = Reflect::delete_property(&self.window, &self.name);
     }
 }

@@ -1,40 +1,34 @@
-//! The run of a page: opened with its lock, from the browser's storage, in slices.
+//! Opens the page's run: takes its lock, reads it from the browser's storage, and replays it in slices.
 
-use super::lock::{self, Locked, TabLock, lock};
-use super::rescue;
+use super::lock::{self, Locked, lock};
 use super::web_storage::{Area, WebStorage};
-use super::{random, wait};
+use super::{random, rescue, wait};
 use crate::run::saved::{self, Unreadable};
 use crate::run::{self, RunId, StoredRun};
-use crate::run::{Header, OpenError, OpenResult, Opening, Permit, Progress, Session, WhyMemory};
+use crate::run::{Header, OpenError, OpenResult, Opening, Progress, Session, WhyMemory};
 use crate::sim::{Micros, Setup, SetupError};
 use crate::store::{Storage as _, StorageError};
 use std::rc::Rc;
 use web_sys::History;
 
-/// The session of a page.
 pub type PageSession = Session<WebStorage>;
 
-/// What a page wants to open.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Request {
     pub which: RunChoice,
-    /// What a new run is made from.
+    /// Used if a new run is created.
     pub setup: Setup,
 }
 
-/// Which run to open.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RunChoice {
-    /// The run that was opened last, if it has what is wanted; else a new one.
+    /// The run that was opened last, if it matches; else a new one. `None` matches anything.
     Last {
-        /// As many servers; `None` for any number.
         servers: Option<u8>,
-        /// This seed; `None` for any.
         seed: Option<u64>,
     },
     New,
-    /// A new run that begins with a script: no address that asks for a cluster is answered with what that has made of it.
+    /// A new run that a script sets up. An address that asks for servers or a seed never reopens it.
     Scripted,
     /// The run of this name; a new one if there is none.
     Named(RunId),
@@ -44,26 +38,23 @@ pub enum RunChoice {
     Memory,
 }
 
-/// What came of opening a run.
 pub enum Opened {
     /// It is open, and its mirror is written; [`Session::how`] and [`Session::keeping`] say more.
     Ready(Box<PageSession>),
-    /// Another tab has it open.
     Elsewhere(RunInOtherTab),
-    /// It is there, but cannot be read.
     Unreadable(UnreadableRun),
-    /// No world can be made from the setup.
+    /// The setup is invalid.
     Impossible(SetupError),
-    /// It was not to go on; nothing has been changed.
+    /// The callback cancelled; nothing has changed.
     Stopped,
 }
 
-/// Where a run is kept, or will be.
+/// The run to open or create, and its storage.
 #[derive(Clone, Debug)]
 struct Target {
     run: RunId,
     storage: WebStorage,
-    /// What a new run is made from.
+    /// Used if a new run is created.
     setup: Setup,
     /// Whether a later visit to the page begins with it.
     last: bool,
@@ -73,21 +64,20 @@ struct Target {
 #[derive(Clone, Debug)]
 pub struct RunInOtherTab(Target);
 
-/// A run that is there, and whose header or record cannot be read. It is left as it is.
+/// A stored run whose header or record cannot be read. It is left unchanged.
 #[derive(Clone, Debug)]
 pub struct UnreadableRun {
     target: Target,
     why: Unreadable,
 }
 
-/// What hears how much of how much has been done, now and then, and says whether to go on.
+/// Receives `(done, total)` now and then; returns `false` to cancel.
 pub type ProgressCallback = Rc<dyn Fn(u64, u64) -> bool>;
 
 /// The events of a slice: some ten milliseconds' worth.
-const SLICE: u64 = 10_000;
+pub(super) const SLICE: u64 = 10_000;
 
-/// Opens a run.
-pub async fn open(request: Request, goes_on: ProgressCallback) -> Opened {
+pub async fn open(request: Request, on_progress: ProgressCallback) -> Opened {
     let Request { which, setup } = request;
     let area = match which {
         RunChoice::Memory => return in_memory(setup, WhyMemory::Asked),
@@ -103,18 +93,18 @@ pub async fn open(request: Request, goes_on: ProgressCallback) -> Opened {
         RunChoice::Named(run) | RunChoice::Own(run, _) => Some(run),
         RunChoice::Last { servers, seed } => last_like(&storage, servers, seed),
         RunChoice::Scripted => {
-            return Target { run: RunId::of_script(bits()), storage, setup, last }.begin(&goes_on).await;
+            let run = RunId::of_script(bits());
+            return Target { run, storage, setup, last }.create(false, &on_progress).await;
         }
         RunChoice::New | RunChoice::Memory => None,
     };
     match known {
-        Some(run) => Target { run, storage, setup, last }.resume(goes_on).await,
-        None => Target { run: new_run(), storage, setup, last }.begin(&goes_on).await,
+        Some(run) => Target { run, storage, setup, last }.resume(on_progress).await,
+        None => Target { run: new_run(), storage, setup, last }.create(false, &on_progress).await,
     }
 }
 
-/// The run that was open here. Else the one that was opened last in any tab, if it has what is wanted or cannot be read: then
-/// somebody has to look at it.
+/// The run of this history entry. Else the last run of any tab, if it matches or is unreadable, which the user has to see.
 fn last_like(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -> Option<RunId> {
     let header = |run: &RunId| storage.get(&run.header_key()).map(|header| Header::parse(&header));
     let fits = |run: &RunId| match header(run) {
@@ -127,27 +117,16 @@ fn last_like(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -> Op
                 && !(asked && run.is_of_script())
         }
     };
-    // Whoever has begun another run here than the address asks for finds that one again.
+    // A run begun in this tab wins over what the address asks for.
     last_here().filter(|run| header(run).is_some()).or_else(|| run::last(storage).filter(fits))
 }
 
-/// Makes a new run in the place of the one that has its name, which this tab has just closed. No later visit to the page itself
-/// begins with an `own` one.
-pub async fn anew(run: RunId, area: Area, setup: Setup, own: bool, goes_on: ProgressCallback) -> Opened {
-    let storage = match WebStorage::open(area) {
-        Ok(storage) => storage,
-        Err(error) => return in_memory(setup, WhyMemory::Refused(error)),
-    };
-    let mut target = Target { run, storage, setup, last: !own };
-    let permit = match target.lock().await {
-        Locked::Elsewhere => return Opened::Elsewhere(RunInOtherTab(target)),
-        Locked::Here(_) if !goes_on(0, 0) => return Opened::Stopped,
-        Locked::Here(permit) => permit,
-    };
-    if let Err(error) = run::delete(&mut target.storage, &target.run) {
-        return in_memory(target.setup, WhyMemory::Refused(error));
+/// Replaces the run of this name, which this tab has just closed, with a new one. A later visit never begins with an `own` one.
+pub async fn anew(run: RunId, area: Area, setup: Setup, own: bool, on_progress: ProgressCallback) -> Opened {
+    match WebStorage::open(area) {
+        Ok(storage) => Target { run, storage, setup, last: !own }.create(true, &on_progress).await,
+        Err(error) => in_memory(setup, WhyMemory::Refused(error)),
     }
-    target.begun(permit)
 }
 
 impl Target {
@@ -155,80 +134,72 @@ impl Target {
         lock(&self.run, &self.storage).await
     }
 
-    /// Makes a new run under a name that no other has.
-    async fn begin(self, goes_on: &ProgressCallback) -> Opened {
-        match self.lock().await {
-            Locked::Elsewhere => Opened::Elsewhere(RunInOtherTab(self)),
-            Locked::Here(_) if !goes_on(0, 0) => Opened::Stopped,
-            Locked::Here(permit) => self.begun(permit),
+    /// Creates a new run; with `replace`, deletes the stored run of that name first.
+    async fn create(self, replace: bool, on_progress: &ProgressCallback) -> Opened {
+        let Locked::Here(permit) = self.lock().await else { return Opened::Elsewhere(RunInOtherTab(self)) };
+        if !on_progress(0, 0) {
+            return Opened::Stopped;
         }
-    }
-
-    fn begun(self, permit: TabLock) -> Opened {
-        let Target { run, storage, setup, last } = self;
+        let Target { run, mut storage, setup, last } = self;
+        if replace && let Err(error) = run::delete(&mut storage, &run) {
+            return in_memory(setup, WhyMemory::Refused(error));
+        }
         match PageSession::fresh(storage.clone(), run, setup, Box::new(permit)) {
-            Ok(session) => Opened::Ready(Box::new(ready(session, storage, last))),
+            Ok(session) => ready(session, storage, last),
             Err(error) => Opened::Impossible(error),
         }
     }
 
-    /// Opens the run that is there, or a new one.
-    async fn resume(self, goes_on: ProgressCallback) -> Opened {
+    /// Opens the stored run, or creates it.
+    async fn resume(self, on_progress: ProgressCallback) -> Opened {
         let Locked::Here(permit) = self.lock().await else { return Opened::Elsewhere(RunInOtherTab(self)) };
         let Target { run, storage, setup, .. } = self.clone();
-        self.finish(Opening::begin(storage, run, setup, Box::new(permit)), goes_on).await
+        self.finish(Opening::begin(storage, run, setup, Box::new(permit)), on_progress).await
     }
 
-    /// Goes on opening it in slices.
+    /// Replays the rest of the run in slices.
     async fn finish(
         self,
-        begun: Result<Progress<WebStorage>, OpenError>,
-        goes_on: ProgressCallback,
+        mut state: Result<Progress<WebStorage>, OpenError>,
+        on_progress: ProgressCallback,
     ) -> Opened {
-        match in_slices(begun, goes_on).await {
-            Ok(None) => Opened::Stopped,
-            Ok(Some(session)) => Opened::Ready(Box::new(ready(session, self.storage, self.last))),
-            Err(OpenError::Setup(error)) => Opened::Impossible(error),
-            Err(OpenError::Unreadable(why)) => Opened::Unreadable(UnreadableRun { target: self, why }),
+        loop {
+            match state {
+                Ok(Progress::Going(opening)) => {
+                    let (done, all) = opening.progress();
+                    if !on_progress(done, all) {
+                        return Opened::Stopped;
+                    }
+                    wait::pause().await;
+                    state = opening.advance(SLICE);
+                }
+                Ok(Progress::Open(_)) if !on_progress(0, 0) => return Opened::Stopped,
+                Ok(Progress::Open(session)) => return ready(session, self.storage, self.last),
+                Err(OpenError::Setup(error)) => return Opened::Impossible(error),
+                Err(OpenError::Unreadable(why)) => {
+                    return Opened::Unreadable(UnreadableRun { target: self, why });
+                }
+            }
         }
     }
 
-    /// A place of its own for what is made from this run.
-    fn beside(self) -> Target {
+    /// The target for a copy of this run.
+    fn with_new_name(self) -> Target {
         Target { run: new_run(), last: true, ..self }
     }
 }
 
-async fn in_slices(
-    mut begun: Result<Progress<WebStorage>, OpenError>,
-    goes_on: ProgressCallback,
-) -> Result<Option<PageSession>, OpenError> {
-    loop {
-        match begun? {
-            Progress::Open(session) => return Ok(goes_on(0, 0).then_some(session)),
-            Progress::Going(opening) => {
-                let (done, all) = opening.progress();
-                if !goes_on(done, all) {
-                    return Ok(None);
-                }
-                wait::milliseconds(0).await;
-                begun = opening.advance(SLICE);
-            }
-        }
-    }
-}
+/// The virtual time between two progress reports.
+const TIME_SLICE: Micros = Micros::from_millis(2_000);
 
-/// How much virtual time passes between two looks at how far it is.
-const AHEAD: Micros = Micros::from_millis(2_000);
-
-/// Takes a new run to a place in virtual time, in slices; any other stays where it is.
-pub async fn go_ahead(session: &mut PageSession, at: Micros, goes_on: ProgressCallback) {
+/// Fast-forwards a new run to a virtual time, in slices; a reopened run stays where it is.
+pub async fn go_ahead(session: &mut PageSession, at: Micros, on_progress: ProgressCallback) {
     let mut wanted = true;
     while wanted && *session.how() == OpenResult::New && session.now() < at && !session.broken() {
-        session.pass(AHEAD.min(at.since(session.now())));
+        session.pass(TIME_SLICE.min(at.since(session.now())));
         session.flush();
-        wanted = goes_on(session.now().0, at.0);
-        wait::milliseconds(0).await;
+        wanted = on_progress(session.now().0, at.0);
+        wait::pause().await;
     }
 }
 
@@ -256,38 +227,38 @@ impl RunInOtherTab {
         &self.0.run
     }
 
-    /// Looks in a second, or when this page is seen again, whether the other tab has given the run back: for good, and
-    /// not for a reload.
+    /// Whether the other tab has released the run. Checks twice, a second apart and only while visible, so that a reload does
+    /// not count.
     pub async fn is_free(&self) -> bool {
         let look = async || {
             wait::milliseconds(1_000).await;
             wait::frame().await;
-            matches!(lock::ask(&self.0.run, &self.0.storage).await, Locked::Here(_))
+            matches!(lock::try_lock(&self.0.run, &self.0.storage).await, Locked::Here(_))
         };
         look().await && look().await
     }
 
     /// Opens the run itself, if the other tab has given it back.
-    pub async fn again(self, goes_on: ProgressCallback) -> Opened {
-        self.0.resume(goes_on).await
+    pub async fn again(self, on_progress: ProgressCallback) -> Opened {
+        self.0.resume(on_progress).await
     }
 
     /// Opens a copy of the run, as far as the other tab has saved it, under a name of its own.
-    pub async fn copy(self, goes_on: ProgressCallback) -> Opened {
+    pub async fn copy(self, on_progress: ProgressCallback) -> Opened {
         let from = self.0.run.clone();
-        let target = self.0.beside();
+        let target = self.0.with_new_name();
         let Locked::Here(permit) = target.lock().await else {
             return Opened::Elsewhere(RunInOtherTab(target));
         };
         let Target { run, storage, .. } = target.clone();
         let begun = Opening::copy(&target.storage, &from, storage, run, Box::new(permit));
-        target.finish(begun, goes_on).await
+        target.finish(begun, on_progress).await
     }
 
     /// Opens what the other tab has saved in memory only.
-    pub async fn view(self, goes_on: ProgressCallback) -> Opened {
+    pub async fn view(self, on_progress: ProgressCallback) -> Opened {
         let begun = Opening::view(&self.0.storage, &self.0.run);
-        Target { last: true, ..self.0 }.finish(begun, goes_on).await
+        Target { last: true, ..self.0 }.finish(begun, on_progress).await
     }
 }
 
@@ -297,33 +268,32 @@ impl UnreadableRun {
         &self.target.run
     }
 
-    /// Why it cannot be read.
     #[must_use]
     pub fn why(&self) -> &Unreadable {
         &self.why
     }
 
     /// Opens a new run that begins with the disks of this one, which stays as it is.
-    pub async fn start_from_disks(self, goes_on: ProgressCallback) -> Opened {
+    pub async fn start_from_disks(self, on_progress: ProgressCallback) -> Opened {
         let disks = saved::read_cells(&self.target.storage, &self.target.run);
-        let target = self.target.beside();
+        let target = self.target.with_new_name();
         let Locked::Here(permit) = target.lock().await else {
             return Opened::Elsewhere(RunInOtherTab(target));
         };
         let Target { run, storage, setup, .. } = target.clone();
         let begun = Opening::from_disks(&disks, setup, storage, run, Box::new(permit));
-        target.finish(begun.map(Progress::Open), goes_on).await
+        target.finish(begun.map(Progress::Open), on_progress).await
     }
 }
 
-/// A session that is open: saved, and with `last` what a later visit begins with.
-fn ready(mut session: PageSession, mut storage: WebStorage, last: bool) -> PageSession {
+/// Saves a session that has opened; with `last`, a later visit begins with it.
+fn ready(mut session: PageSession, mut storage: WebStorage, last: bool) -> Opened {
     session.save();
     if let Some(run) = session.run().filter(|_| last) {
         remember(&mut storage, run);
     }
     rescue::watch(session.record_text());
-    session
+    Opened::Ready(Box::new(session))
 }
 
 /// Makes a run the one that a later visit begins with, and this tab when it comes here again.
@@ -335,7 +305,7 @@ pub(super) fn remember(storage: &mut WebStorage, run: &RunId) {
     }
 }
 
-/// The run that was open at this place of the tab's history, which a reload and a way back lead to.
+/// The run in this entry of the tab's history, which a reload and the Back button return to.
 #[must_use]
 pub fn last_here() -> Option<RunId> {
     RunId::new(&history()?.state().ok()?.as_string()?)
@@ -355,18 +325,11 @@ fn in_memory(setup: Setup, why: WhyMemory) -> Opened {
     }
 }
 
-/// A name that no run has.
 pub(super) fn new_run() -> RunId {
     RunId::from_bits(bits())
 }
 
-/// Bits that no other run has drawn. Without randomness the time has to do.
+/// Falls back to the time where the browser has no randomness.
 fn bits() -> u64 {
     random::bits().unwrap_or_else(wait::now)
-}
-
-impl Permit for TabLock {
-    fn holds(&self) -> bool {
-        self.is_held()
-    }
 }

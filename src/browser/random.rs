@@ -7,7 +7,6 @@ pub fn seed() -> Option<u64> {
     Some(bits()? >> (64 - 53))
 }
 
-/// 64 random bits.
 pub(super) fn bits() -> Option<u64> {
     let mut bytes = [0; 8];
     getrandom::fill(&mut bytes).ok()?;

@@ -1,9 +1,8 @@
-//! The panic hook: what is left of a run when the page panics.
+//! The panic hook, which hands the open run's record to JavaScript.
 
 use crate::run::RecordText;
 use js_sys::{Object, Reflect};
 use std::cell::RefCell;
-use std::panic::PanicHookInfo;
 use wasm_bindgen::JsValue;
 use web_sys::{CustomEvent, CustomEventInit};
 
@@ -19,7 +18,7 @@ thread_local! {
 /// JavaScript: after a panic nothing of the page's Rust runs any more. To be called before anything is rendered.
 pub fn install() {
     // Through yew, which would put its own hook in its place else.
-    yew::set_custom_panic_hook(Box::new(report));
+    yew::set_custom_panic_hook(Box::new(|info| hand_out(&info.to_string())));
 }
 
 /// Makes `text` the record that a panic hands out.
@@ -27,15 +26,11 @@ pub fn watch(text: &RecordText) {
     OPEN.with(|open| open.replace(Some(text.clone())));
 }
 
-fn report(info: &PanicHookInfo<'_>) {
-    hand_out(&info.to_string());
-}
-
-/// Says on the console what happened, and sends [`PANIC_EVENT`] with it and the record.
+/// Logs the message, and sends [`PANIC_EVENT`] with it and the record.
 pub fn hand_out(message: &str) {
     web_sys::console::error_1(&message.into());
     let record = OPEN.with(|open| open.try_borrow().ok()?.as_ref()?.read());
-    // Nobody is left to be told of a window that takes no events.
+    // A failure could not be shown anywhere.
     let _ = dispatch(message, record);
 }
 

@@ -1,4 +1,4 @@
-//! What is noted beside each run that this browser keeps: when it was open, and what is learned in it.
+//! Metadata of stored runs: when each was last open, and its learning task.
 
 use super::wait;
 use super::web_storage::{Area, WebStorage};
@@ -7,7 +7,7 @@ use crate::store::Storage as _;
 use js_sys::{Date, Object, Reflect};
 use wasm_bindgen::JsValue;
 
-/// Notes something about a run, where the run is kept.
+/// Stores a value beside a run, in the run's storage.
 pub fn note(run: &RunId, key: &str, what: &str) {
     if let Some(mut storage) = storage_of(run) {
         // In a storage that is full, the run is there without it.
@@ -15,7 +15,6 @@ pub fn note(run: &RunId, key: &str, what: &str) {
     }
 }
 
-/// What was noted about a run.
 #[must_use]
 pub fn noted(run: &RunId, key: &str) -> Option<String> {
     Some(storage_of(run)?.get(&run.note_key(key))?.to_string())
@@ -28,7 +27,7 @@ fn storage_of(run: &RunId) -> Option<WebStorage> {
 
 const USED: &str = "used";
 
-/// Notes that a run is open now.
+/// Sets the run's last-used time to now.
 pub fn note_use(run: &RunId) {
     note(run, USED, &wait::now().to_string());
 }
@@ -39,7 +38,7 @@ pub fn used_last(run: &RunId) -> Option<f64> {
     noted(run, USED)?.parse().ok()
 }
 
-/// A day and its time, as people write them who speak a language.
+/// Formats a date and time for a locale.
 #[must_use]
 pub fn moment(milliseconds: f64, language: &str) -> String {
     let style = Object::new();

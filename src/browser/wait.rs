@@ -1,4 +1,4 @@
-//! Wall time: what time it is, and waiting.
+//! Wall time, sleeping, and waiting for an animation frame.
 
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Function, Promise};
@@ -10,12 +10,17 @@ pub(super) fn now() -> u64 {
     js_sys::Date::now() as u64
 }
 
-/// Lets the browser do other things for at least so many milliseconds.
+/// Sleeps at least this long.
 pub(super) async fn milliseconds(milliseconds: u32) {
     TimeoutFuture::new(milliseconds).await;
 }
 
-/// Waits until the page is drawn again; one that nobody sees is not.
+/// Yields to the browser's event loop.
+pub async fn pause() {
+    milliseconds(0).await;
+}
+
+/// Waits for the next animation frame; a hidden tab has none.
 pub(super) async fn frame() {
     let (Some((drawn, draw)), Some(window)) = (promise(), web_sys::window()) else { return };
     if window.request_animation_frame(&draw).is_ok() {
@@ -26,7 +31,7 @@ pub(super) async fn frame() {
 /// Waits until what was changed now is drawn.
 pub async fn drawn() {
     frame().await;
-    milliseconds(0).await;
+    pause().await;
 }
 
 /// A promise and the function that resolves it.

@@ -24,7 +24,7 @@ pub enum Area {
 const PROBE: &str = "raftglass/probe";
 
 impl WebStorage {
-    /// The storage that stays, after a write to see whether it takes any.
+    /// Opens localStorage.
     ///
     /// # Errors
     /// As [`WebStorage::open`].
@@ -52,7 +52,6 @@ impl WebStorage {
         }
     }
 
-    /// Which of the browser's storages it is.
     pub(super) fn area(&self) -> Area {
         self.area
     }

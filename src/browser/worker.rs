@@ -1,5 +1,5 @@
-//! Workers of the browser, which run the page's own program beside it. A script that lies beside the page loads the program, and the
-//! worker's name says what to load and what to do.
+//! Web Workers that run the page's own program. A script beside the page loads it; the worker's name holds the program's
+//! addresses and the order, one to a line.
 
 use gloo_events::EventListener;
 use js_sys::{Object, Reflect, global};
@@ -17,8 +17,9 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn terminate(this: &BrowserWorker);
 
+    /// In a worker: posts a message to the page.
     #[wasm_bindgen(js_name = postMessage)]
-    fn post_message(message: &JsValue);
+    pub fn tell_page(message: &JsValue);
 }
 
 /// A worker, which ends when this is dropped.
@@ -28,13 +29,13 @@ pub struct Worker {
 }
 
 impl Worker {
-    /// Starts `script` with an order. `heard` gets each message of the worker, `failed` is called if it cannot be loaded, which
-    /// is known only later. `None` where the browser has no workers for this page, as in a frame without an origin.
+    /// Starts `script` with an order. `on_error` is called later if it cannot be loaded. `None` where the page may have no
+    /// workers, as in a frame without an origin.
     pub fn start(
         script: &str,
         order: &str,
-        heard: impl Fn(JsValue) + 'static,
-        failed: impl FnOnce() + 'static,
+        on_message: impl Fn(JsValue) + 'static,
+        on_error: impl FnOnce() + 'static,
     ) -> Option<Worker> {
         let document = window()?.document()?;
         let base = document.base_uri().ok()??;
@@ -48,12 +49,12 @@ impl Worker {
         let worker = BrowserWorker::new(&address(script)?, &options).ok()?;
         let messages = EventListener::new(&worker, "message", move |event| {
             if let Some(event) = event.dyn_ref::<MessageEvent>() {
-                heard(event.data());
+                on_message(event.data());
             }
         });
         let errors = EventListener::once(&worker, "error", move |event| {
             event.prevent_default();
-            failed();
+            on_error();
         });
         Some(Worker { worker, _listeners: [messages, errors] })
     }
@@ -70,9 +71,4 @@ impl Drop for Worker {
 pub fn order() -> Option<String> {
     let name = Reflect::get(&global(), &"name".into()).ok()?.as_string()?;
     name.splitn(3, '\n').nth(2).map(str::to_owned)
-}
-
-/// In a worker: tells the page something.
-pub fn tell_page(message: &JsValue) {
-    post_message(message);
 }

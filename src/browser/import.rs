@@ -1,7 +1,7 @@
-//! Runs that come as links and files, opened in slices; and those of them that are kept.
+//! Imports runs from links and files, in slices, and saves an imported run in the browser.
 
 use super::lock::{Locked, TabLock, lock};
-use super::page_session::{PageSession, ProgressCallback, new_run, remember};
+use super::page_session::{PageSession, ProgressCallback, SLICE, new_run, remember};
 use super::web_storage::WebStorage;
 use super::{rescue, wait};
 use crate::run::RunId;
@@ -16,56 +16,51 @@ use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-/// What a run comes in.
+/// The source of an imported run.
 #[derive(Clone, Debug)]
 pub enum Parcel {
-    /// The fragment of an address.
     Fragment(String),
-    /// A file that was chosen or dropped.
     File(File),
 }
 
-/// Where `www/boot.js` keeps a file that has come before the program takes any in.
-const KEPT: &str = "raftglassFile";
+/// The global in which `www/boot.js` holds a file that was dropped before the program handles drops.
+const EARLY_FILE: &str = "raftglassFile";
 
-/// The file that has come before the program takes any in.
+/// The file that was dropped before the program handled drops.
 #[must_use]
 pub fn early_file() -> Option<File> {
-    Reflect::get(&js_sys::global(), &KEPT.into()).ok()?.dyn_into().ok()
+    Reflect::get(&js_sys::global(), &EARLY_FILE.into()).ok()?.dyn_into().ok()
 }
 
-/// The same; from now on the program takes them in.
+/// Takes [`early_file`]; from then on the program handles drops.
 #[must_use]
 pub fn take_early_file() -> Option<File> {
     let file = early_file();
-    Reflect::delete_property(&js_sys::global(), &KEPT.into()).ok();
+    Reflect::delete_property(&js_sys::global(), &EARLY_FILE.into()).ok();
     file
 }
 
-/// The events of a slice: some ten milliseconds' worth.
-const SLICE: u64 = 10_000;
-
-/// Opens a run in memory; `None` when it was not to go on.
+/// Imports a run into memory; `None` if the callback cancelled it.
 ///
 /// # Errors
 /// [`ShareError`].
 pub async fn unwrap(
     parcel: Parcel,
-    goes_on: ProgressCallback,
+    on_progress: ProgressCallback,
 ) -> Result<Option<Box<PageSession>>, ShareError> {
     let (contents, script) = contents(parcel).await?;
-    let mut going = Unwrapping::new(contents)?;
+    let mut opening = Unwrapping::new(contents)?;
     loop {
-        let (done, all) = going.progress();
-        if !goes_on(done, all) {
+        let (done, all) = opening.progress();
+        if !on_progress(done, all) {
             return Ok(None);
         }
-        pause().await;
-        match going.advance(SLICE)? {
-            Err(left) => going = left,
+        wait::pause().await;
+        match opening.advance(SLICE)? {
+            Err(left) => opening = left,
             Ok(reopened) => {
                 // It may have been stopped in its last slice.
-                if !goes_on(all, all) {
+                if !on_progress(all, all) {
                     return Ok(None);
                 }
                 let mut session = PageSession::shared(reopened).ok_or(ShareError::NoSetup)?;
@@ -77,7 +72,7 @@ pub async fn unwrap(
     }
 }
 
-/// What a parcel holds, and the script that has made the run, if that says something to readers.
+/// Decodes the link or file. The script that made the run comes with it if it has notes for readers.
 async fn contents(parcel: Parcel) -> Result<(FromFile, Option<Script>), ShareError> {
     match parcel {
         Parcel::Fragment(fragment) => {
@@ -98,12 +93,7 @@ async fn contents(parcel: Parcel) -> Result<(FromFile, Option<Script>), ShareErr
     }
 }
 
-/// Lets the browser do other things for a moment.
-pub async fn pause() {
-    wait::milliseconds(0).await;
-}
-
-/// The place that is ready for a run which is kept.
+/// A new name in localStorage, with its lock, under which an imported run can be saved.
 #[derive(Debug)]
 pub struct Shelf {
     storage: WebStorage,
@@ -112,20 +102,18 @@ pub struct Shelf {
 }
 
 impl Shelf {
-    /// A place in the browser's storage, under a name that no other run has.
-    ///
     /// # Errors
-    /// [`StorageError`] where there can be none.
+    /// [`StorageError`] where the storage cannot be used.
     pub async fn new() -> Result<Shelf, StorageError> {
         let (storage, run) = (WebStorage::local()?, new_run());
         match lock(&run, &storage).await {
             Locked::Here(permit) => Ok(Shelf { storage, run, permit }),
-            // Nobody has a name that is new.
+            // No tab can hold a new name.
             Locked::Elsewhere => Err(StorageError::Blocked),
         }
     }
 
-    /// Puts a run there, and makes it the one that the next visit opens. Why not, if it does not fit.
+    /// Saves the run, and makes it the one that the next visit opens. Returns the error if it does not fit.
     pub fn keep(self, session: &mut PageSession) -> Option<StorageError> {
         let Shelf { mut storage, run, permit } = self;
         let refused = session.keep(storage.clone(), run, Box::new(permit));
