@@ -1,4 +1,4 @@
-//! The stage: the ring of servers, what flies between them, and the sentence above it.
+//! The stage: the ring of servers, the messages in flight, and the narration above them.
 
 pub mod lines;
 pub mod moving;

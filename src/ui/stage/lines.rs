@@ -30,6 +30,10 @@ pub fn following(ring: &Ring, servers: &[ServerView]) -> Vec<Shape> {
 }
 
 fn straight(from: &Point, to: &Point) -> String {
-    let px = |length: f64| length.round() as i32;
     format!("M{} {}L{} {}", px(from.x), px(from.y), px(to.x), px(to.y))
+}
+
+/// Rounds to whole pixels, for shapes that do not move.
+pub(super) fn px(length: f64) -> i32 {
+    length.round() as i32
 }

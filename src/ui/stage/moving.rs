@@ -1,18 +1,18 @@
-//! Animation between two events: how far the messages are, and what is left of the timers.
+//! Animation between two events: the progress of messages, and the remainder of timers.
 
 use crate::raft::{Body, Message, ServerId};
-use crate::sim::{Armed, Dials, InFlight, Micros, Server, Setup, World};
+use crate::sim::{Armed, Dials, InFlight, Micros, Setup, World};
 
 /// The length of the whole arc of a timer, as its `pathLength` has it.
 pub const WHOLE: u64 = 1000;
 
-/// How much of its way a message has behind it, 0 to 1. One that is held stays where it is.
+/// A message's progress along its link, 0 to 1. A held message stays where it is.
 #[must_use]
 pub fn share(flight: &InFlight, now: Micros) -> f64 {
     passed(flight.sent, flight.arrives, flight.held.unwrap_or(now))
 }
 
-/// How much is seen of a message, in tenths: one that the network will lose fades on the second half of the way that it has.
+/// A message's opacity, in tenths: one that the network will lose fades during the second half of its flight.
 #[must_use]
 pub fn seen(flight: &InFlight, now: Micros) -> u8 {
     let lived = flight.doomed.map_or(0.0, |doom| passed(flight.sent, doom.at, flight.held.unwrap_or(now)));
@@ -35,28 +35,22 @@ pub fn timer(world: &World, server: ServerId) -> u64 {
     let Some(server) = world.server(server) else { return 0 };
     let now = server.frozen().unwrap_or(world.now());
     let election = server.election_timer().map(|armed| left(armed, now, longest(world.dials())));
-    let heartbeat = || heartbeat(server, now);
+    let heartbeat = || server.heartbeat_timer().map(|armed| left(armed, now, armed.fires.since(armed.since)));
     election.or_else(heartbeat).unwrap_or(0)
 }
 
-/// The time that a whole arc of an election timer stands for. Where the settings say that nothing happens by itself, a timer
-/// that somebody has set by hand is a usual one; the others stand full.
+/// The time that a whole arc of an election timer stands for. With automatic timeouts off it is the default timeout, so that a
+/// timer set by hand has a usual arc; the others stay full.
 fn longest(dials: &Dials) -> Micros {
     let timeout = dials.election_timeout;
     if timeout.min >= Setup::LONGEST { Dials::default().election_timeout.max } else { timeout.max }
 }
 
-fn heartbeat(server: &Server, now: Micros) -> Option<u64> {
-    let armed = server.heartbeat_timer()?;
-    Some(left(armed, now, armed.fires.since(armed.since)))
-}
-
-/// What is left of a timer; a whole arc is this long.
 fn left(armed: Armed, now: Micros, whole: Micros) -> u64 {
     (armed.fires.since(now).0 * WHOLE / whole.0.max(1)).min(WHOLE)
 }
 
-/// How much of the time from `start` to `end` lies behind, 0 to 1.
+/// The elapsed share of the time from `start` to `end`, 0 to 1.
 fn passed(start: Micros, end: Micros, now: Micros) -> f64 {
     let whole = end.since(start).0.max(1);
     (now.since(start).0 as f64 / whole as f64).min(1.0)
@@ -65,7 +59,7 @@ fn passed(start: Micros, end: Micros, now: Micros) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::Action;
+    use crate::sim::{Action, Server};
 
     fn id(number: u8) -> ServerId {
         ServerId::new(number).expect("a server")

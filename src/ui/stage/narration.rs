@@ -1,4 +1,4 @@
-//! Which happening the page tells about: the one that matters most, long enough to be read.
+//! Chooses the happening that the narration shows: the most important one, for long enough to be read.
 
 use crate::raft::Decision;
 use crate::sim::{Happening, HappeningKind, Micros, World};
@@ -27,38 +27,34 @@ pub fn weightiest<'a>(
     Some(others.fold(newest, |one, other| if weight(&other.what) > weight(&one.what) { other } else { one }))
 }
 
-/// What is told now.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
-    /// The number of the last happening that was looked at.
-    heard: u64,
-    told: Option<Happening>,
-    /// What is told next: the weightiest since, the latest of those.
+    last_number: u64,
+    current: Option<Happening>,
+    /// The weightiest happening since the current one, the latest of those.
     next: Option<Happening>,
-    /// For how long it has been told, in milliseconds of real time.
-    since: f64,
+    /// How long the current one has been shown, in real time.
+    shown_ms: f64,
 }
 
 /// How long a sentence stays before an equally weighty one may take its place, in milliseconds.
 const DWELL: f64 = 900.0;
 
-/// After a jump in time what matters more than the last happening is told instead of it if it is no older than this: the
-/// world remembers much that was long ago.
+/// After a jump in time, a weightier happening replaces the last one only if it is at most this much older.
 pub const LATELY: Micros = Micros::from_millis(100);
 
 impl Narrator {
-    /// What is told now.
     #[must_use]
     pub fn told(&self) -> Option<&Happening> {
-        self.told.as_ref()
+        self.current.as_ref()
     }
 
-    /// Nothing has happened that is worth telling.
+    /// Clears the narration.
     pub fn forget(&mut self) {
-        (self.told, self.next) = (None, None);
+        (self.current, self.next) = (None, None);
     }
 
-    /// What is told stays as long as nothing new happens.
+    /// Keeps the current sentence until something new happens.
     pub fn stay(&mut self) {
         self.next = None;
     }
@@ -72,11 +68,11 @@ impl Narrator {
         running: bool,
         notable: impl DoubleEndedIterator<Item = &'a Happening>,
     ) {
-        self.since += passed;
-        let heard = self.heard;
-        let fresh = notable.rev().take_while(|happening| happening.number > heard);
-        let fresh = fresh.inspect(|happening| self.heard = self.heard.max(happening.number));
-        let lately = if heard == 0 { LATELY } else { Micros(u64::MAX) };
+        self.shown_ms += passed;
+        let last_number = self.last_number;
+        let fresh = notable.rev().take_while(|happening| happening.number > last_number);
+        let fresh = fresh.inspect(|happening| self.last_number = self.last_number.max(happening.number));
+        let lately = if last_number == 0 { LATELY } else { Micros(u64::MAX) };
         let weight_of = |happening: &Happening| weight(&happening.what);
         if let Some(fresh) = weightiest(fresh, lately)
             && (!running || self.next.as_ref().is_none_or(|next| weight_of(fresh) >= weight_of(next)))
@@ -84,11 +80,11 @@ impl Narrator {
             self.next = Some(fresh.clone());
         }
         let may_change = |next: &Happening| {
-            let told = self.told.as_ref().map(weight_of);
-            !running || self.since >= DWELL || told.is_none_or(|told| weight_of(next) > told)
+            let current = self.current.as_ref().map(weight_of);
+            !running || self.shown_ms >= DWELL || current.is_none_or(|current| weight_of(next) > current)
         };
         if let Some(next) = self.next.take_if(|next| may_change(next)) {
-            (self.told, self.since) = (Some(next), 0.0);
+            (self.current, self.shown_ms) = (Some(next), 0.0);
         }
     }
 }
@@ -98,10 +94,9 @@ impl Narrator {
 pub struct RecentEvents;
 
 impl RecentEvents {
-    /// How many there are at most.
     pub const LINES: usize = 14;
 
-    /// Those of a world, newest first.
+    /// Newest first.
     pub fn of(world: &World) -> impl Iterator<Item = &Happening> {
         world.notable().rev().take(RecentEvents::LINES)
     }
@@ -134,7 +129,7 @@ mod tests {
     }
 
     fn number(narrator: &Narrator) -> Option<u64> {
-        narrator.told().map(|told| told.number)
+        narrator.told().map(|happening| happening.number)
     }
 
     #[test]

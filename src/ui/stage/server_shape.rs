@@ -1,4 +1,4 @@
-//! How a server looks on the ring: its disc, and what it says of itself.
+//! The shapes of a server on the ring: disc, crown, vote dots, badges and caption.
 
 use crate::text;
 use crate::ui::kit::geometry::{Caption, HALO, TIMER_GAP};
@@ -13,27 +13,25 @@ pub struct ServerShape<'a> {
     pub view: &'a ServerView,
     /// The radius of its disc, in pixels.
     pub radius: i32,
-    /// Where the words about it stand.
     pub caption: Caption,
-    /// What the servers are called.
     pub names: &'a Names,
 }
 
 const DISK: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-2-4.5V-1.5H2V-4.5M-2.5 4.5V1H2.5V4.5";
 
-/// Light from above left, and what it leaves in the shade, for a picture whose shapes are text.
+/// The SVG gradients of a disc's sheen and shadow, as markup.
 pub const SHADES: &str = "<radialGradient id=\"sheen\" cx=\".35\" cy=\".25\" r=\".85\"><stop offset=\"0\" class=\"sheen-light\"/>\
     <stop offset=\".55\" class=\"sheen-none\"/><stop offset=\"1\" class=\"sheen-dark\"/></radialGradient>\
     <radialGradient id=\"shade\"><stop offset=\".5\" class=\"shade-near\"/><stop offset=\"1\" class=\"shade-far\"/></radialGradient>";
 
-/// A disk that loses what it reports as saved.
+/// The icon of a disk that loses what it reports as saved.
 pub const LIES: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-6.5 6.5 6.5-6.5";
 
-/// A plug out of its socket.
+/// The icon of a disconnected server.
 pub const UNPLUGGED: &str = "M-6 0H-2.5M-2.5-3V3M2.5-3V3M2.5 0H6";
 
 impl ServerShape<'_> {
-    /// The class of all that is drawn of it.
+    /// The CSS classes of its group.
     #[must_use]
     pub fn class(&self) -> String {
         let view = self.view;
@@ -67,10 +65,10 @@ impl ServerShape<'_> {
         shapes
     }
 
-    /// What stands on it and beside it.
+    /// Its labels, emblem and badges.
     #[must_use]
     pub fn words(&self) -> Vec<Shape> {
-        let (view, ring, line) = (self.view, self.ring(), self.name_line());
+        let (view, ring, line) = (self.view, self.ring(), self.name_baseline());
         let mut shapes: Vec<Shape> = self.emblem().into_iter().collect();
         shapes.extend(self.votes());
         shapes.push(Shape::words("server-name", 0, line, self.names.say(view.id.to_string())));
@@ -83,13 +81,13 @@ impl ServerShape<'_> {
         if view.cut_off {
             shapes.push(badge("unplugged", UNPLUGGED, -ring, "1.35"));
         }
-        self.say_more(ring, &mut shapes);
+        self.push_caption(ring, &mut shapes);
         shapes
     }
 
-    /// What stands beside its role.
+    /// The caption's text after the role; may be empty.
     #[must_use]
-    pub fn more(&self) -> String {
+    pub fn status(&self) -> String {
         let view = self.view;
         match (view.standing, view.vote) {
             _ if view.cut_off => text::DISCONNECTED.to_string(),
@@ -122,8 +120,8 @@ impl ServerShape<'_> {
         (0..wanted).map(dot).collect()
     }
 
-    /// The line of the name: a leader's crown needs room above it, a candidate's votes below it.
-    fn name_line(&self) -> i32 {
+    /// A leader's crown needs room above the name, a candidate's votes below it.
+    fn name_baseline(&self) -> i32 {
         match self.view.standing {
             RoleView::Leader => 3,
             RoleView::Candidate { .. } => -4,
@@ -146,8 +144,8 @@ impl ServerShape<'_> {
         }
     }
 
-    fn say_more(&self, ring: i32, shapes: &mut Vec<Shape>) {
-        let (role, more) = (self.view.role(), self.names.say(self.more()));
+    fn push_caption(&self, ring: i32, shapes: &mut Vec<Shape>) {
+        let (role, status) = (self.view.role(), self.names.say(self.status()));
         let (class, x, y) = match self.caption {
             Caption::Hidden => return,
             Caption::Above => ("caption", 0, -ring - 11),
@@ -156,17 +154,17 @@ impl ServerShape<'_> {
             Caption::Left => ("caption left", -ring - 10, 0),
         };
         if x == 0 {
-            return shapes.push(Shape::words(class, x, y, text::role_and(role, &more)));
+            return shapes.push(Shape::words(class, x, y, text::role_and(role, &status)));
         }
-        let first = if more.is_empty() { 4 } else { -3 };
+        let first = if status.is_empty() { 4 } else { -3 };
         shapes.push(Shape::words(class, x, first, role.to_string()));
-        if !more.is_empty() {
-            shapes.push(Shape::words(class, x, 13, more));
+        if !status.is_empty() {
+            shapes.push(Shape::words(class, x, 13, status));
         }
     }
 }
 
-/// A small sign at the edge of a server: at the right, or at the left if `ring` is negative.
+/// A badge at the edge of a server: at the right, or at the left if `ring` is negative.
 fn badge(class: &'static str, path: &'static str, ring: i32, size: &str) -> Shape {
     Shape::Group {
         class,

@@ -1,7 +1,6 @@
-//! The stage as it is drawn. What moves is moved by hand in each frame: [`motion`].
+//! The stage's components. Animated elements are updated outside yew, in each frame: [`motion`].
 
-mod entry_marks;
 pub mod motion;
 pub mod narration_view;
 pub mod ring;
-pub mod server_node;
+mod server_node;

@@ -1,83 +1,96 @@
-//! What moves in every frame, written straight to its elements: messages, timers, the clock. Nothing else does.
+//! Animates messages, timers and the clock by writing straight to the DOM in each frame.
 
 mod flights;
-mod timers;
 
 use crate::raft::ServerId;
 use crate::sim::{MessageId, World};
 use crate::text;
 use crate::ui::kit::geometry::Ring;
+use crate::ui::stage::moving::{WHOLE, timer};
 use flights::Flights;
-use timers::Timers;
 use web_sys::{Element, MediaQueryList, Window};
 
-/// Moves what moves. It finds its elements in the page once they are drawn, by the attributes that this module
-/// names.
+/// Finds its elements by their `data-` attributes, once yew has rendered them.
 pub struct Painter {
     root: Element,
     clock: Option<Element>,
-    timers: Timers,
+    timers: Vec<TimerArc>,
     flights: Flights,
-    /// Matches while things have to jump instead of gliding.
-    calm: Option<MediaQueryList>,
-    /// The virtual time that is shown.
-    shown: Option<u64>,
-    /// That on the clock.
-    on_clock: Option<u64>,
+    reduced_motion: Option<MediaQueryList>,
+    painted_time: Option<u64>,
+    clock_time: Option<u64>,
 }
 
-/// The attribute of the element that shows the virtual time.
-pub const CLOCK: &str = "data-clock";
-/// The attribute of a server's timer, with the server's name.
-pub const TIMER: &str = "data-timer";
-/// The attribute of the group in which messages are drawn.
-pub const FLIGHTS: &str = "data-flights";
 /// The attribute of a message that holds its number.
 pub const MESSAGE_ID: &str = "data-id";
 
-/// What is to be painted.
 pub struct Scene<'a> {
     pub world: &'a World,
-    /// Where its servers stand.
     pub ring: &'a Ring,
-    /// How large messages are drawn: what stands behind their place.
+    /// The end of a message's `transform`, which scales it.
     pub scale: &'a str,
     /// The message in the inspector.
     pub selected: Option<MessageId>,
-    /// Whether the clock is due, too.
+    /// Whether to update the clock in this frame.
     pub clock: bool,
 }
 
 impl Painter {
-    /// A painter of the page below `root`, which has been drawn. `None` when parts of it are missing.
+    /// `None` unless the stage below `root` is rendered.
     pub fn new(window: &Window, root: &Element, servers: impl Iterator<Item = ServerId>) -> Option<Painter> {
         Some(Painter {
             root: root.clone(),
-            clock: find(root, &format!("[{CLOCK}]")),
-            timers: Timers::new(servers),
-            flights: Flights::new(&window.document()?, find(root, &format!("[{FLIGHTS}]"))?)?,
-            calm: window.match_media("(prefers-reduced-motion: reduce)").ok().flatten(),
-            shown: None,
-            on_clock: None,
+            clock: find(root, "[data-clock]"),
+            timers: servers.map(|server| TimerArc { server, element: None, drawn: None }).collect(),
+            flights: Flights::new(&window.document()?, find(root, "[data-flights]")?)?,
+            reduced_motion: window.match_media("(prefers-reduced-motion: reduce)").ok().flatten(),
+            painted_time: None,
+            clock_time: None,
         })
     }
 
-    /// Moves everything to where it is now.
     pub fn paint(&mut self, scene: &Scene) {
         let now = scene.world.now().0;
-        if self.shown.replace(now) != Some(now) {
+        if self.painted_time.replace(now) != Some(now) {
             self.root.set_attribute("data-time-us", &now.to_string()).ok();
         }
         if scene.clock
-            && self.on_clock.replace(now) != Some(now)
+            && self.clock_time.replace(now) != Some(now)
             && let Some(clock) = &self.clock
         {
             clock.set_text_content(Some(&text::seconds(now)));
         }
-        // Somebody may ask for it while it runs.
-        let calm = self.calm.as_ref().is_some_and(MediaQueryList::matches);
-        self.timers.paint(&self.root, scene.world, calm);
-        self.flights.paint(scene, calm);
+        // The setting can change at any time.
+        let reduced_motion = self.reduced_motion.as_ref().is_some_and(MediaQueryList::matches);
+        for arc in &mut self.timers {
+            let exact = timer(scene.world, arc.server);
+            arc.draw(&self.root, if reduced_motion { exact.next_multiple_of(WHOLE / 10) } else { exact });
+        }
+        self.flights.paint(scene, reduced_motion);
+    }
+}
+
+/// The countdown arc around a server.
+struct TimerArc {
+    server: ServerId,
+    /// Looked up on first use: servers may be rendered later than their stage.
+    element: Option<Element>,
+    /// The remainder as drawn, in parts of [`WHOLE`].
+    drawn: Option<u64>,
+}
+
+impl TimerArc {
+    fn draw(&mut self, root: &Element, left: u64) {
+        if self.drawn == Some(left) {
+            return;
+        }
+        if self.element.as_ref().is_none_or(|element| !element.is_connected()) {
+            self.element = find(root, &format!("[data-timer='{}']", self.server));
+        }
+        if let Some(element) = &self.element {
+            element.set_attribute("stroke-dashoffset", &(WHOLE - left).to_string()).ok();
+            self.drawn = Some(left);
+        }
     }
 }
 

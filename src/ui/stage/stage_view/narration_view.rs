@@ -7,11 +7,10 @@ use crate::ui::kit::elements::part::{Part, tell};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
-/// The line with a sentence and its section. It changes about once a second while the world runs, which is too fast to
-/// be heard: what is said aloud are the tools' own sentences.
+/// It is no live region: it changes about once a second, too fast for a screen reader. The tools announce their own sentences.
 #[derive(PartialEq)]
 pub struct Narration {
-    /// The sentence; none if nothing that is remembered is worth one.
+    /// `None` if no remembered event is worth a sentence.
     pub told: Option<Rc<Sentence>>,
     /// Whether there has been an election.
     pub begun: bool,
@@ -41,11 +40,9 @@ impl Part for Narration {
     }
 }
 
-/// A line of the list.
 #[derive(Clone, PartialEq)]
 pub struct Item {
     pub number: u64,
-    /// When it happened.
     pub at: AttrValue,
     pub told: Rc<Sentence>,
 }

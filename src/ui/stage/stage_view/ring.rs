@@ -1,8 +1,5 @@
-//! The ring of servers on their stage.
+//! The stage component: the ring of servers, the marks of the selected entry, and pointer input.
 
-mod pointer;
-
-use super::entry_marks::entry_marks;
 use super::motion::MESSAGE_ID;
 use super::server_node::ServerNode;
 use crate::raft::ServerId;
@@ -15,19 +12,19 @@ use crate::ui::kit::elements::part::{AnyPart, Part, draw, keyed_part, tell_if};
 use crate::ui::kit::elements::shapes::shapes;
 use crate::ui::kit::geometry::{Caption, Point, Ring};
 use crate::ui::kit::names::Names;
-use crate::ui::kit::quorum::Quorum;
-use crate::ui::kit::views::ServerView;
-use crate::ui::stage::lines;
+use crate::ui::kit::quorum::{Holds, Quorum};
+use crate::ui::kit::views::{ServerView, term_colour};
+use crate::ui::stage::lines::{self, px};
 use std::rc::Rc;
 use web_sys::Element;
-use yew::{Callback, Html, MouseEvent, NodeRef, TargetCast as _, html};
+use yew::{Callback, Html, MouseEvent, NodeRef, PointerEvent, TargetCast as _, html};
 
 /// What the tools draw on the stage.
 #[derive(Clone)]
 pub struct Overlay {
     /// The links, behind the servers.
     pub links: Rc<dyn AnyPart>,
-    /// What lies over everything.
+    /// The layer above everything else.
     pub cover: Rc<dyn AnyPart>,
     /// Whether every press draws a line or drags a server, not only one with Shift held.
     pub drags: bool,
@@ -42,19 +39,16 @@ impl PartialEq for Overlay {
 /// The stage. Messages themselves are drawn by [`motion`](super::motion).
 #[derive(PartialEq)]
 pub struct Stage {
-    /// Where it is on the page.
     pub place: NodeRef,
     pub ring: Rc<Ring>,
     pub servers: Rc<[ServerView]>,
     /// The one in the inspector.
     pub selected: Option<ServerId>,
-    /// Who holds the entry that is looked at.
+    /// Which servers store the selected entry.
     pub quorum: Option<Rc<Quorum>>,
-    /// What the tools draw on it, once they are fetched.
+    /// `None` until the tools are fetched.
     pub overlay: Option<Overlay>,
-    /// What stands in its corner.
     pub corner: Html,
-    /// What the servers are called.
     pub names: Names,
     pub on: Callback<Msg>,
 }
@@ -66,8 +60,7 @@ impl Part for Stage {
         let node = |((view, place), caption): ((&ServerView, &Point), &Caption)| {
             let node = ServerNode {
                 view: *view,
-                x: px(place.x),
-                y: px(place.y),
+                centre: (px(place.x), px(place.y)),
                 radius: px(ring.radius),
                 caption: *caption,
                 selected: *selected == Some(view.id),
@@ -78,12 +71,12 @@ impl Part for Stage {
         };
         html! {
             <section class="stage" aria-label={text::CLUSTER} ref={place}
-                onpointerdown={overlay.as_ref().map(|overlay| pointer::pressed(ring, overlay.drags, on))}
-                onpointermove={pointer::moved(on)}
-                onpointerup={pointer::ended(Gesture::End, on)}
-                onpointercancel={pointer::ended(Gesture::Cancel, on)}>
+                onpointerdown={overlay.as_ref().map(|overlay| on_pointer_down(ring, overlay.drags, on))}
+                onpointermove={on_pointer_move(on)}
+                onpointerup={on_pointer_end(Gesture::End, on)}
+                onpointercancel={on_pointer_end(Gesture::Cancel, on)}>
                 <svg class="ring" viewBox={view_box.clone()} role="group" aria-label={text::CLUSTER}>
-                    { shades() }
+                    { gradients() }
                     <g class="links">
                         { overlay.as_ref().map_or_else(|| shapes(&lines::links(ring, servers)), |overlay| draw(overlay.links.clone())) }
                         <g class="following" aria-hidden="true">{ shapes(&lines::following(ring, servers)) }</g>
@@ -91,7 +84,7 @@ impl Part for Stage {
                     { for servers.iter().zip(&ring.servers).zip(&ring.captions).map(node) }
                     { quorum.as_ref().map(|quorum| entry_marks(quorum, ring)).unwrap_or_default() }
                 </svg>
-                <svg class="flights" viewBox={view_box} onclick={clicked(on)}>
+                <svg class="flights" viewBox={view_box} onclick={on_message_click(on)}>
                     <g role="list" aria-label={text::MESSAGES} data-flights="" />
                 </svg>
                 // Always a child, so that the others stay the elements that they are.
@@ -102,8 +95,8 @@ impl Part for Stage {
     }
 }
 
-/// Light from above left, and what it leaves in the shade.
-fn shades() -> Html {
+/// The gradients of a disc's sheen and shadow.
+fn gradients() -> Html {
     html! {
         <defs>
             <radialGradient id="sheen" cx="0.35" cy="0.25" r="0.85">
@@ -119,22 +112,83 @@ fn shades() -> Html {
     }
 }
 
-fn clicked(on: &Callback<Msg>) -> Callback<MouseEvent> {
+/// A disc of a smaller radius has no room for a mark, in CSS pixels.
+const SMALL: f64 = 36.0;
+
+/// A small log entry at each server that has one at the selected entry's index.
+fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
+    let term = term_colour(quorum.entry.term);
+    let marks = quorum.holds.iter().zip(&ring.servers).filter_map(|((server, holds), place)| {
+        let state = match holds {
+            Holds::OnDisk if quorum.committed.contains(*server) => "committed",
+            Holds::OnDisk => "on-disk",
+            Holds::InMemory => "in-memory",
+            Holds::Another => "another",
+            Holds::Nothing => return None,
+        };
+        // On a small disc a small one, on its rim: the term stays legible.
+        let (lower, scale) = if ring.radius < SMALL { (2, "0.8") } else { (-4, "1") };
+        let (x, y) = (px(place.x), px(place.y + ring.radius) + lower);
+        Some(html! {
+            <g class={format!("entry-mark entry term-{term} {state}")} transform={format!("translate({x} {y}) scale({scale})")}>
+                <rect class="behind" x="-14" y="-10" width="28" height="20" rx="6" />
+                <rect x="-11.5" y="-7.5" width="23" height="15" rx="3" />
+                if *holds == Holds::Another {
+                    <path class="crossed" d="M-4-4 4 4M-4 4 4-4" />
+                }
+            </g>
+        })
+    });
+    html! { <g class="entry-marks" aria-hidden="true">{ for marks }</g> }
+}
+
+/// Selects the message that was clicked.
+fn on_message_click(on: &Callback<Msg>) -> Callback<MouseEvent> {
     tell_if(on, |event: MouseEvent| {
-        // With Shift held it was a line that was drawn.
-        let id = message_at(&event).filter(|_| !event.shift_key())?;
-        Some(Msg::Select(Selection::Message(id)))
+        // With Shift held, the click ends the drawing of a line.
+        let target = event.target_dyn_into::<Element>().filter(|_| !event.shift_key())?;
+        let id = target.closest(&format!("[{MESSAGE_ID}]")).ok()??.get_attribute(MESSAGE_ID)?;
+        Some(Msg::Select(Selection::Message(MessageId(id.parse().ok()?))))
     })
 }
 
-/// The message that was clicked.
-fn message_at(event: &MouseEvent) -> Option<MessageId> {
-    let target: Element = event.target_dyn_into()?;
-    let element = target.closest(&format!("[{MESSAGE_ID}]")).ok()??;
-    element.get_attribute(MESSAGE_ID)?.parse().ok().map(MessageId)
+/// Starts a drag: with `drags` on any press, which may also drag a server; without, only with Shift held. The handlers are on
+/// the whole stage, because a line may begin on a message in flight.
+fn on_pointer_down(ring: &Rc<Ring>, drags: bool, on: &Callback<Msg>) -> Callback<PointerEvent> {
+    let ring = ring.clone();
+    tell_if(on, move |event: PointerEvent| {
+        let starts = event.button() == 0 && (drags || event.shift_key()) && !on_button(&event);
+        let stage = stage_of(&event).filter(|_| starts)?;
+        // The drag continues outside the stage, and after the pressed element is gone.
+        stage.set_pointer_capture(event.pointer_id()).ok();
+        event.prevent_default();
+        Some(Gesture::Begin(ring.clone(), position(&stage, &event), drags))
+    })
 }
 
-/// Whole pixels, for what does not move.
-fn px(length: f64) -> i32 {
-    length.round() as i32
+fn on_pointer_move(on: &Callback<Msg>) -> Callback<PointerEvent> {
+    tell_if(on, |event: PointerEvent| Some(Gesture::Go(position(&capturing_stage(&event)?, &event))))
+}
+
+fn on_pointer_end(msg: Gesture, on: &Callback<Msg>) -> Callback<PointerEvent> {
+    tell_if(on, move |event: PointerEvent| capturing_stage(&event).map(|_| msg.clone()))
+}
+
+fn on_button(event: &PointerEvent) -> bool {
+    let target: Option<Element> = event.target_dyn_into();
+    target.is_some_and(|target| matches!(target.closest("button"), Ok(Some(_))))
+}
+
+fn stage_of(event: &PointerEvent) -> Option<Element> {
+    event.target_dyn_into::<Element>()?.closest(".stage").ok()?
+}
+
+/// The stage, if a drag has started on it.
+fn capturing_stage(event: &PointerEvent) -> Option<Element> {
+    stage_of(event).filter(|stage| stage.has_pointer_capture(event.pointer_id()))
+}
+
+fn position(stage: &Element, event: &PointerEvent) -> Point {
+    let stage = stage.get_bounding_client_rect();
+    Point { x: f64::from(event.client_x()) - stage.left(), y: f64::from(event.client_y()) - stage.top() }
 }

@@ -1,4 +1,4 @@
-//! A server on the ring: what is drawn of it, and what it is for those who press it.
+//! A server on the ring, as a button with its accessible name.
 
 use crate::text;
 use crate::ui::kit::elements::Msg;
@@ -14,33 +14,31 @@ use yew::{Callback, Html, html};
 #[derive(PartialEq)]
 pub struct ServerNode {
     pub view: ServerView,
-    /// The middle of its disc, in pixels.
-    pub x: i32,
-    /// The middle of its disc, in pixels.
-    pub y: i32,
-    /// The radius of its disc, in pixels.
+    /// Of its disc, in pixels, as is the radius.
+    pub centre: (i32, i32),
     pub radius: i32,
-    /// Where the words about it stand.
     pub caption: Caption,
     /// Whether it is the one in the inspector.
     pub selected: bool,
-    /// What it is called.
     pub names: Names,
     pub on: Callback<Msg>,
 }
 
 impl Part for ServerNode {
     fn view(&self) -> Html {
-        let ServerNode { view, radius, caption, selected, names, on, .. } = self;
+        let ServerNode { view, centre: (x, y), radius, caption, selected, names, on } = self;
         let shape = ServerShape { view, radius: *radius, caption: *caption, names };
         let class = format!("{}{}", shape.class(), if *selected { " selected" } else { "" });
+        let (name, status) =
+            (text::server_name(view.id, view.role(), view.term, view.commit_index), shape.status());
+        let label = names.say(if status.is_empty() { name } else { text::server_name_and(&name, &status) });
         html! {
-            <g {class} transform={format!("translate({} {})", self.x, self.y)}>
+            <g {class} transform={format!("translate({x} {y})")}>
                 <g
                     class="server-button"
                     role="button"
                     tabindex="0"
-                    aria-label={self.name(&shape)}
+                    aria-label={label}
                     aria-pressed={if *selected { "true" } else { "false" }}
                     data-server={view.id.to_string()}
                     data-role={view.class()}
@@ -58,14 +56,5 @@ impl Part for ServerNode {
                 <g class="server-words" aria-hidden="true">{ shapes(&shape.words()) }</g>
             </g>
         }
-    }
-}
-
-impl ServerNode {
-    /// What it is called by those who do not see it: all that is drawn and written of it.
-    fn name(&self, shape: &ServerShape) -> String {
-        let ServerView { id, term, commit_index, .. } = self.view;
-        let (name, more) = (text::server_name(id, self.view.role(), term, commit_index), shape.more());
-        self.names.say(if more.is_empty() { name } else { text::server_name_and(&name, &more) })
     }
 }
