@@ -1,13 +1,14 @@
-//! The timeline, as far as it can be worked out without a browser: which moment stands where on the strip, what is
-//! marked on it, which branches there are and where they differ.
+//! The timeline's view model, which needs no browser: the scale of its strip (the slider), marks, branches and their
+//! differences.
 //!
 //! | to read | look into |
 //! |---|---|
 //! | moments and pixels | `window.rs` |
-//! | what has happened, in a bounded room | `tracks.rs`, `track.rs`, `marks.rs`, `spans.rs`, `standings.rs`, `traffic.rs` |
-//! | how it is drawn | `drawing.rs` |
+//! | what has happened, in bounded memory | `track.rs`, `marks.rs`, `spans.rs`, `standings.rs`, `traffic.rs` |
+//! | layout of marks and bands | `drawing.rs` |
 //! | branches | `tree.rs` |
 //! | two worlds side by side | `contrast.rs` |
+//! | the component: slider, buttons, branches dialog | `timeline_view.rs` |
 
 mod contrast;
 mod drawing;
@@ -17,7 +18,6 @@ mod standings;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub(crate) mod timeline_view;
 mod track;
-mod tracks;
 mod traffic;
 mod tree;
 mod window;
@@ -27,8 +27,7 @@ pub use drawing::{Band, Glyph, Sign, bands, glyphs, ticks};
 pub use marks::{About, Kind, Mark, Marks, beside};
 pub use spans::{Span, Spans};
 pub use standings::{Standings, State, Stretch, standing, turned};
-pub use track::Track;
-pub use tracks::Tracks;
+pub use track::{Track, Tracks};
 pub use traffic::{Beats, Counts, Traffic};
 // Its name in earlier releases.
 pub use tree::TreeLine as Line;

@@ -8,19 +8,16 @@ use crate::ui::kit::views::{LogView, ServerView};
 /// A server in one of the worlds.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Column {
-    /// What it is to those outside.
     pub view: ServerView,
     /// The end of its log, the newest entry last: at most [`Column::TAIL`].
     pub tail: Vec<EntryId>,
 }
 
-/// A server in both.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Row {
     pub server: ServerId,
-    /// It in the one world and in the other.
     pub sides: [Column; 2],
-    /// In what they differ, what matters most first.
+    /// The most important difference first.
     pub differs: Vec<Differs>,
 }
 
@@ -45,15 +42,12 @@ impl Column {
 #[must_use]
 pub fn rows(one: &World, other: &World) -> Vec<Row> {
     let found = contrast(one, other);
+    let differences = |server| Some(found.iter().find(|contrast| contrast.server == server)?.differs.clone());
     let pairs = one.servers().zip(other.servers());
     let row = |(left, right): (&Server, &Server)| Row {
         server: left.id(),
         sides: [Column::new(left, one), Column::new(right, other)],
-        differs: found
-            .iter()
-            .find(|contrast| contrast.server == left.id())
-            .map(|contrast| contrast.differs.clone())
-            .unwrap_or_default(),
+        differs: differences(left.id()).unwrap_or_default(),
     };
     pairs.map(row).collect()
 }

@@ -1,4 +1,4 @@
-//! What is drawn on a strip of so many pixels: as much as stands apart, the weightiest first.
+//! Lays out marks, commit ticks and term bands on the strip, merging those that would overlap.
 
 use super::marks::{About, Kind, Mark};
 use super::spans::{Span, Spans};
@@ -6,19 +6,17 @@ use super::window::Window;
 use crate::raft::Term;
 use crate::sim::Micros;
 
-/// The sign of a mark.
+/// The icon of one or more marks.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Glyph {
     /// Its middle, in CSS pixels from the strip's left edge.
     pub x: f64,
     pub sign: Sign,
-    /// What it stands for: the first of several.
+    /// The first of the merged marks.
     pub mark: Mark,
-    /// How many it stands for.
     pub count: u32,
 }
 
-/// How a mark looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sign {
     Kind(Kind),
@@ -26,43 +24,40 @@ pub enum Sign {
     Elected(Term),
 }
 
-/// A piece of the band.
+/// A segment of the band of terms.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Band {
     /// Its left edge, in CSS pixels from the strip's.
     pub x: f64,
     pub width: f64,
-    /// The latest term there.
     pub term: Term,
     /// Whether it has a leader.
     pub led: bool,
 }
 
-/// The room that a sign takes, in CSS pixels.
-const GLYPH: f64 = 12.0;
+/// In CSS pixels.
+const GLYPH_WIDTH: f64 = 12.0;
 
-/// The narrowest piece of the band, in CSS pixels.
-const NARROWEST: f64 = 1.0;
+/// In CSS pixels.
+const MIN_BAND_WIDTH: f64 = 1.0;
 
-/// The signs of some marks, given by kinds with the weightiest first: where two would touch, the weightier one stands for
+fn visible(marks: &[Mark], window: Window) -> impl Iterator<Item = &Mark> {
+    let first = marks.partition_point(|mark| mark.place.at < window.from);
+    marks.iter().skip(first).take_while(move |mark| mark.place.at <= window.to)
+}
+
+/// Lays out marks, given by kind with the most important kind first: where two would touch, the more important one stands for
 /// both.
 #[must_use]
 pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, width: f64) -> Vec<Glyph> {
     let mut placed: Vec<Glyph> = Vec::new();
     for marks in kinds {
-        let first = marks.partition_point(|mark| mark.place.at < window.from);
-        for mark in marks.iter().skip(first).take_while(|mark| mark.place.at <= window.to) {
+        for mark in visible(marks, window) {
             let x = window.x(mark.place.at, width);
             let after = placed.partition_point(|glyph| glyph.x < x);
-            let near = |glyph: &Glyph| (glyph.x - x).abs() < GLYPH;
-            if let Some(taken) = [after.checked_sub(1), Some(after)]
-                .into_iter()
-                .flatten()
-                .find(|place| placed.get(*place).is_some_and(near))
-            {
-                if let Some(glyph) = placed.get_mut(taken) {
-                    glyph.count = glyph.count.saturating_add(mark.count);
-                }
+            let mut neighbours = placed.iter_mut().take(after + 1).skip(after.saturating_sub(1));
+            if let Some(glyph) = neighbours.find(|glyph| (glyph.x - x).abs() < GLYPH_WIDTH) {
+                glyph.count = glyph.count.saturating_add(mark.count);
                 continue;
             }
             let sign = match mark.about {
@@ -75,12 +70,11 @@ pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, w
     placed
 }
 
-/// The places of some marks, as whole pixels that are at least `apart` from one another.
+/// The x of each visible mark, in whole pixels that are at least `apart` from one another.
 #[must_use]
 pub fn ticks(marks: &[Mark], window: Window, width: f64, apart: i32) -> Vec<i32> {
-    let first = marks.partition_point(|mark| mark.place.at < window.from);
     let mut ticks: Vec<i32> = Vec::new();
-    for mark in marks.iter().skip(first).take_while(|mark| mark.place.at <= window.to) {
+    for mark in visible(marks, window) {
         // Between 0 and the strip's width.
         let x = window.x(mark.place.at, width).round() as i32;
         if ticks.last().is_none_or(|last| x - last >= apart) {
@@ -90,22 +84,22 @@ pub fn ticks(marks: &[Mark], window: Window, width: f64, apart: i32) -> Vec<i32>
     ticks
 }
 
-/// The band of terms up to the moment to which a branch has come. Of what is narrower than a pixel one piece is drawn.
+/// The band of terms up to `end`. Segments narrower than a pixel are merged.
 #[must_use]
 pub fn bands(spans: &Spans, end: Micros, window: Window, width: f64) -> Vec<Band> {
     let all = spans.all();
     let right = window.x(end, width).min(width);
     let first = all.partition_point(|span| span.place.at <= window.from).saturating_sub(1);
-    let in_sight = all.iter().skip(first).take_while(|span| span.place.at <= window.to);
+    let visible = all.iter().skip(first).take_while(|span| span.place.at <= window.to);
     let mut bands: Vec<Band> = Vec::new();
-    for Span { place, term, led } in in_sight {
+    for Span { place, term, led } in visible {
         let x = window.x(place.at, width).max(0.0);
         if x > right {
             break;
         }
         if let Some(last) = bands.last_mut() {
             last.width = x - last.x;
-            if last.width < NARROWEST {
+            if last.width < MIN_BAND_WIDTH {
                 // The later one takes its place.
                 *last = Band { x: last.x, width: 0.0, term: *term, led: *led };
                 continue;
@@ -139,9 +133,9 @@ mod tests {
         let crashes = marks(Kind::Crash, &[100, 500]);
         let restarts = marks(Kind::Restart, &[105, 109, 113, 300, 491, 800]);
         let drawn = glyphs([&crashes[..], &restarts[..]], WINDOW, 1000.0);
-        let told: Vec<_> = drawn.iter().map(|glyph| (glyph.x, glyph.mark.kind, glyph.count)).collect();
+        let actual: Vec<_> = drawn.iter().map(|glyph| (glyph.x, glyph.mark.kind, glyph.count)).collect();
         assert_eq!(
-            told,
+            actual,
             [
                 (100.0, Kind::Crash, 3),
                 (113.0, Kind::Restart, 1),
@@ -152,7 +146,7 @@ mod tests {
         );
         let crowd = marks(Kind::Restart, &(0..1000).collect::<Vec<_>>());
         let drawn = glyphs([&crowd[..]], WINDOW, 400.0);
-        assert!(drawn.windows(2).all(|pair| pair[1].x - pair[0].x >= GLYPH));
+        assert!(drawn.windows(2).all(|pair| pair[1].x - pair[0].x >= GLYPH_WIDTH));
         assert_eq!(drawn.iter().map(|glyph| glyph.count).sum::<u32>(), 1000);
     }
 

@@ -1,16 +1,13 @@
-//! What is marked on the strip, in a room that does not grow with the run.
+//! The marks on the timeline (elections, crashes, commits …), in bounded memory.
 
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::Place;
 pub use crate::text::timeline::Kind;
 
-/// What a mark is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum About {
-    /// Nothing but its kind.
     Nothing,
     Server(ServerId),
-    /// A leader and its term.
     Leader(ServerId, Term),
     /// The last index committed.
     Index(Index),
@@ -18,20 +15,18 @@ pub enum About {
     Action(usize),
 }
 
-/// Something on the strip.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
     pub kind: Kind,
     /// Where it happened, its own event included.
     pub place: Place,
-    /// What it is about: the first, if it stands for several.
+    /// Of the first event, if it stands for several.
     pub about: About,
-    /// How many it stands for.
+    /// How many events it stands for.
     pub count: u32,
 }
 
 impl Mark {
-    /// A mark of one thing.
     #[must_use]
     pub fn new(kind: Kind, place: Place, about: About) -> Mark {
         Mark { kind, place, about, count: 1 }
@@ -40,23 +35,22 @@ impl Mark {
 
 /// Marks of one kind, the oldest first.
 ///
-/// There are at most [`Marks::MOST`]; when there would be more, those of one stretch of time become one, and from then on
-/// the stretches are twice as long.
+/// There are at most [`Marks::MOST`]: at that limit the time buckets double, and the marks of each bucket merge into one.
 #[derive(Clone, Debug)]
 pub struct Marks {
     marks: Vec<Mark>,
-    /// The length of a stretch in microseconds.
-    stretch: u64,
+    /// The length of a bucket in microseconds.
+    bucket: u64,
 }
 
 impl Default for Marks {
     fn default() -> Marks {
-        Marks { marks: Vec::new(), stretch: 1 }
+        Marks { marks: Vec::new(), bucket: 1 }
     }
 }
 
 impl Marks {
-    /// How many there are at most: more than a strip has pixels.
+    /// More than a strip has pixels.
     pub const MOST: usize = 2_048;
 
     #[must_use]
@@ -64,24 +58,21 @@ impl Marks {
         &self.marks
     }
 
-    /// One more, after all others.
+    /// Appends a mark, which must be the newest.
     pub fn add(&mut self, mark: Mark) {
         if self.marks.len() >= Marks::MOST {
-            self.stretch = self.stretch.saturating_mul(2).max(self.span() / Marks::MOST as u64 * 2);
+            let ends = self.marks.first().zip(self.marks.last());
+            let span = ends.map_or(0, |(first, last)| last.place.at.since(first.place.at).0);
+            self.bucket = self.bucket.saturating_mul(2).max(span / Marks::MOST as u64 * 2);
             let marks = std::mem::take(&mut self.marks);
             marks.into_iter().for_each(|mark| self.merge(mark));
         }
         self.merge(mark);
     }
 
-    fn span(&self) -> u64 {
-        let ends = self.marks.first().zip(self.marks.last());
-        ends.map_or(0, |(first, last)| last.place.at.since(first.place.at).0)
-    }
-
     fn merge(&mut self, mark: Mark) {
-        let stretch = self.stretch;
-        let of = |mark: &Mark| mark.place.at.0 / stretch;
+        let bucket = self.bucket;
+        let of = |mark: &Mark| mark.place.at.0 / bucket;
         match self.marks.last_mut().filter(|last| of(last) == of(&mark)) {
             Some(last) => last.count = last.count.saturating_add(mark.count),
             None => self.marks.push(mark),
@@ -91,14 +82,8 @@ impl Marks {
     /// Those of the first so many events, for a branch that leaves there.
     #[must_use]
     pub fn up_to(&self, events: u64) -> Marks {
-        let led_here = self.marks.iter().take_while(|mark| mark.place.events <= events);
-        Marks { marks: led_here.copied().collect(), stretch: self.stretch }
-    }
-
-    /// The next one after a place, or the one before it.
-    #[must_use]
-    pub fn beside(&self, place: Place, onward: bool) -> Option<&Mark> {
-        beside(&self.marks, place, onward)
+        let shared = self.marks.iter().take_while(|mark| mark.place.events <= events);
+        Marks { marks: shared.copied().collect(), bucket: self.bucket }
     }
 }
 
@@ -153,7 +138,7 @@ mod tests {
         (1..=9).for_each(|number| marks.add(mark(number * 10)));
         let from = |events: u64, onward: bool| {
             let place = Place { at: Micros(events * 1_000), events };
-            marks.beside(place, onward).map(|mark| mark.place.events)
+            beside(marks.all(), place, onward).map(|mark| mark.place.events)
         };
         assert_eq!((from(45, true), from(45, false)), (Some(50), Some(40)));
         assert_eq!((from(50, true), from(50, false)), (Some(60), Some(40)));

@@ -1,31 +1,26 @@
-//! What each server was when: follower, candidate, leader or stopped, and in which term; in a room that does not grow
-//! with the run.
+//! The history of each server's role and term, in bounded memory.
 
 use crate::raft::{Decision, Role, ServerId, Term};
 use crate::sim::{Happening, HappeningKind, Micros, Server, World};
 
-/// What a server is at a moment.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
     Follower,
     Candidate,
     Leader,
-    /// It does not run.
     Stopped,
 }
 
-/// A stretch of a server's life: from here on, until the next one begins.
+/// A period with one role and term; it lasts until the next one begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stretch {
-    /// Since when.
     pub from: Micros,
-    /// What the server is.
     pub state: State,
     /// Its current term; of one that does not run, the one that it had.
     pub term: Term,
 }
 
-/// Which server something that happened makes what; the term, where it is another one than before.
+/// The role change that a happening causes: the server, its new state, and its new term if that changes.
 #[must_use]
 pub fn turned(what: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
     match what {
@@ -48,7 +43,6 @@ pub fn turned(what: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
     }
 }
 
-/// What a server is now, and its term.
 #[must_use]
 pub fn standing(server: &Server) -> (State, Term) {
     match server.raft() {
@@ -64,20 +58,19 @@ pub fn standing(server: &Server) -> (State, Term) {
     }
 }
 
-/// What each server was when, S1 first.
+/// The role history of each server, S1 first.
 #[derive(Clone, Debug, Default)]
 pub struct Standings {
     servers: Vec<Stretches>,
 }
 
 impl Standings {
-    /// Hears of something that happened.
     pub fn hear(&mut self, happening: &Happening) {
         let Some((server, state, term)) = turned(&happening.what) else { return };
         self.of_mut(server).turn(happening.at, state, term);
     }
 
-    /// What servers are in a world of which nobody knows how they came to be that.
+    /// Takes the current roles from a world whose history is unknown.
     pub fn settle(&mut self, world: &World) {
         for server in world.servers() {
             let (state, term) = standing(server);
@@ -105,7 +98,6 @@ impl Standings {
         self.servers.get(server.position()).map_or(&[], |stretches| &stretches.all)
     }
 
-    /// What a server was at a moment.
     #[must_use]
     pub fn at(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
         let all = self.of(server);
@@ -121,31 +113,29 @@ impl Standings {
         leads.max_by_key(|(term, _)| *term).map(|(_, id)| id)
     }
 
-    /// What was until a moment, for a branch that leaves there.
+    /// The history until a moment, for a branch that leaves there.
     #[must_use]
     pub fn up_to(&self, at: Micros) -> Standings {
         let before = |stretches: &Stretches| Stretches {
             all: stretches.all.iter().take_while(|stretch| stretch.from <= at).copied().collect(),
-            apart: stretches.apart,
+            bucket: stretches.bucket,
         };
         Standings { servers: self.servers.iter().map(before).collect() }
     }
 }
 
-/// The stretches of a server.
-///
-/// There are at most [`Stretches::MOST`]; when there would be more, of those that begin in one stretch of time only the
-/// last is kept, and from then on the stretches are twice as long.
+/// There are at most [`Stretches::MOST`]: at that limit the time buckets double, and only the last stretch of each is kept.
 #[derive(Clone, Debug)]
 struct Stretches {
     all: Vec<Stretch>,
-    apart: u64,
+    /// The length of a bucket in microseconds.
+    bucket: u64,
 }
 
 impl Default for Stretches {
     fn default() -> Stretches {
         let first = Stretch { from: Micros::ZERO, state: State::Follower, term: Term::ZERO };
-        Stretches { all: vec![first], apart: 1 }
+        Stretches { all: vec![first], bucket: 1 }
     }
 }
 
@@ -160,14 +150,14 @@ impl Stretches {
             return;
         }
         if self.all.len() >= Stretches::MOST {
-            self.apart = self.apart.saturating_mul(2).max(at.0 / Stretches::MOST as u64 * 2);
+            self.bucket = self.bucket.saturating_mul(2).max(at.0 / Stretches::MOST as u64 * 2);
             std::mem::take(&mut self.all).into_iter().for_each(|stretch| self.put(stretch));
         }
         self.put(next);
     }
 
     fn put(&mut self, next: Stretch) {
-        let of = |stretch: &Stretch| stretch.from.0 / self.apart;
+        let of = |stretch: &Stretch| stretch.from.0 / self.bucket;
         match self.all.last_mut().filter(|last| of(last) == of(&next)) {
             Some(last) => *last = Stretch { from: last.from, ..next },
             None => self.all.push(next),

@@ -1,19 +1,16 @@
-//! Time travel: the strip over the controls, places and branches, two of them side by side.
+//! The timeline component: the strip (a slider over the run), its buttons, and the branches dialog.
 //!
-//! Marks are collected as time passes, and drawn anew only when there are more; in each frame only the playhead moves.
+//! Marks are collected as time passes, and redrawn only when there are more; in each frame only the playhead moves.
 
-mod arriving;
+mod branches;
 mod comparison;
 mod controls;
+mod dialog;
 mod drawing;
-mod input;
 pub mod labels;
-mod moving;
-mod notice;
+mod navigation;
 mod painting;
 mod past;
-mod past_access;
-mod places;
 mod strip;
 
 use crate::run::Arrival;
@@ -26,59 +23,53 @@ use crate::ui::kit::elements::part::part;
 use crate::ui::kit::keys::Command;
 use crate::ui::timeline::{Track, Tracks, Window};
 use comparison::BranchComparison;
-use controls::Controls;
+use controls::{Controls, Notice};
+use dialog::BranchesDialog;
 use drawing::Drawing;
-pub use input::soon;
-use notice::Notice;
+use gloo_timers::callback::Timeout;
 use painting::Painter;
-pub use past::Past;
-pub use past_access::PastAccess;
-use places::Menu;
+pub use past::{Past, PastAccess};
 use strip::Strip;
 use yew::{AttrValue, Callback, Html, html};
 
 pub struct Timeline {
-    way: PastAccess,
+    access: PastAccess,
     journal: Journal,
-    /// Whether somebody reads in it, and wants time to go on.
+    /// Whether a panel reads the journal and needs another slice of background work.
     reading: bool,
     tracks: Tracks,
-    /// The other branches: where each differs from the one that is looked at, and how far it has come.
+    /// Each other branch: where it first differs from the viewed one, and its end.
     others: Vec<(BranchId, Place, Micros)>,
     /// The width of the strip, in CSS pixels.
     width: f64,
-    /// What is on the strip; `None` for all of the run.
+    /// `None` shows the whole run.
     zoom: Option<Window>,
     drawing: Drawing,
-    /// Whether it has to be made anew.
+    /// Whether `drawing` has to be rebuilt.
     stale: bool,
     controls: Controls,
     painter: Painter,
-    menu: Option<Menu>,
-    beside: BranchComparison,
-    /// What is said at the top of the page.
+    dialog: Option<BranchesDialog>,
+    comparison: BranchComparison,
     notice: Option<Notice>,
-    /// What is told to those who do not see the strip.
-    said: AttrValue,
-    /// The branch that goes on, as far as the page knows.
+    /// The text of the live region, for screen readers.
+    announcement: AttrValue,
+    /// The active branch and the number of jumps, as last seen in the travel: to detect changes.
     active: BranchId,
-    /// The jumps of the travels that the page knows of.
     jumps: u64,
-    /// Whether it was playing when the past began to be looked at.
-    played: bool,
-    /// Whether time was asked for, to go on with what is not known yet.
-    working: bool,
-    /// What has come with a run that was shared, until the past is open.
+    /// Whether the run was playing before the user went into the past.
+    was_playing: bool,
+    work_scheduled: bool,
+    /// The branches and place of a shared run, held until the past is open.
     arrival: Option<Box<Arrival>>,
     /// Whether the storage has room for the other branches.
     branches_fit: bool,
 }
 
 impl Timeline {
-    /// The timeline of a run; one that was shared has come with this.
     pub fn new(reach: &mut Reach, arrival: Option<Box<Arrival>>) -> Timeline {
         let mut timeline = Timeline {
-            way: PastAccess::begin(reach.session),
+            access: PastAccess::begin(reach.session),
             journal: Journal::default(),
             reading: false,
             tracks: Tracks::default(),
@@ -89,14 +80,14 @@ impl Timeline {
             stale: true,
             controls: Controls::default(),
             painter: Painter::default(),
-            menu: None,
-            beside: BranchComparison::default(),
+            dialog: None,
+            comparison: BranchComparison::default(),
             notice: None,
-            said: AttrValue::default(),
+            announcement: AttrValue::default(),
             active: BranchId(1),
             jumps: 0,
-            played: false,
-            working: false,
+            was_playing: false,
+            work_scheduled: false,
             arrival,
             branches_fit: true,
         };
@@ -104,33 +95,33 @@ impl Timeline {
         timeline
     }
 
-    /// Says what it keeps in words in another language. What was said once is over.
+    /// Rewords everything after a change of language; drops the notification.
     pub fn retell(&mut self) {
         self.stale = true;
-        (self.notice, self.said) = (None, AttrValue::default());
-        self.painter.retell();
-        self.look_later(self.beside.later);
+        (self.notice, self.announcement) = (None, AttrValue::default());
+        self.painter.aria_values = None;
+        self.compare_after(self.comparison.later);
     }
 
-    /// What is known of all of the branch that is looked at.
+    /// The track of the viewed branch.
     pub fn track(&self) -> Option<&Track> {
-        self.tracks.of(self.way.viewed())
+        self.tracks.of(self.access.viewed())
     }
 
-    /// The way into the past of the run.
     pub fn way(&self) -> &PastAccess {
-        &self.way
+        &self.access
     }
 
-    /// Reacts to what was done to it.
     pub fn react(&mut self, reach: &mut Reach, msg: &TimelineMsg) {
-        self.working &= !matches!(msg, TimelineMsg::Work);
         match msg {
-            TimelineMsg::Width(width) => {
+            TimelineMsg::Resize(width) => {
                 self.stale |= self.width != *width;
                 self.width = *width;
             }
-            TimelineMsg::Work => self.work(reach),
+            TimelineMsg::Work => {
+                self.work_scheduled = false;
+                self.work(reach);
+            }
             TimelineMsg::Pointer { x, pressed } => self.point(reach, *x, *pressed),
             TimelineMsg::Wheel(notches) => self.wheel(reach, *notches),
             TimelineMsg::Zoom { percent, x } => self.zoom(reach, *percent, *x),
@@ -140,23 +131,29 @@ impl Timeline {
             }
             TimelineMsg::Step { onward, stride } => self.stride(reach, *onward, *stride),
             TimelineMsg::Page { onward } => self.page(reach, *onward),
-            TimelineMsg::Beginning => self.seek(reach, ReplayEnd::Steps { events: 0, actions: 0 }),
             TimelineMsg::Event(events) => {
                 self.seek(reach, ReplayEnd::Steps { events: *events, actions: usize::MAX });
             }
             TimelineMsg::Place(until) => self.seek(reach, *until),
             TimelineMsg::Moment(at) => self.seek(reach, ReplayEnd::Time(*at)),
-            TimelineMsg::Now => self.now(reach),
+            TimelineMsg::Now => self.go_to_now(reach),
             TimelineMsg::Jump { kind, onward } => self.jump(reach, *kind, *onward),
             TimelineMsg::Dismiss => self.notice = None,
             TimelineMsg::Undo => self.undo(reach),
             TimelineMsg::Redo => self.redo(reach),
-            in_the_menu => self.react_in_menu(reach, in_the_menu),
+            TimelineMsg::Menu(open) => self.set_dialog_open(reach, *open),
+            TimelineMsg::Activate(branch) => self.activate(reach, *branch),
+            TimelineMsg::Withdraw { begun, left } => self.withdraw(reach, *begun, *left),
+            TimelineMsg::Rename(branch) => self.edit_dialog(|dialog| dialog.renaming = *branch),
+            TimelineMsg::SaveName(branch, name) => self.rename(*branch, name),
+            TimelineMsg::Delete(branch) => self.edit_dialog(|dialog| dialog.deleting = *branch),
+            TimelineMsg::ConfirmDelete(branch) => self.delete(reach, *branch),
+            TimelineMsg::CompareBranch(side, branch) => self.set_compared_branch(reach, *side, *branch),
+            TimelineMsg::CompareAfter(time) => self.compare_after(*time),
         }
-        self.announce_jumps(reach);
+        self.report_jumps(reach);
     }
 
-    /// Does what a key says.
     pub fn key(&mut self, reach: &mut Reach, command: Command) {
         match command {
             Command::Undo => self.undo(reach),
@@ -167,60 +164,60 @@ impl Timeline {
             Command::NextMark => self.jump(reach, None, true),
             _ => return,
         }
-        self.announce_jumps(reach);
+        self.report_jumps(reach);
     }
 
-    /// Takes up what has happened.
+    /// Catches up with the session, which may have changed without the timeline.
     pub fn look(&mut self, reach: &mut Reach) {
-        self.follow(reach);
+        let turn = self.access.open_mut().and_then(|travel| travel.follow(reach.session));
+        self.on_switch(reach, turn);
         self.save_branches(reach);
-        self.collect(reach);
+        self.update_tracks(reach);
     }
 
-    /// Looks at what the strip, its buttons and the dialog show.
+    /// Updates the view models of the strip, its buttons and the dialog.
     pub fn look_at_strip(&mut self, reach: &mut Reach) {
-        self.go_on_comparing();
+        self.advance_comparison();
         if self.stale {
             self.draw(reach);
         }
-        self.controls = self.look_at_controls(reach);
-        self.look_into_menu(reach);
+        self.controls = self.controls_state(reach);
+        self.update_dialog(reach);
     }
 
-    /// Goes to a moment of the branch that is looked at.
+    /// Like [`TimelineMsg::Moment`], but keeps [`Timeline::react`] out of the first wasm program.
     pub fn visit(&mut self, reach: &mut Reach, moment: Micros) {
         self.seek(reach, ReplayEnd::Time(moment));
-        self.announce_jumps(reach);
+        self.report_jumps(reach);
     }
 
-    /// Goes to where the run goes on.
+    /// Like [`TimelineMsg::Now`], for the same reason.
     pub fn return_to_now(&mut self, reach: &mut Reach) {
-        self.now(reach);
-        self.announce_jumps(reach);
+        self.go_to_now(reach);
+        self.report_jumps(reach);
     }
 
-    /// The tool as it looks now.
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         html! {
             <>
                 { part(controls::BackButtons { controls: self.controls.clone(), on: on.clone() }) }
-                { part(Strip { drawing: self.drawing.clone(), place: self.painter.strip.clone(), on: on.clone() }) }
+                { part(Strip { drawing: self.drawing.clone(), node: self.painter.strip.clone(), on: on.clone() }) }
                 { part(controls::PlaceControls { controls: self.controls.clone(), on: on.clone() }) }
-                <p class="unseen" role="status">{ self.said.clone() }</p>
-                if let Some(menu) = &self.menu {
-                    { places::dialog(menu, &self.beside, self.painter.dialog.clone(), on) }
+                <p class="unseen" role="status">{ self.announcement.clone() }</p>
+                if let Some(dialog) = &self.dialog {
+                    { dialog::view(dialog, &self.comparison, self.painter.dialog.clone(), on) }
                 }
             </>
         }
     }
 
-    /// What it has to say at the top of the page.
-    pub fn banner(&self, on: &Callback<Msg>) -> Html {
-        self.notice.as_ref().map(|notice| notice.view(on)).unwrap_or_default()
-    }
-
     pub fn paint(&mut self, reach: &mut Reach) {
-        let Timeline { painter, way, drawing, .. } = self;
-        painter.paint(reach, way, drawing);
+        self.painter.paint(reach, &self.access, &self.drawing);
     }
+}
+
+/// Sends a message after the browser's pending work (`setTimeout` 0).
+pub fn soon(on: &Callback<Msg>, msg: impl Into<Msg> + 'static) {
+    let on = on.clone();
+    Timeout::new(0, move || on.emit(msg.into())).forget();
 }

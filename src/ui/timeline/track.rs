@@ -1,14 +1,15 @@
-//! What a branch has to show on the strip, collected while time passes.
+//! Collects each branch's marks, term spans, role history and traffic from its journal.
 
 use super::marks::{About, Kind, Mark, Marks};
 use super::spans::Spans;
 use super::standings::Standings;
 use super::traffic::Traffic;
 use crate::raft::{Decision, ServerId, Term};
-use crate::sim::{Happening, HappeningKind, Journal, Micros, Place, Record, ReplayEnd, World};
+use crate::sim::{BranchId, Happening, HappeningKind, Journal, Micros, Place, Record, ReplayEnd, World};
 use crate::ui::kit::views;
+use std::collections::BTreeMap;
 
-/// What has happened in a branch, as marks and spans. Nothing else of it is kept.
+/// The summary of a branch that the timeline and the diagram's overview draw.
 #[derive(Clone, Debug, Default)]
 pub struct Track {
     elections: Marks,
@@ -17,32 +18,27 @@ pub struct Track {
     commits: Marks,
     violations: Vec<Mark>,
     actions: Marks,
-    /// How many of the record's actions are marked; `None` until it listens for the first time.
-    done: Option<usize>,
+    /// `None` until it listens for the first time.
+    marked_actions: Option<usize>,
     spans: Spans,
     standings: Standings,
     traffic: Traffic,
-    /// Who leads, as far as was told.
     leader: Option<(ServerId, Term)>,
-    /// The number of the last happening that was heard.
     heard: u64,
-    /// All that happened before so many events is known.
-    known: u64,
-    /// And up to which moment.
+    /// Everything before this many events is processed.
+    known_events: u64,
     until: Micros,
-    /// The highest index that was told to be committed.
+    /// The highest committed index so far.
     committed: u64,
-    /// Whether there is more than was in memory.
     behind: bool,
 }
 
 impl Track {
-    /// Hears what has happened in a branch since it last listened, as far as that is in memory; `true` if there is anything
-    /// new to show.
+    /// Processes a branch's new happenings, as far as the journal has them in memory; `true` if the strip has to be redrawn.
     pub fn listen(&mut self, journal: &Journal, head: &World) -> bool {
-        let mut changed = self.see_violations(head) | self.see_actions(head);
+        let mut changed = self.mark_violations(head) | self.mark_actions(head);
         if self.heard + 1 < journal.first() {
-            // Nobody knows it any more: it begins with what is.
+            // The journal cannot replay them: start from the current state.
             self.heard = journal.last();
             self.standings.settle(head);
             changed |= self.newer_term(Place::of(head), views::latest_term(head));
@@ -52,44 +48,38 @@ impl Track {
         }
         self.behind = self.heard < journal.last();
         if !self.behind {
-            (self.known, self.until) = (head.events() + 1, head.now());
+            (self.known_events, self.until) = (head.events() + 1, head.now());
         }
         changed
     }
 
-    /// Takes in one happening after the other; `true` if there is anything new to show.
+    /// Processes the next happening; `true` if the strip has to be redrawn.
     pub fn fold(&mut self, happening: &Happening) -> bool {
-        (self.heard, self.known, self.until) = (happening.number, happening.event, happening.at);
+        (self.heard, self.known_events, self.until) = (happening.number, happening.event, happening.at);
         self.standings.hear(happening);
         self.traffic.hear(happening);
-        self.hear(happening)
+        self.mark_happening(happening)
     }
 
-    /// The number of the last happening that it has heard.
+    /// The number of the last processed happening.
     #[must_use]
     pub fn heard(&self) -> u64 {
         self.heard
     }
 
-    /// Up to which moment all is known.
+    /// The time up to which the track is complete.
     #[must_use]
     pub fn until(&self) -> Micros {
         self.until
     }
 
-    /// Whether there is more to hear than was in memory.
+    /// Whether happenings remain that the journal has to replay first.
     #[must_use]
     pub fn is_behind(&self) -> bool {
         self.behind
     }
 
-    /// Whether it has heard what was before a place.
-    #[must_use]
-    pub fn knows(&self, place: Place) -> bool {
-        self.known >= place.events
-    }
-
-    fn see_violations(&mut self, world: &World) -> bool {
+    fn mark_violations(&mut self, world: &World) -> bool {
         let found = world.violations();
         let known = self.violations.len();
         for violation in found.get(known..).unwrap_or_default() {
@@ -98,31 +88,31 @@ impl Track {
         self.violations.len() > known
     }
 
-    /// A server did something there that Raft does not allow.
+    /// Marks a safety violation by a server.
     pub fn accuse(&mut self, place: Place, server: ServerId) {
         self.violations.push(Mark::new(Kind::Violation, place, About::Server(server)));
     }
 
-    fn see_actions(&mut self, world: &World) -> bool {
+    fn mark_actions(&mut self, world: &World) -> bool {
         let actions = world.record().actions();
-        let known = || actions.iter().take_while(|placed| placed.after < self.known).count();
-        let done = self.done.unwrap_or_else(known);
+        let known = || actions.iter().take_while(|placed| placed.after < self.known_events).count();
+        let done = self.marked_actions.unwrap_or_else(known);
         for (number, placed) in actions.iter_from(done).enumerate() {
             self.actions.add(Mark::new(Kind::Action, placed.place(), About::Action(done + number)));
         }
-        self.done = Some(actions.len());
+        self.marked_actions = Some(actions.len());
         actions.len() > done
     }
 
-    fn hear(&mut self, happening: &Happening) -> bool {
+    fn mark_happening(&mut self, happening: &Happening) -> bool {
         let place = Place { at: happening.at, events: happening.event };
         match &happening.what {
-            HappeningKind::Decided { server, decision } => self.hear_decision(place, *server, decision),
+            HappeningKind::Decided { server, decision } => self.mark_decision(place, *server, decision),
             HappeningKind::Crashed { server }
             | HappeningKind::DiskFull { server }
             | HappeningKind::DiskFailed { server } => {
                 self.crashes.add(Mark::new(Kind::Crash, place, About::Server(*server)));
-                self.leaderless(place, *server);
+                self.end_leadership(place, *server);
                 true
             }
             HappeningKind::RefusedToStart { server } => {
@@ -131,7 +121,7 @@ impl Track {
             }
             HappeningKind::Started { server, incarnation: 2.., term } => {
                 self.restarts.add(Mark::new(Kind::Restart, place, About::Server(*server)));
-                self.leaderless(place, *server);
+                self.end_leadership(place, *server);
                 // A disk that was set up or changed from outside may hold a term that nobody has campaigned for.
                 self.newer_term(place, *term);
                 true
@@ -140,7 +130,7 @@ impl Track {
         }
     }
 
-    fn hear_decision(&mut self, place: Place, server: ServerId, decision: &Decision) -> bool {
+    fn mark_decision(&mut self, place: Place, server: ServerId, decision: &Decision) -> bool {
         match decision {
             Decision::Campaign { term, .. } => self.newer_term(place, *term),
             Decision::BecomeLeader { term, .. } => {
@@ -149,7 +139,7 @@ impl Track {
                 self.spans.add(place, *term, true);
                 true
             }
-            Decision::LoseQuorum { .. } => self.leaderless(place, server),
+            Decision::LoseQuorum { .. } => self.end_leadership(place, server),
             Decision::Commit { to, .. } if to.0 > self.committed => {
                 self.committed = to.0;
                 self.commits.add(Mark::new(Kind::Commit, place, About::Index(*to)));
@@ -167,8 +157,8 @@ impl Track {
         newer
     }
 
-    /// This server leads no more, if it did.
-    fn leaderless(&mut self, place: Place, server: ServerId) -> bool {
+    /// Ends this server's leadership, if it was the leader.
+    fn end_leadership(&mut self, place: Place, server: ServerId) -> bool {
         let led = self.leader.take_if(|(leader, _)| *leader == server);
         if let Some((_, term)) = led {
             self.spans.add(place, term, false);
@@ -191,30 +181,25 @@ impl Track {
         }
     }
 
-    /// How long each term lasted.
     #[must_use]
     pub fn spans(&self) -> &Spans {
         &self.spans
     }
 
-    /// What each server was when.
     #[must_use]
     pub fn standings(&self) -> &Standings {
         &self.standings
     }
 
-    /// How many messages each server sent when.
     #[must_use]
     pub fn traffic(&self) -> &Traffic {
         &self.traffic
     }
 
-    /// What a branch that leaves this one at a place has in common with it: so many happenings. What happens from that event
-    /// on it has to hear itself.
-    #[must_use]
-    pub fn branch_off(&self, leaves: Place, heard: u64) -> Track {
-        let before = leaves.events.checked_sub(1);
-        let Some(last) = before else { return Track::default() };
+    /// The prefix that a branch leaving at `leaves` shares, which has `heard` happenings. The branch processes that event
+    /// itself.
+    fn branch_off(&self, leaves: Place, heard: u64) -> Track {
+        let Some(last) = leaves.events.checked_sub(1) else { return Track::default() };
         let spans = self.spans.up_to(last);
         let elections = self.elections.up_to(last);
         let commits = self.commits.up_to(last);
@@ -224,10 +209,10 @@ impl Track {
         });
         Track {
             leader: leader.filter(|_| spans.all().last().is_some_and(|span| span.led)),
-            committed: commits
-                .all()
-                .last()
-                .map_or(0, |mark| if let About::Index(index) = mark.about { index.0 } else { 0 }),
+            committed: match commits.all().last() {
+                Some(Mark { about: About::Index(index), .. }) => index.0,
+                _ => 0,
+            },
             elections,
             commits,
             spans,
@@ -236,10 +221,10 @@ impl Track {
             crashes: self.crashes.up_to(last),
             restarts: self.restarts.up_to(last),
             actions: self.actions.up_to(last),
-            done: None,
+            marked_actions: None,
             violations: self.violations.iter().filter(|mark| mark.place.events <= last).copied().collect(),
             heard,
-            known: leaves.events,
+            known_events: leaves.events,
             until: leaves.at,
             behind: false,
         }
@@ -247,7 +232,7 @@ impl Track {
 }
 
 impl Mark {
-    /// How to get to it in a world with this record: what came at the same moment later is not done yet.
+    /// Where to stop a replay of this record to reach the mark; later actions of the same moment are not done yet.
     #[must_use]
     pub fn until(&self, record: &Record) -> ReplayEnd {
         let Place { at, events } = self.place;
@@ -257,6 +242,41 @@ impl Mark {
             .take_while(|placed| placed.after < events || (placed.after == events && placed.at <= at));
         let actions = if let About::Action(number) = self.about { number + 1 } else { here.count() };
         ReplayEnd::Steps { events, actions }
+    }
+}
+
+/// The track of each branch.
+#[derive(Clone, Debug, Default)]
+pub struct Tracks {
+    by_branch: BTreeMap<BranchId, Track>,
+}
+
+impl Tracks {
+    #[must_use]
+    pub fn of(&self, branch: BranchId) -> Option<&Track> {
+        self.by_branch.get(&branch)
+    }
+
+    /// [`Track::listen`] for a branch.
+    pub fn look(&mut self, branch: BranchId, journal: &Journal, head: &World) -> bool {
+        self.by_branch.entry(branch).or_default().listen(journal, head)
+    }
+
+    /// The number of the happening that the journal has to replay next; `None` if the track is complete.
+    #[must_use]
+    pub fn missing(&self, branch: BranchId) -> Option<u64> {
+        self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.heard() + 1)
+    }
+
+    /// Starts a new branch's track with the prefix that it shares with its parent: `heard` happenings.
+    pub fn branch_off(&mut self, parent: BranchId, leaves: Place, heard: u64, branch: BranchId) {
+        let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= leaves.events);
+        let track = shared.map(|track| track.branch_off(leaves, heard)).unwrap_or_default();
+        self.by_branch.insert(branch, track);
+    }
+
+    pub fn keep(&mut self, known: impl Fn(BranchId) -> bool) {
+        self.by_branch.retain(|branch, _| known(*branch));
     }
 }
 

@@ -1,4 +1,4 @@
-//! How many messages each server sent when, in a room that does not grow with the run.
+//! A histogram of each server's messages over time, in bounded memory.
 
 use crate::raft::ServerId;
 use crate::sim::{Gist, Happening, HappeningKind, Micros, Trip};
@@ -12,7 +12,7 @@ pub struct Beats {
 }
 
 impl Beats {
-    /// Hears of something that happened; whether it is a heartbeat that is sent, or what answers one.
+    /// Whether this happening sends a heartbeat or the answer to one. Must see every happening, in order.
     pub fn hear(&mut self, happening: &Happening) -> bool {
         match &happening.what {
             HappeningKind::Delivered(trip) if trip.gist == Gist::Heartbeat => {
@@ -30,13 +30,11 @@ impl Beats {
     }
 }
 
-/// Messages of a server, counted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Counts {
     /// Heartbeats, and answers to those.
     pub routine: u32,
     pub others: u32,
-    /// How many of its messages are lost.
     pub lost: u32,
 }
 
@@ -67,10 +65,9 @@ impl Default for Traffic {
 }
 
 impl Traffic {
-    /// How many cells there are at most: more than a drawing has pixels.
+    /// More than a drawing has pixels.
     pub const MOST: usize = 4_096;
 
-    /// Hears of something that happened.
     pub fn hear(&mut self, happening: &Happening) {
         let routine = self.beats.hear(happening);
         let (from, counts) = match &happening.what {
@@ -101,13 +98,12 @@ impl Traffic {
         &mut cells[cell]
     }
 
-    /// The length of a cell.
     #[must_use]
     pub fn length(&self) -> Micros {
         Micros(self.length)
     }
 
-    /// The messages of a server in the cells of which something lies between two moments, and when each begins.
+    /// The start and counts of each of a server's cells that overlaps `from..=to`.
     pub fn of(&self, server: ServerId, from: Micros, to: Micros) -> impl Iterator<Item = (Micros, Counts)> {
         let cells = self.servers.get(server.position()).map_or(&[][..], |cells| cells);
         let first = usize::try_from(from.0 / self.length).unwrap_or(usize::MAX);
@@ -117,7 +113,7 @@ impl Traffic {
         within.take_while(move |(at, _)| *at <= to)
     }
 
-    /// What was until a moment, for a branch that leaves there; of the cell in which that is, nothing.
+    /// The whole cells before a moment, for a branch that leaves there.
     #[must_use]
     pub fn up_to(&self, at: Micros) -> Traffic {
         let whole = usize::try_from(at.0 / self.length).unwrap_or(usize::MAX);

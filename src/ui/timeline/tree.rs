@@ -1,4 +1,4 @@
-//! Branches as a tree, and as lines below the strip.
+//! Lays out branches: as a tree for the dialog, and as lanes below the strip.
 
 use crate::sim::{BranchId, Micros};
 
@@ -9,7 +9,6 @@ pub struct Twig {
     pub parent: Option<BranchId>,
 }
 
-/// A line of the tree.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TreeLine {
     pub id: BranchId,
@@ -22,7 +21,7 @@ pub struct TreeLine {
 pub fn tree(twigs: &[Twig]) -> Vec<TreeLine> {
     let known = |id: BranchId| twigs.iter().any(|twig| twig.id == id);
     let mut lines = Vec::with_capacity(twigs.len());
-    // Those that are still to be told, the next one last.
+    // A stack: the next line is last.
     let roots = twigs.iter().rev().filter(|twig| !twig.parent.is_some_and(known));
     let mut waiting: Vec<TreeLine> = roots.map(|root| TreeLine { id: root.id, depth: 0 }).collect();
     while let Some(line) = waiting.pop() {
@@ -33,13 +32,12 @@ pub fn tree(twigs: &[Twig]) -> Vec<TreeLine> {
     lines
 }
 
-/// What a branch has for itself, as a line below the strip.
+/// The part of another branch that is its own, as a line below the strip.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Lane {
     pub id: BranchId,
     /// Where it leaves the active one.
     pub from: Micros,
-    /// How far it has come.
     pub to: Micros,
     /// Which line, from 0 on, counted from the strip.
     pub row: usize,
@@ -75,15 +73,15 @@ mod tests {
     #[test]
     fn each_branch_stands_below_the_one_that_it_has_left() {
         let twigs = [twig(1, None), twig(2, Some(1)), twig(3, Some(1)), twig(4, Some(2)), twig(5, Some(2))];
-        let told: Vec<_> = tree(&twigs).iter().map(|line| (line.id.0, line.depth)).collect();
-        assert_eq!(told, [(1, 0), (2, 1), (4, 2), (5, 2), (3, 1)]);
+        let lines: Vec<_> = tree(&twigs).iter().map(|line| (line.id.0, line.depth)).collect();
+        assert_eq!(lines, [(1, 0), (2, 1), (4, 2), (5, 2), (3, 1)]);
     }
 
     #[test]
     fn a_branch_stays_in_the_tree_when_the_one_before_is_gone() {
         let twigs = [twig(1, None), twig(4, Some(2)), twig(5, Some(4))];
-        let told: Vec<_> = tree(&twigs).iter().map(|line| (line.id.0, line.depth)).collect();
-        assert_eq!(told, [(1, 0), (4, 0), (5, 1)]);
+        let lines: Vec<_> = tree(&twigs).iter().map(|line| (line.id.0, line.depth)).collect();
+        assert_eq!(lines, [(1, 0), (4, 0), (5, 1)]);
     }
 
     #[test]

@@ -1,19 +1,24 @@
-//! The scale of the timeline: which moment stands where.
+//! The timeline's viewport and axis: converts between virtual time and pixels, zooms, and follows the playhead.
 
 use crate::sim::Micros;
 
 /// The part of a run that the strip shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Window {
-    /// The moment at its left edge.
     pub from: Micros,
-    /// The moment at its right edge, after `from`.
+    /// After `from`.
     pub to: Micros,
 }
 
 /// Lengths at which the whole run's window stops on its way, in tenths of a power of ten: it grows rarely, and never by
 /// more than a half.
 const ROUND: [u64; 8] = [10, 15, 20, 30, 40, 50, 60, 80];
+
+impl Default for Window {
+    fn default() -> Window {
+        Window::whole(Micros::ZERO)
+    }
+}
 
 impl Window {
     /// The shortest length: where events stand apart.
@@ -27,15 +32,7 @@ impl Window {
     #[must_use]
     pub fn whole(end: Micros) -> Window {
         let wanted = end.0.saturating_add(end.0 / 50).max(Window::FIRST);
-        let mut power = Window::FIRST / 10;
-        let to = loop {
-            if let Some(round) =
-                ROUND.iter().map(|round| round.saturating_mul(power)).find(|to| *to >= wanted)
-            {
-                break round;
-            }
-            power = power.saturating_mul(10);
-        };
+        let to = round_up(wanted, &ROUND, Window::FIRST / 10);
         Window { from: Micros::ZERO, to: Micros(to) }
     }
 
@@ -44,14 +41,14 @@ impl Window {
         self.to.since(self.from)
     }
 
-    /// Where a moment stands on a strip of this width, in the same unit; outside of it for one that is not in sight.
+    /// The x of a moment on a strip of this width; outside the strip if the moment is not visible.
     #[must_use]
     pub fn x(&self, at: Micros, width: f64) -> f64 {
         // Exact below 2^53 µs, which is 285 years.
         (at.0 as f64 - self.from.0 as f64) / self.length().0.max(1) as f64 * width
     }
 
-    /// The moment that stands at a place of a strip of this width; the nearest edge's for one outside.
+    /// The moment at `x` on a strip of this width, clamped to the window.
     #[must_use]
     pub fn at(&self, x: f64, width: f64) -> Micros {
         let share = if width > 0.0 { (x / width).clamp(0.0, 1.0) } else { 0.0 };
@@ -59,14 +56,13 @@ impl Window {
         self.from.plus(Micros((share * self.length().0 as f64).round() as u64))
     }
 
-    /// Whether a moment is in sight.
     #[must_use]
     pub fn shows(&self, at: Micros) -> bool {
         (self.from..=self.to).contains(&at)
     }
 
-    /// The window `percent` as long, about a moment that keeps its place; within the whole run's window, and not shorter
-    /// than [`Window::SHORTEST`].
+    /// Zooms to `percent` of the length, keeping `about` in its place; within `whole`, and not shorter than
+    /// [`Window::SHORTEST`].
     #[must_use]
     pub fn scaled(&self, percent: u64, about: Micros, whole: Window) -> Window {
         let about = about.clamp(self.from, self.to);
@@ -77,7 +73,7 @@ impl Window {
         Window::of_length(Micros(length), Micros(about.0.saturating_sub(before)), whole)
     }
 
-    /// The window moved so that a moment is in sight, away from the edge when it has to move.
+    /// Scrolls so that a moment is visible, a quarter from the edge when it has to move.
     #[must_use]
     pub fn following(&self, at: Micros, whole: Window) -> Window {
         if self.shows(at) {
@@ -96,23 +92,26 @@ impl Window {
         Window { from, to: from.plus(length) }
     }
 
-    /// The moments at which lines of the scale stand on a strip of this width: round ones, far enough apart for words.
+    /// The axis ticks on a strip of this width: round times, far enough apart for labels.
     #[must_use]
     pub fn scale(&self, width: f64) -> Vec<Micros> {
         let most = (width / Window::LINES_APART).floor().max(1.0);
         // At least one line, so at most the length.
         let least = (self.length().0 as f64 / most).ceil() as u64;
-        let mut power = 1_u64;
-        let step = loop {
-            if let Some(step) =
-                [1, 2, 5].map(|step: u64| step.saturating_mul(power)).into_iter().find(|step| *step >= least)
-            {
-                break step.max(1);
-            }
-            power = power.saturating_mul(10);
-        };
+        let step = round_up(least, &[1, 2, 5], 1);
         let first = self.from.0.div_ceil(step);
         (first..=self.to.0 / step).map(|number| Micros(number * step)).collect()
+    }
+}
+
+/// The first of `steps` times `power`, ten times `power`, and so on, that is at least `least`.
+fn round_up(least: u64, steps: &[u64], mut power: u64) -> u64 {
+    loop {
+        if let Some(round) = steps.iter().map(|step| step.saturating_mul(power)).find(|round| *round >= least)
+        {
+            return round;
+        }
+        power = power.saturating_mul(10);
     }
 }
 

@@ -1,13 +1,14 @@
-//! Two branches side by side, where they first differ and a little later.
+//! Compares two branches side by side, at their first difference and a little later.
 
 use super::{Timeline, labels};
 use crate::run::travel::Differs;
+use crate::script::print_action;
 use crate::sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
-use crate::text as words;
-use crate::text::{Label, timeline as text};
+use crate::text::{self as words, Label, timeline as text};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
+use crate::ui::kit::elements::part::{tell, tell_if};
 use crate::ui::kit::views::term_colour;
 use crate::ui::timeline::{Column, Row, rows};
 use web_sys::HtmlSelectElement;
@@ -16,97 +17,80 @@ use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
 #[derive(Default)]
 pub struct BranchComparison {
     branches: Option<[BranchId; 2]>,
-    /// While their first difference is looked for.
-    comparison: Option<Comparison>,
+    /// The search for their first difference, while it runs.
+    pub(super) search: Option<Comparison>,
     compared: Option<Compared>,
     pub(super) later: Micros,
-    shown: Option<Differences>,
+    differences: Option<Differences>,
 }
 
-/// What is shown of them.
 struct Differences {
     sentences: Vec<String>,
-    /// What differs first between their servers.
+    /// The sentence about the first difference between their servers.
     first: String,
     at: [Micros; 2],
     rows: Vec<Row>,
 }
 
-/// How much later the two can be looked at, in milliseconds.
+/// The offsets from the first difference that can be chosen, in milliseconds.
 const LATER: [u64; 4] = [0, 20, 100, 500];
 
 /// How many events are compared at once.
 const SLICE: u64 = 1_000;
 
 impl Timeline {
-    /// Begins to compare: what was compared, or what is looked at with the one that it has left.
+    /// Starts comparing the same branches as before, or else the viewed one and its parent.
     pub(super) fn begin_comparison(&mut self, reach: &mut Reach) {
-        let Some(travel) = self.way.open_mut() else { return };
-        let there = |branch: BranchId| travel.history().branch(branch).is_some();
-        let kept = self.beside.branches.filter(|branches| branches.iter().all(|branch| there(*branch)));
-        let viewed = travel.viewed();
-        let parent = travel
-            .history()
-            .branch(viewed)
-            .and_then(|branch| Some(branch.parent()?.0))
-            .filter(|id| there(*id));
-        let other =
-            || travel.history().branches().map(|branch| branch.id()).filter(|id| *id != viewed).last();
-        let chosen = || Some([parent.or_else(other)?, viewed]);
-        let branches = kept.or_else(chosen);
-        self.beside = BranchComparison { branches, ..BranchComparison::default() };
+        let Some(travel) = self.access.open_mut() else { return };
+        let (history, viewed) = (travel.history(), travel.viewed());
+        let exists = |branch: &BranchId| history.branch(*branch).is_some();
+        let parent = history.branch(viewed).and_then(|branch| Some(branch.parent()?.0)).filter(exists);
+        let other = || history.branches().map(|branch| branch.id()).filter(|id| *id != viewed).last();
+        let kept = self.comparison.branches.filter(|branches| branches.iter().all(exists));
+        let branches = kept.or_else(|| Some([parent.or_else(other)?, viewed]));
+        self.comparison = BranchComparison { branches, ..BranchComparison::default() };
         if let Some([one, other]) = branches {
-            self.beside.comparison = travel.compare(reach.session, one, other);
+            self.comparison.search = travel.compare(reach.session, one, other);
         }
     }
 
-    /// Puts a branch on one side.
-    pub(super) fn put_beside(&mut self, reach: &mut Reach, side: usize, branch: BranchId) {
-        if let Some(place) = self.beside.branches.as_mut().and_then(|branches| branches.get_mut(side)) {
+    pub(super) fn set_compared_branch(&mut self, reach: &mut Reach, side: usize, branch: BranchId) {
+        if let Some(place) = self.comparison.branches.as_mut().and_then(|branches| branches.get_mut(side)) {
             *place = branch;
         }
         self.begin_comparison(reach);
     }
 
-    /// Whether there is something to go on comparing.
-    pub(super) fn compares(&self) -> bool {
-        self.beside.comparison.is_some()
-    }
-
-    pub(super) fn go_on_comparing(&mut self) {
-        let Some(comparison) = &mut self.beside.comparison else { return };
+    pub(super) fn advance_comparison(&mut self) {
+        let Some(comparison) = &mut self.comparison.search else { return };
         match comparison.advance(SLICE) {
             Ok(None) => {}
             Ok(Some(compared)) => {
-                self.beside.comparison = None;
-                self.beside.compared = Some(compared);
-                self.look_later(Micros::ZERO);
+                self.comparison.search = None;
+                self.comparison.compared = Some(compared);
+                self.compare_after(Micros::ZERO);
             }
             // Branches of a history can be replayed.
-            Err(_) => self.beside.comparison = None,
+            Err(_) => self.comparison.search = None,
         }
     }
 
-    /// Looks at both so long after their first difference.
-    pub(super) fn look_later(&mut self, later: Micros) {
+    /// Compares both branches this long after their first difference.
+    pub(super) fn compare_after(&mut self, later: Micros) {
         let (Some(travel), Some(branches), Some(compared)) =
-            (self.way.open(), self.beside.branches, &self.beside.compared)
+            (self.access.open(), self.comparison.branches, &self.comparison.compared)
         else {
             return;
         };
         let from = compared.worlds.each_ref().map(World::now);
         let until = ReplayEnd::Time(from[0].min(from[1]).plus(later));
-        let later_on = |side: usize| {
-            let first = compared.worlds.get(side)?;
-            if later == Micros::ZERO {
-                Some(first.clone())
-            } else {
-                travel.world_at(*branches.get(side)?, until)
-            }
+        let world = |side: usize| match later {
+            Micros::ZERO => compared.worlds.get(side).cloned(),
+            _ => travel.world_at(*branches.get(side)?, until),
         };
-        let (Some(one), Some(other)) = (later_on(0), later_on(1)) else { return };
+        let (Some(one), Some(other)) = (world(0), world(1)) else { return };
         let rows = rows(&one, &other);
-        let names = branches.map(|branch| labels::name(travel, branch));
+        let names = branches.map(|branch| labels::branch_name(travel, branch));
         let sentences = match compared.done {
             None => vec![text::NO_DIFFERENCE.to_string()],
             Some(place) => {
@@ -115,7 +99,7 @@ impl Timeline {
                     let other = travel.history().branch(*branches.get(1 - side)?)?.record();
                     let number = record.actions().first_difference(other.actions())?;
                     let Placed { at, action, .. } = record.actions().get(number)?;
-                    Some((labels::action(action), Some(*at).filter(|at| *at > place.at)))
+                    Some((print_action(action), Some(*at).filter(|at| *at > place.at)))
                 };
                 vec![
                     text::same_until(place.at),
@@ -125,40 +109,37 @@ impl Timeline {
             }
         };
         let first = labels::first_difference(&rows).unwrap_or_else(|| text::SERVERS_ALIKE.to_string());
-        self.beside.later = later;
-        self.beside.shown = Some(Differences { sentences, first, at: [one.now(), other.now()], rows });
+        self.comparison.later = later;
+        self.comparison.differences =
+            Some(Differences { sentences, first, at: [one.now(), other.now()], rows });
     }
 }
 
-/// The part of the dialog with both sides.
-pub fn view(beside: &BranchComparison, branches: Vec<(BranchId, AttrValue)>, on: &Callback<Msg>) -> Html {
-    let Some(sides) = beside.branches else { return Html::default() };
+pub fn view(comparison: &BranchComparison, branches: Vec<(BranchId, AttrValue)>, on: &Callback<Msg>) -> Html {
+    let Some(sides) = comparison.branches else { return Html::default() };
     html! {
         <section class="tl-beside" aria-label={text::COMPARE}>
             <h3>{ text::COMPARE }</h3>
             <div class="tl-sides">
-                { choice(0, sides[0], text::ONE_SIDE, &branches, on) }
-                { choice(1, sides[1], text::OTHER_SIDE, &branches, on) }
+                { branch_select(0, sides[0], text::ONE_SIDE, &branches, on) }
+                { branch_select(1, sides[1], text::OTHER_SIDE, &branches, on) }
             </div>
-            { beside.shown.as_ref().map_or_else(|| html! { <p class="hint" role="status">{ text::COMPARING }</p> }, |shown| contrast(shown, beside.later, on)) }
+            { comparison.differences.as_ref().map_or_else(|| html! { <p class="hint" role="status">{ text::COMPARING }</p> }, |differences| differences_view(differences, comparison.later, on)) }
         </section>
     }
 }
 
-fn choice(
+fn branch_select(
     side: usize,
     chosen: BranchId,
     name: Label,
     branches: &[(BranchId, AttrValue)],
     on: &Callback<Msg>,
 ) -> Html {
-    let on = on.clone();
-    let changed = move |event: Event| {
-        let list = event.target_dyn_into::<HtmlSelectElement>();
-        if let Some(number) = list.and_then(|list| list.value().parse().ok()) {
-            on.emit(TimelineMsg::Side(side, BranchId(number)).into());
-        }
-    };
+    let changed = tell_if(on, move |event: Event| {
+        let number = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
+        Some(TimelineMsg::CompareBranch(side, BranchId(number)))
+    });
     html! {
         <select aria-label={name} onchange={changed}>
             { for branches.iter().map(|(id, name)| html! {
@@ -168,26 +149,25 @@ fn choice(
     }
 }
 
-fn contrast(shown: &Differences, later: Micros, on: &Callback<Msg>) -> Html {
+fn differences_view(differences: &Differences, later: Micros, on: &Callback<Msg>) -> Html {
     let step = |millis: u64| {
         let time = Micros::from_millis(millis);
-        let on = on.clone();
         html! {
             <button type="button" class="quiet" aria-pressed={if time == later { "true" } else { "false" }}
-                onclick={move |_| on.emit(TimelineMsg::Later(time).into())}>{ text::later_by(time) }</button>
+                onclick={tell(on, TimelineMsg::CompareAfter(time).into())}>{ text::later_by(time) }</button>
         }
     };
     html! {
         <>
-            <p>{ shown.sentences.join(" ") }</p>
-            <p class="tl-first" role="status">{ &shown.first }</p>
+            <p>{ differences.sentences.join(" ") }</p>
+            <p class="tl-first" role="status">{ &differences.first }</p>
             <div class="tl-later" role="group" aria-label={text::LATER}>{ for LATER.into_iter().map(step) }</div>
             <table class="tl-compare">
                 <thead><tr>
                     <th scope="col">{ text::SERVER }</th>
-                    { for shown.at.iter().map(|at| html! { <th scope="col">{ words::seconds(at.0) }</th> }) }
+                    { for differences.at.iter().map(|at| html! { <th scope="col">{ words::seconds(at.0) }</th> }) }
                 </tr></thead>
-                <tbody>{ for shown.rows.iter().map(row) }</tbody>
+                <tbody>{ for differences.rows.iter().map(row) }</tbody>
             </table>
         </>
     }
@@ -205,7 +185,7 @@ fn row(row: &Row) -> Html {
 
 fn column(column: &Column, differs: &[Differs]) -> Html {
     let view = &column.view;
-    let marked = |which: fn(&Differs) -> bool, inside: Html| {
+    let highlight = |which: fn(&Differs) -> bool, inside: Html| {
         if differs.iter().any(which) {
             html! { <mark>{ inside }</mark> }
         } else {
@@ -225,10 +205,10 @@ fn column(column: &Column, differs: &[Differs]) -> Html {
     };
     html! {
         <div class="tl-column">
-            { marked(|differs| matches!(differs, Differs::Runs(..) | Differs::Role(..)), role) }
-            { marked(|differs| matches!(differs, Differs::Term(..)), html! { <span>{ text::term(view.term) }</span> }) }
-            { marked(|differs| matches!(differs, Differs::CommitIndex(..)), html! { <span>{ text::commit(view.commit_index) }</span> }) }
-            { marked(|differs| matches!(differs, Differs::Log { .. }), log) }
+            { highlight(|differs| matches!(differs, Differs::Runs(..) | Differs::Role(..)), role) }
+            { highlight(|differs| matches!(differs, Differs::Term(..)), html! { <span>{ text::term(view.term) }</span> }) }
+            { highlight(|differs| matches!(differs, Differs::CommitIndex(..)), html! { <span>{ text::commit(view.commit_index) }</span> }) }
+            { highlight(|differs| matches!(differs, Differs::Log { .. }), log) }
         </div>
     }
 }

@@ -1,51 +1,69 @@
-//! The buttons beside the timeline: step back, undo, redo, branches.
+//! The buttons beside the timeline (step back, undo, redo, now, branches), and its notification banner.
 
 use super::{Timeline, labels};
 use crate::run::travel::Stride;
-use crate::sim::Place as RunPlace;
-use crate::text::{Label, timeline as text};
+use crate::script::print_action;
+use crate::sim::Place;
+use crate::text::{DISMISS, Label, timeline as text};
 use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::buttons::picture_button;
 use crate::ui::kit::elements::context::Reach;
-use crate::ui::kit::elements::icons::icon;
+use crate::ui::kit::elements::icons::{self, icon};
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::part::{Part, tell};
 use yew::{AttrValue, Callback, Html, classes, html};
 
 #[derive(Clone, PartialEq, Default)]
 pub struct Controls {
-    /// Whether the past can be gone to.
+    /// Whether time travel is ready.
     open: bool,
-    /// What is undone, if there is anything.
+    /// The tooltip of Undo, if there is anything to undo.
     undo: Option<AttrValue>,
     redo: bool,
-    /// How far the past is that is looked at.
+    /// How far back the playhead is, in words; `None` at the head.
     past: Option<AttrValue>,
-    /// The branch that is looked at, and how many there are.
+    /// The name of the viewed branch.
     branch: AttrValue,
     branches: usize,
 }
 
-/// A triangle to the left, and a bar.
 const BACK: &str = "M15.5 3.5v13L7 10zM6.5 3.5H4v13h2.5z";
-/// An arrow that turns to the left.
 const UNDO: &str = "M8 3.2 2.8 8.4 8 13.6V10h3.2a3.3 3.3 0 0 1 0 6.6H7v1.8h4.2a5.1 5.1 0 0 0 0-10.2H8z";
-/// An arrow that turns to the right.
 const REDO: &str = "M12 3.2l5.2 5.2L12 13.6V10H8.8a3.3 3.3 0 0 0 0 6.6H13v1.8H8.8a5.1 5.1 0 0 1 0-10.2H12z";
-/// A line that another one leaves.
 const FORK: &str = "M5 2.5a2 2 0 0 1 .9 3.8v7.4a2 2 0 1 1-1.8 0V6.3A2 2 0 0 1 5 2.5zm10 0a2 2 0 0 1 .9 3.8c0 4.4-3 5.4-6.6 6l-.4-1.8c3.3-.5 5.2-1 5.2-4.2A2 2 0 0 1 15 2.5z";
 
+/// The notification at the top of the page, with one button. There is one at a time.
+pub struct Notice {
+    sentence: AttrValue,
+    button: Label,
+    msg: Msg,
+}
+
 impl Timeline {
-    /// Looks at what the buttons show.
-    pub(super) fn look_at_controls(&self, reach: &Reach) -> Controls {
-        let Some(travel) = self.way.open() else { return Controls::default() };
+    pub(super) fn notify(&mut self, sentence: String, button: Label, msg: TimelineMsg) {
+        self.notice = Some(Notice { sentence: sentence.into(), button, msg: msg.into() });
+    }
+
+    pub fn banner(&self, on: &Callback<Msg>) -> Html {
+        let Some(notice) = &self.notice else { return Html::default() };
+        html! {
+            <p class="notice tl-notice" role="alert">
+                <span>{ notice.sentence.clone() }</span>
+                <button type="button" onclick={tell(on, notice.msg.clone())}>{ notice.button }</button>
+                { picture_button("quiet bare", DISMISS, icons::CLOSE, None, on, TimelineMsg::Dismiss.into()) }
+            </p>
+        }
+    }
+
+    pub(super) fn controls_state(&self, reach: &Reach) -> Controls {
+        let Some(travel) = self.access.open() else { return Controls::default() };
         let last = reach.session.world().record().actions().last();
-        let undo = last.map(|last| text::undo_what(&labels::action(&last.action), last.at).into());
-        let head = self.way.head(reach.session);
-        let (now, end) = (reach.session.now(), head.now());
-        let ago = end.since(now);
+        let undo = last.map(|last| text::undo_what(&print_action(&last.action), last.at).into());
+        let head = self.access.head(reach.session);
+        let ago = head.now().since(reach.session.now());
         let elsewhere = travel.viewed() != travel.active();
         let past = reach.session.is_past().then(|| {
-            let behind = RunPlace::of(reach.session.world()) < RunPlace::of(head);
+            let behind = Place::of(reach.session.world()) < Place::of(head);
             if elsewhere || !behind { text::before_its_end(ago) } else { text::before_now(ago) }.into()
         });
         Controls {
@@ -53,13 +71,13 @@ impl Timeline {
             undo,
             redo: travel.can_redo(),
             past,
-            branch: labels::name(travel, travel.viewed()).into(),
+            branch: labels::branch_name(travel, travel.viewed()).into(),
             branches: travel.history().branches().len(),
         }
     }
 }
 
-/// Those at its left: back, undo, redo.
+/// Left of the strip: back, undo, redo.
 #[derive(PartialEq)]
 pub struct BackButtons {
     pub controls: Controls,
@@ -81,7 +99,7 @@ impl Part for BackButtons {
     }
 }
 
-/// Those at its right: where the playhead stands, and the branches.
+/// Right of the strip: where the playhead is, and the branches.
 #[derive(PartialEq)]
 pub struct PlaceControls {
     pub controls: Controls,

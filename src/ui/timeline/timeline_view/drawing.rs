@@ -1,7 +1,7 @@
-//! What is drawn on the strip, made anew when there is more to show.
+//! The strip's view model, and the background work that collects what it shows.
 
-use super::{Timeline, input, labels};
-use crate::sim::{Micros, Place};
+use super::{Timeline, labels, soon};
+use crate::sim::Place;
 use crate::text::timeline as text;
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
@@ -9,116 +9,97 @@ use crate::ui::timeline::{About, Band, Glyph, Kind, Lane, Mark, Track, Window, b
 use std::rc::Rc;
 use yew::AttrValue;
 
-#[derive(Clone, PartialEq)]
+#[derive(Clone, PartialEq, Default)]
 pub struct Drawing {
-    /// The part of the run.
     pub window: Window,
     /// The strip's width in CSS pixels.
     pub width: i32,
     pub bands: Rc<[Band]>,
-    /// The signs, with what they stand for.
     pub glyphs: Rc<[Glyph]>,
-    /// What each of them stands for, in words.
-    pub titles: Rc<[AttrValue]>,
+    /// One for each glyph.
+    pub tooltips: Rc<[AttrValue]>,
     /// Where something was committed, in pixels.
     pub commits: Rc<[i32]>,
     pub lanes: Rc<[Lane]>,
-    /// Where they leave, as marks.
+    /// Where other branches leave the viewed one.
     pub branches: Rc<[Mark]>,
-    /// The lines of the scale, with their words.
+    /// The axis ticks: x and label.
     pub scale: Rc<[(i32, AttrValue)]>,
 }
 
-impl Default for Drawing {
-    fn default() -> Drawing {
-        Drawing {
-            window: Window::whole(Micros::ZERO),
-            width: 0,
-            bands: Rc::default(),
-            glyphs: Rc::default(),
-            titles: Rc::default(),
-            commits: Rc::default(),
-            lanes: Rc::default(),
-            branches: Rc::default(),
-            scale: Rc::default(),
-        }
-    }
-}
-
-/// How many lines there are for other branches.
+/// The number of lanes for other branches.
 const ROWS: usize = 3;
 
 /// The least distance of two commits, in CSS pixels.
 const COMMITS_APART: i32 = 3;
 
-/// How many pieces of work are done at once on what was not seen: what takes a browser some milliseconds.
+/// Journal steps replayed in one slice: a few milliseconds' worth.
 const SLICE: u64 = 1_500;
 
 impl Timeline {
-    /// Hears what has happened.
-    pub(super) fn collect(&mut self, reach: &Reach) {
+    pub(super) fn update_tracks(&mut self, reach: &Reach) {
         self.keep_journal(reach.session);
-        let Timeline { way, tracks, journal, stale, .. } = self;
-        let Some(travel) = way.open() else { return };
-        let (viewed, head) = (travel.viewed(), way.head(reach.session));
-        *stale |= tracks.look(viewed, journal, head);
+        let Some(travel) = self.access.open() else { return };
+        self.stale |= self.tracks.look(travel.viewed(), &self.journal, self.access.head(reach.session));
         if !reach.session.is_past() {
-            *stale |= self.zoom.is_none() && !self.drawing.window.shows(reach.session.now());
+            self.stale |= self.zoom.is_none() && !self.drawing.window.shows(reach.session.now());
         }
     }
 
-    /// Goes on with what is not known yet.
+    /// Runs one slice of background work: opening the past, or replaying the journal for the track.
     pub(super) fn work(&mut self, reach: &mut Reach) {
-        let opened = self.way.open().is_some();
-        self.way.work(reach.session);
-        if !opened && self.way.open().is_some() {
-            self.take_in(reach);
+        let opened = self.access.open().is_some();
+        self.access.work(reach.session);
+        if !opened && self.access.open().is_some() {
+            self.import_shared_branches(reach);
             self.branches_changed(reach, None);
         }
-        self.collect(reach);
-        if let Some(number) = self.tracks.missing(self.way.viewed()) {
+        self.update_tracks(reach);
+        if let Some(number) = self.tracks.missing(self.access.viewed()) {
             self.with_journal(reach.session, |journal, source| journal.read(source, number, SLICE));
-            self.collect(reach);
+            self.update_tracks(reach);
         }
     }
 
-    /// Asks for time to go on, if there is anything to go on with.
+    /// Schedules a slice of background work, if there is any.
     pub fn ask_for_time(&mut self, reach: &Reach) {
-        // While time passes, each frame goes on a little.
+        // While the run plays, each frame runs a slice.
         let wanted = std::mem::take(&mut self.reading) || self.is_at_work();
-        if wanted && !reach.playback.playing && !self.working {
-            self.working = true;
-            input::soon(reach.on, TimelineMsg::Work);
+        if wanted && !reach.playback.playing && !self.work_scheduled {
+            self.work_scheduled = true;
+            soon(reach.on, TimelineMsg::Work);
         }
     }
 
-    /// Whether there is something that is not known yet.
+    /// Whether background work remains.
     pub fn is_at_work(&self) -> bool {
-        self.way.open().is_none() || self.tracks.missing(self.way.viewed()).is_some() || self.compares()
+        self.access.open().is_none()
+            || self.tracks.missing(self.access.viewed()).is_some()
+            || self.comparison.search.is_some()
     }
 
-    /// Makes the drawing anew.
     pub(super) fn draw(&mut self, reach: &Reach) {
         self.stale = false;
-        let head = self.way.head(reach.session);
+        let head = self.access.head(reach.session);
         if let Some(window) = self.zoom.filter(|_| reach.playback.playing) {
             self.zoom = Some(window.following(reach.session.now(), self.whole(reach)));
         }
         let (window, width) = (self.window(reach), self.width);
         let branches = self.branch_marks();
         let none = Track::default();
-        let track = self.tracks.of(self.way.viewed()).unwrap_or(&none);
+        let track = self.track().unwrap_or(&none);
         let by_weight = Kind::ALL.into_iter().filter(|kind| *kind != Kind::Commit);
         let marks =
             by_weight.map(|kind| if kind == Kind::Branch { &branches[..] } else { track.marks(kind) });
         let glyphs = glyphs(marks, window, width);
-        let titles = glyphs.iter().map(|glyph| labels::mark(&glyph.mark, glyph.count, head.record()).into());
+        let tooltips =
+            glyphs.iter().map(|glyph| labels::mark(&glyph.mark, glyph.count, head.record()).into());
         let line = |at| (window.x(at, width).round() as i32, AttrValue::from(text::scale(at)));
         self.drawing = Drawing {
             window,
             width: width as i32,
             bands: bands(track.spans(), window.to, window, width).into(),
-            titles: titles.collect(),
+            tooltips: tooltips.collect(),
             commits: ticks(track.marks(Kind::Commit), window, width, COMMITS_APART).into(),
             lanes: lanes(self.others.iter().map(|(id, leaves, end)| (*id, leaves.at, *end)), ROWS).into(),
             branches: branches.into(),

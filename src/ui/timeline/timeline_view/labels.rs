@@ -1,51 +1,26 @@
-//! The labels and notifications of the timeline, in sentences.
+//! The timeline's labels: names of branches, tooltips of marks, differences between branches.
 
 use crate::raft::{Index, ServerId, Term};
-use crate::run::travel::{BranchSwitch, Differs, Title, Travel};
-use crate::sim::{Action, BranchId, Micros, Record};
+use crate::run::travel::{Differs, Title, Travel};
+use crate::sim::{BranchId, Record};
 use crate::text::{Label, timeline as text};
 use crate::ui::timeline::{About, Kind, Mark, Row};
 use crate::{script, text as words};
 
-pub fn name(travel: &Travel, branch: BranchId) -> String {
+pub fn branch_name(travel: &Travel, branch: BranchId) -> String {
     let name = travel.history().branch(branch).map_or("", |branch| branch.name());
     text::branch_name(name, branch.0)
 }
 
-/// An action, as the script has it.
-pub fn action(action: &Action) -> String {
-    script::print_action(action)
-}
-
-/// A branch has begun.
-pub fn begun(travel: &Travel, turn: &BranchSwitch, left: BranchId, at: Micros) -> String {
-    text::branch_begins(&name(travel, turn.branch), at, &name(travel, left))
-}
-
-/// The run goes on in a branch that was there.
-pub fn opened(travel: &Travel, turn: &BranchSwitch, at: Micros) -> String {
-    text::branch_opened(&name(travel, turn.branch), at)
-}
-
-/// Something was taken back.
-pub fn undone(travel: &Travel, what: &str, left: Option<BranchId>) -> String {
-    let left = left.filter(|left| travel.history().branch(*left).is_some());
-    text::undone(what, left.map(|left| name(travel, left)).as_deref())
-}
-
-/// It was done again.
-pub fn redone(travel: &Travel, turn: &BranchSwitch) -> String {
-    text::redone(&name(travel, turn.branch))
-}
-
-/// What a mark stands for, and when; `count` is for how many.
+/// The tooltip of a mark that stands for `count` events.
 pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
     let what = match (mark.about, mark.kind) {
         (About::Leader(leader, term), _) => text::elected(leader, term),
         (About::Index(index), _) => text::committed_up_to(index),
-        (About::Action(number), _) => {
-            record.actions().get(number).map_or_else(String::new, |placed| action(&placed.action))
-        }
+        (About::Action(number), _) => record
+            .actions()
+            .get(number)
+            .map_or_else(String::new, |placed| script::print_action(&placed.action)),
         (About::Server(server), Kind::Restart) => text::restarted(server),
         (About::Server(server), Kind::Violation) => text::broken(server),
         (About::Server(server), _) => text::stopped(server),

@@ -1,39 +1,34 @@
-//! What moves on the strip in each frame: the playhead, and what is ahead of it.
+//! Per-frame DOM updates outside yew: the playhead, the veil ahead of it, the slider's ARIA values, the dialog's focus.
 
+use super::PastAccess;
 use super::drawing::Drawing;
-use super::input::wheeled;
-use super::past_access::PastAccess;
 use crate::text::timeline as text;
 use crate::ui::kit::elements::context::Reach;
 use crate::ui::kit::elements::measure::Measured;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
-use crate::ui::kit::elements::wheel;
+use crate::ui::kit::elements::wheel::{self, WheelTurn};
 use crate::ui::kit::views;
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::NodeRef;
 
-/// The value of `data-tl` of the playhead.
+/// The values of `data-tl`: the playhead, the veil ahead of it, and the cover of the band beyond the branch's end.
 pub const PLAYHEAD: &str = "playhead";
-/// That of the veil over what is ahead of it.
 pub const AHEAD: &str = "ahead";
-/// That of the band's part that has not been lived.
 pub const UNLIVED: &str = "unlived";
 
 #[derive(Default)]
 pub struct Painter {
     pub strip: NodeRef,
-    /// The dialog's, while it is open.
     pub dialog: NodeRef,
-    found: Option<StripElements>,
-    /// What is drawn, in pixels: the playhead, and where life ends; and whether it is the past.
+    elements: Option<StripElements>,
+    /// As last drawn: the x of the playhead and of the branch's end, and whether it is the past.
     drawn: Option<(i64, i64, bool)>,
-    /// The moment that was told to the slider, and the end.
-    told: Option<(u64, u64)>,
+    /// `aria-valuenow` and `aria-valuemax` as last set, in milliseconds.
+    pub aria_values: Option<(u64, u64)>,
 }
 
-/// The elements, found when the strip has been drawn.
 struct StripElements {
     strip: Element,
     page: Option<Element>,
@@ -43,54 +38,47 @@ struct StripElements {
 }
 
 impl Painter {
-    /// Moves everything to where it is now.
-    pub fn paint(&mut self, reach: &Reach, way: &PastAccess, drawing: &Drawing) {
+    pub fn paint(&mut self, reach: &Reach, access: &PastAccess, drawing: &Drawing) {
         self.show_dialog();
         self.find(reach);
-        let Some(found) = &self.found else { return };
-        let (now, end, past) = (reach.session.now(), way.head(reach.session).now(), reach.session.is_past());
-        // Whole ones: a step of less is not seen, and has the strip painted again.
+        let Some(elements) = &self.elements else { return };
+        let (now, end, past) =
+            (reach.session.now(), access.head(reach.session).now(), reach.session.is_past());
+        // Whole pixels: a smaller step is invisible, but would repaint the strip.
         let pixels = |at| drawing.window.x(at, f64::from(drawing.width)).clamp(-20.0, 1e6).round() as i64;
         let drawn = (pixels(now), pixels(end), past);
-        if self.drawn != Some(drawn) {
-            self.drawn = Some(drawn);
-            found.draw(drawn);
+        if self.drawn.replace(drawn) != Some(drawn) {
+            elements.draw(drawn);
         }
-        let told = (now.0 / 1_000, end.0 / 1_000);
-        let second = |told: &(u64, u64)| told.0 / 1_000;
-        let due = !reach.playback.playing || self.told.as_ref().map(second) != Some(second(&told));
-        if due && self.told != Some(told) {
-            self.told = Some(told);
+        let millis = (now.0 / 1_000, end.0 / 1_000);
+        let second = |millis: &(u64, u64)| millis.0 / 1_000;
+        let due = !reach.playback.playing || self.aria_values.as_ref().map(second) != Some(second(&millis));
+        if due && self.aria_values.replace(millis) != Some(millis) {
             let term = views::latest_term(reach.session.world());
-            found.tell(told, &text::place(now, end, term, past));
+            elements.set_aria_values(millis, &text::place(now, end, term, past));
         }
-    }
-
-    /// Tells the place again.
-    pub fn retell(&mut self) {
-        self.told = None;
     }
 
     fn find(&mut self, reach: &Reach) {
         let strip = self.strip.cast::<Element>();
-        let same = |found: &StripElements| strip.as_ref() == Some(&found.strip);
-        if self.found.as_ref().is_some_and(same) {
+        let same = |elements: &StripElements| strip.as_ref() == Some(&elements.strip);
+        if self.elements.as_ref().is_some_and(same) {
             return;
         }
-        (self.found, self.drawn, self.told) = (None, None, None);
+        (self.elements, self.drawn, self.aria_values) = (None, None, None);
         let Some(strip) = strip else { return };
         let find = |name: &str| strip.query_selector(&format!("[data-tl={name}]")).ok().flatten();
         let (Some(playhead), Some(ahead), Some(unlived)) = (find(PLAYHEAD), find(AHEAD), find(UNLIVED))
         else {
             return;
         };
-        let tell = reach.on.reform(|(width, _)| TimelineMsg::Width(width).into());
-        let turned = reach.on.clone();
-        self.found = Some(StripElements {
+        let on_resize = reach.on.reform(|(width, _)| TimelineMsg::Resize(width).into());
+        let on = reach.on.clone();
+        self.elements = Some(StripElements {
             page: strip.closest(".page").ok().flatten(),
             moving: [playhead, ahead, unlived],
-            _measured: Measured::new(&strip, tell),
-            _wheel: wheel::listen(&strip, move |turn| turned.emit(wheeled(turn).into())),
+            _measured: Measured::new(&strip, on_resize),
+            _wheel: wheel::listen(&strip, move |turn| on.emit(wheel_msg(turn).into())),
             strip,
         });
     }
@@ -101,7 +89,7 @@ impl Painter {
         if !dialog.open() {
             dialog.show_modal().ok();
         }
-        // A button that was pressed may be gone or of no use any more, and the focus with it: on to what came of it.
+        // The pressed button may be gone or disabled now: move the focus to what replaced it.
         let focused = dialog.owner_document().and_then(|document| document.active_element());
         let lost = |focused: Element| {
             !dialog.contains(Some(&focused)) || focused.matches(":disabled").unwrap_or_default()
@@ -132,9 +120,19 @@ impl StripElements {
         }
     }
 
-    fn tell(&self, (now, end): (u64, u64), words: &str) {
+    fn set_aria_values(&self, (now, end): (u64, u64), words: &str) {
         self.strip.set_attribute("aria-valuemax", &end.to_string()).ok();
         self.strip.set_attribute("aria-valuenow", &now.to_string()).ok();
         self.strip.set_attribute("aria-valuetext", words).ok();
+    }
+}
+
+/// The wheel seeks; with Ctrl it zooms.
+fn wheel_msg(turn: &WheelTurn) -> TimelineMsg {
+    let turned = turn.across + turn.along;
+    if turn.ctrl {
+        TimelineMsg::Zoom { percent: if turned > 0.0 { 125 } else { 80 }, x: Some(turn.x) }
+    } else {
+        TimelineMsg::Wheel(turned)
     }
 }

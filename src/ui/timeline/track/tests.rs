@@ -1,12 +1,11 @@
-use super::super::Tracks;
 use super::*;
-use crate::sim::{Action, BranchId, History, Progress, Setup, Source};
+use crate::sim::{Action, History, Progress, Setup, Source};
 use crate::ui::kit::troubled::troubled;
 
 const BRANCH: BranchId = BranchId(1);
 
 /// Ten seconds of trouble, seen by somebody who looks after every so many changes.
-fn seen(every: u32) -> (World, Track) {
+fn tracked(every: u32) -> (World, Track) {
     let (mut track, mut journal, mut changes) = (Track::default(), Journal::default(), 0_u32);
     let world = troubled(40, |world| {
         changes += 1;
@@ -40,7 +39,7 @@ fn all(track: &Track) -> (Vec<Mark>, String) {
 
 #[test]
 fn it_holds_what_happened() {
-    let (world, track) = seen(1);
+    let (world, track) = tracked(1);
     let count = |kind| track.marks(kind).iter().map(|mark| mark.count).sum::<u32>();
     assert!(count(Kind::Election) >= 5, "{}", count(Kind::Election));
     assert_eq!((count(Kind::Crash), count(Kind::Restart)), (5, 5));
@@ -57,9 +56,9 @@ fn it_holds_what_happened() {
 
 #[test]
 fn who_looks_seldom_or_late_sees_the_same() {
-    let (world, often) = seen(1);
+    let (world, often) = tracked(1);
     for every in [20, 1_000, 3_000] {
-        assert_eq!(all(&seen(every).1), all(&often), "every {every}");
+        assert_eq!(all(&tracked(every).1), all(&often), "every {every}");
     }
     let (mut track, mut journal) = (Track::default(), Journal::default());
     let slices = read(&mut track, &mut journal, Source { history: None, branch: BRANCH, head: &world });
@@ -69,7 +68,7 @@ fn who_looks_seldom_or_late_sees_the_same() {
 
 #[test]
 fn of_a_run_that_cannot_be_made_again_it_has_what_is() {
-    let (world, often) = seen(1);
+    let (world, often) = tracked(1);
     let (mut track, mut journal) = (Track::default(), Journal::default());
     let history = History::new(&world);
     let source = Source { history: Some(&history), branch: history.root(), head: &world };
@@ -85,7 +84,7 @@ fn of_a_run_that_cannot_be_made_again_it_has_what_is() {
 
 #[test]
 fn the_way_to_a_mark_ends_there() {
-    let (world, track) = seen(1);
+    let (world, track) = tracked(1);
     let mut history = History::new(&World::new(world.setup().clone()).expect("a world"));
     history.set_head(&world);
     for kind in [Kind::Election, Kind::Crash, Kind::Restart] {

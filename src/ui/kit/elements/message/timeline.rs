@@ -1,4 +1,4 @@
-//! What is done to the timeline, and on the stage.
+//! The messages of the timeline, and pointer gestures on the stage.
 
 use crate::run::travel::Stride;
 use crate::sim::{BranchId, Micros, ReplayEnd};
@@ -6,94 +6,78 @@ use crate::text::timeline::Kind;
 use crate::ui::kit::geometry::{Point, Ring};
 use std::rc::Rc;
 
-/// What is done to the timeline.
+/// Widths and `x` are CSS pixels from the strip's left edge; `onward` is forwards in time. Seeking stays in the viewed branch.
 #[derive(Debug)]
 pub enum TimelineMsg {
-    /// The strip is so many pixels wide.
-    Width(f64),
-    /// There is time to go on with what is not known yet.
+    Resize(f64),
+    /// Runs the next slice of background work.
     Work,
-    /// The pointer is here on the strip; it has just been pressed, or is drawn on.
+    /// A press on the strip, or else a drag.
     Pointer {
-        /// In pixels from the strip's left edge.
         x: f64,
-        /// Whether it has just been pressed.
         pressed: bool,
     },
-    /// The wheel was turned by so many notches.
+    /// Seeks by this many notches of the wheel.
     Wheel(f64),
-    /// The wheel was turned while something near here is looked at more closely, or less.
+    /// Scales the visible window to `percent` of its length, around `x` or else the playhead.
     Zoom {
-        /// How long the window is afterwards, in percent.
         percent: u64,
-        /// In pixels from the strip's left edge; `None` for the playhead.
         x: Option<f64>,
     },
-    /// All of the run is on the strip.
+    /// Shows the whole run.
     ZoomAll,
+    /// Steps by one event or one action.
     Step {
-        /// Forwards or back.
         onward: bool,
         stride: Stride,
     },
-    /// A tenth of the strip.
+    /// Seeks by a tenth of the strip.
     Page {
-        /// Forwards or back.
         onward: bool,
     },
-    /// To the beginning of the run.
-    Beginning,
-    /// To right after so many events of the branch that is looked at, and all that was done before the next one.
+    /// Seeks to right after this many events, and all actions before the next one.
     Event(u64),
-    /// To this place of the branch that is looked at.
+    /// Seeks to a place.
     Place(ReplayEnd),
-    /// To this moment of the branch that is looked at, or to its end.
+    /// Seeks to a time, at most to the branch's head.
     Moment(Micros),
-    /// To where the run goes on.
+    /// Returns to the head of the active branch.
     Now,
-    /// The next mark, or the one before; without a kind any but commits.
+    /// Seeks to the next or previous mark; without a kind, to any but a commit.
     Jump {
         kind: Option<Kind>,
-        /// Forwards or back.
         onward: bool,
     },
-    /// The last thing done is taken back.
     Undo,
-    /// It is done again.
     Redo,
-    /// What is said at the top of the page has been read.
+    /// Closes the notification.
     Dismiss,
-    /// The dialog opens, or closes.
+    /// Opens or closes the branches dialog.
     Menu(bool),
-    /// A branch goes on.
     Activate(BranchId),
-    /// A branch that has begun is left for the one before it, and forgotten.
+    /// Deletes the branch that has just `begun`, and returns to the one that it `left`.
     Withdraw {
-        /// The one that has begun.
         begun: BranchId,
-        /// The one before.
         left: BranchId,
     },
-    /// A branch is about to get a name; `None` to leave it as it is.
+    /// Shows the name field of a branch; `None` cancels.
     Rename(Option<BranchId>),
-    Name(BranchId, String),
-    /// A branch is about to be deleted; `None` to keep it.
+    SaveName(BranchId, String),
+    /// Asks whether to delete a branch; `None` cancels.
     Delete(Option<BranchId>),
-    DeleteNow(BranchId),
-    /// A branch is put on one of the two sides, 0 or 1.
-    Side(usize, BranchId),
-    /// The two are looked at so long after their first difference.
-    Later(Micros),
+    ConfirmDelete(BranchId),
+    /// Puts a branch on side 0 or 1 of the comparison.
+    CompareBranch(usize, BranchId),
+    /// Compares the two branches this long after their first difference.
+    CompareAfter(Micros),
 }
 
-/// What the pointer does on the stage, wherever on it that is.
+/// A drag on the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Gesture {
-    /// It is pressed on a stage with this ring; it may drag servers, or only draw lines.
+    /// The flag says whether it may drag servers, or only draw lines.
     Begin(Rc<Ring>, Point, bool),
     Go(Point),
-    /// It was let go.
     End,
-    /// It was taken away.
     Cancel,
 }
