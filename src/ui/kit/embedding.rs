@@ -1,16 +1,17 @@
-//! What is copied into a course page: the choices that there are, and the HTML that they make.
+//! The embed code for a course page: the choices in the dialog, and the HTML that they produce.
 
 use crate::embed::{Options, Parameter, Persist, ScriptSource};
 use crate::script::{Script, print_setup};
 use crate::sim::{Micros, Setup, World};
+use crate::text::markup;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum EmbeddedContent {
-    /// A new cluster, made like this one.
+    /// A new cluster with the same setup.
     #[default]
     Cluster,
-    /// This run, from where it has come to.
+    /// This run, from its current time.
     Run,
     /// The script that has made this run, from its beginning, with its notes and questions.
     Script,
@@ -18,27 +19,26 @@ pub enum EmbeddedContent {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Form {
-    /// A plain frame, which every host takes.
+    /// An `<iframe>`, which every host accepts.
     #[default]
     Frame,
-    /// The element of `embed.js`.
+    /// The custom element of `embed.js`.
     Element,
-    /// A link to the page.
     Link,
 }
 
-/// Where the page lies, and what its element is fetched from.
+/// The page's addresses and title.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Site {
     /// The page, without query and fragment.
     pub page: String,
-    /// `embed.js`.
+    /// The URL of `embed.js`.
     pub element: String,
-    /// What a frame or link is called where its picture is not seen.
+    /// The iframe's title, and the text of the fallback link.
     pub title: String,
 }
 
-/// The run that there is to embed.
+/// The run to embed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Source {
     setup: Setup,
@@ -48,26 +48,24 @@ pub struct Source {
 }
 
 impl Source {
-    /// The run of a world, as far as it has come there.
     #[must_use]
     pub fn of(world: &World) -> Source {
         let record = Script::of(world.record()).to_string().into();
         Source { setup: world.setup().clone(), record, at: world.now(), script: None }
     }
 
-    /// The same, made by this script.
+    /// Adds the script that has produced the run.
     #[must_use]
     pub fn made_by(self, script: Option<ScriptSource>) -> Source {
         Source { script, ..self }
     }
 
-    /// Whether a script is known that has made it.
     #[must_use]
     pub fn has_script(&self) -> bool {
         self.script.is_some()
     }
 
-    /// A new cluster like it: its number of servers and its seed if that is all, else its setup as a script.
+    /// Sets the options for a new cluster: size and seed if the rest is default, else the setup as a script.
     fn cluster(&self, options: &mut Options) {
         if self.setup == Setup::new(self.setup.seed, self.setup.servers) {
             (options.servers, options.seed) = (Some(self.setup.servers), Some(self.setup.seed));
@@ -77,27 +75,25 @@ impl Source {
     }
 }
 
-/// What has been chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Embedding {
     pub source: Rc<Source>,
     pub what: EmbeddedContent,
-    /// How it is looked at: speed, whether it plays, panels, hidden parts, theme, language, how it is kept.
+    /// Speed, autoplay, panels, hidden parts, theme, language and persistence.
     pub options: Options,
-    /// Pixels of width; `None` for as much as there is.
+    /// In CSS pixels; `None` for 100 %.
     pub width: Option<u32>,
     pub height: u32,
-    /// As what it is copied.
     pub form: Form,
 }
 
 impl Embedding {
-    /// The least and the most pixels of either side.
+    /// The minimum and maximum of width and height, in CSS pixels.
     pub const SIDE: (u32, u32) = (160, 4_000);
     /// The height that course pages have a slot for.
     pub const HEIGHT: u32 = 580;
 
-    /// What is suggested: a new cluster, or the script of this one, looked at as it is now.
+    /// The defaults: the run's script if it has one, else a new cluster.
     #[must_use]
     pub fn new(source: Source, options: Options) -> Embedding {
         let form = Form::default();
@@ -105,34 +101,28 @@ impl Embedding {
         Embedding { source: Rc::new(source), what, options, width: None, height: Self::HEIGHT, form }
     }
 
-    /// All that the frame is asked for.
+    /// All options of the iframe.
     #[must_use]
     pub fn frame(&self) -> Options {
         let mut options = Options { embed: true, ..self.options.clone() };
+        let record = || ScriptSource::Text(self.source.record.to_string());
         match self.what {
             EmbeddedContent::Cluster => self.source.cluster(&mut options),
-            EmbeddedContent::Run => {
-                options.script = Some(ScriptSource::Text(self.source.record.to_string()));
-                options.at = Some(self.source.at);
-            }
+            EmbeddedContent::Run => (options.script, options.at) = (Some(record()), Some(self.source.at)),
             EmbeddedContent::Script => {
-                let record = || ScriptSource::Text(self.source.record.to_string());
-                options.script = Some(self.source.script.clone().unwrap_or_else(record));
+                options.script = Some(self.source.script.clone().unwrap_or_else(record))
             }
         }
-        if options.persist.is_some_and(|persist| persist == Persist::None) {
-            options.persist = None;
-        }
+        options.persist.take_if(|persist| *persist == Persist::None);
         options
     }
 
-    /// The same for one that leaves nothing behind: to look at before it is copied.
+    /// The options of the preview, which stores nothing.
     #[must_use]
     pub fn preview(&self) -> Options {
         Options { persist: None, id: None, ..self.frame() }
     }
 
-    /// The text to copy.
     #[must_use]
     pub fn code(&self, site: &Site) -> String {
         match self.form {
@@ -142,7 +132,7 @@ impl Embedding {
         }
     }
 
-    /// The whole page, which has no host that keeps and hides things for it.
+    /// A link opens the whole page, so the options that only an iframe has are dropped.
     fn link(&self, site: &Site) -> String {
         let frame = self.frame();
         let whole = Options { embed: false, hide: Default::default(), persist: None, id: None, ..frame };
@@ -188,20 +178,9 @@ impl Embedding {
     }
 }
 
-/// A text as HTML has it, in an attribute or between tags.
+/// Escapes HTML, and line breaks too, so that an attribute stays on one line.
 fn escaped(text: &str) -> String {
-    let mut html = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => html.push_str("&amp;"),
-            '<' => html.push_str("&lt;"),
-            '>' => html.push_str("&gt;"),
-            '"' => html.push_str("&quot;"),
-            '\n' => html.push_str("&#10;"),
-            other => html.push(other),
-        }
-    }
-    html
+    markup::escaped(text).replace('\n', "&#10;")
 }
 
 #[cfg(test)]

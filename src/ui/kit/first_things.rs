@@ -1,4 +1,4 @@
-//! The first things to try, and whether they were done: seen in what happened, however it was done.
+//! The onboarding checklist: three first things to try. They are detected in the run's actions, whichever control was used.
 
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, World};
@@ -6,33 +6,29 @@ use crate::ui::kit::views;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FirstThing {
-    /// A command is sent to the leader.
     SendACommand,
     CrashTheLeader,
-    /// The network is cut in two.
     CutTheNetwork,
 }
 
 impl FirstThing {
-    /// All of them, in the order in which they are offered.
+    /// In the order in which they are offered.
     pub const ALL: [FirstThing; 3] =
         [FirstThing::SendACommand, FirstThing::CrashTheLeader, FirstThing::CutTheNetwork];
 }
 
-/// Which of them were done in a run, as far as has been looked.
+/// The state of the checklist.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Tried {
     done: [bool; FirstThing::ALL.len()],
-    /// Who led when it was looked at last.
+    /// The last known leader.
     leader: Option<ServerId>,
-    /// How many actions had been done then.
+    /// How many of the run's actions have been checked.
     actions: usize,
-    /// The one that was done last.
     last: Option<FirstThing>,
 }
 
 impl Tried {
-    /// Whether one was done.
     #[must_use]
     pub fn has(&self, thing: FirstThing) -> bool {
         self.done[thing as usize]
@@ -44,7 +40,6 @@ impl Tried {
         [self.last, FirstThing::ALL.into_iter().find(|thing| !self.has(*thing))]
     }
 
-    /// Whether all were.
     #[must_use]
     pub fn all(&self) -> bool {
         self.done.iter().all(|done| *done)
@@ -55,13 +50,13 @@ impl Tried {
         self.last = None;
     }
 
-    /// Looks at the world after it may have changed.
+    /// Checks the actions since the last call.
     pub fn look(&mut self, world: &World) {
         let actions = world.record().actions();
-        // In the past nothing is done anew.
+        // After seeking back there are no new actions.
         let fresh = (self.actions.min(actions.len())..actions.len()).filter_map(|place| actions.get(place));
         for placed in fresh {
-            if let Some(thing) = self.is(&placed.action) {
+            if let Some(thing) = self.classify(&placed.action) {
                 self.done[thing as usize] = true;
                 self.last = Some(thing);
             }
@@ -70,7 +65,7 @@ impl Tried {
         self.leader = views::leader(world).map(|(leader, _)| leader).or(self.leader);
     }
 
-    fn is(&self, action: &Action) -> Option<FirstThing> {
+    fn classify(&self, action: &Action) -> Option<FirstThing> {
         match action {
             Action::Crash { server } if Some(*server) == self.leader => Some(FirstThing::CrashTheLeader),
             Action::Propose { .. } => Some(FirstThing::SendACommand),
@@ -80,17 +75,17 @@ impl Tried {
     }
 }
 
-/// A partition that leaves the leader with a minority; nothing where there is no leader, or nobody to leave. Each group
-/// stands together on the ring, so that one line parts them.
+/// A partition that leaves the leader in a minority; `None` without a leader or a second server. Each group is contiguous on
+/// the ring, so that one line separates them.
 #[must_use]
 pub fn two_groups(world: &World) -> Option<Action> {
     let (leader, _) = views::leader(world)?;
     let ring: Vec<ServerId> = world.members().iter().collect();
-    // The leader, and as many beside it as make no majority.
+    // The leader and its neighbours, fewer than a majority.
     let size = ((ring.len() - 1) / 2).max(1);
     let beside = |first: usize| ring.iter().cycle().skip(first).take(size).copied().collect::<ServerSet>();
     let with_leader = (0..ring.len()).map(beside).filter(|few| few.contains(leader));
-    // Who is stopped is no help to those who are to elect another one.
+    // Prefer stopped servers for the minority: they cannot help the majority to elect a leader.
     let few = with_leader.max_by_key(|few| stopped(world).filter(|server| few.contains(*server)).count())?;
     let many = world.members().iter().filter(|server| !few.contains(*server)).collect::<ServerSet>();
     (!many.is_empty()).then(|| Action::Partition { groups: vec![few, many] })

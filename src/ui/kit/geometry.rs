@@ -2,26 +2,27 @@
 
 use std::f64::consts::FRAC_1_SQRT_2;
 
-/// A place on the stage, or a way on it, in CSS pixels.
+/// A position or a size on the stage, in CSS pixels from its top left corner.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Point {
-    /// To the right.
     pub x: f64,
     pub y: f64,
 }
 
-/// Where the words about a server stand: away from the middle, where no message passes.
+impl Point {
+    fn distance(&self, other: &Point) -> f64 {
+        (self.x - other.x).hypot(self.y - other.y)
+    }
+}
+
+/// The side of a server on which its caption is: away from the middle, where no message passes. A caption above or below has
+/// one line, one at the left or right has two.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Caption {
-    /// In a line above it.
     Above,
-    /// In a line below it.
     Below,
-    /// In two lines at its left.
     Left,
-    /// In two lines at its right.
     Right,
-    /// There is no room for them.
     #[default]
     Hidden,
 }
@@ -35,26 +36,24 @@ pub struct Ring {
     pub center: Point,
     /// The radius of a server's disc.
     pub radius: f64,
-    /// The servers' middles, S1 at the top, clockwise.
+    /// The servers' centers, S1 at the top, clockwise.
     pub servers: Vec<Point>,
-    /// Where the words about each server stand.
     pub captions: Vec<Caption>,
 }
 
 /// Room for a timer's arc around a server's disc.
 pub const TIMER_GAP: f64 = 6.0;
 
-/// Room between a timer's arc and the words about a server.
+/// The gap between a timer's arc and the caption.
 const MARGIN: f64 = 6.0;
 
-/// Room between the ring, its words included, and what stands above and below the stage: on a low one there is little. It
-/// is enough for a leader's halo on a high one.
-fn air(height: f64) -> f64 {
+/// The padding above and below the ring and its captions: little on a low stage, enough for a leader's halo on a high one.
+fn padding(height: f64) -> f64 {
     ((height - 160.0) * 0.08).clamp(0.0, 24.0)
 }
 
-/// Room between two servers that have no words about them, if there is any.
-const AIR: f64 = 10.0;
+/// The gap wanted between two servers without captions.
+const MIN_GAP: f64 = 10.0;
 
 /// The size of a caption in one line.
 const LINE: Point = Point { x: 130.0, y: 18.0 };
@@ -77,7 +76,7 @@ impl Ring {
     pub fn new(count: usize, width: f64, height: f64) -> Ring {
         let with = |caption| Ring::with_captions(caption, count, width, height);
         let (beside, in_line) = (with(outward), with(up_or_down));
-        // Beside the servers words are out of every message's way, unless that squeezes the ring.
+        // Captions at the sides are out of every message's way: use them unless they squeeze the ring.
         match (beside.fits(), in_line.fits()) {
             (true, true) if in_line.spread() > 1.3 * beside.spread() => in_line,
             (true, _) => beside,
@@ -86,8 +85,7 @@ impl Ring {
         }
     }
 
-    /// The ring on a stage that has no room for words. On a low one it is wider for its height, and its servers are
-    /// smaller if they have to be.
+    /// The ring on a stage without room for captions. It is stretched, and then its servers shrunk, until they have a gap.
     fn without_captions(count: usize, width: f64, height: f64) -> Ring {
         let usual = radius(count, width, height);
         let sizes = [usual, 28.0, 24.0, 20.0, 16.0].into_iter().filter(|radius| *radius <= usual);
@@ -96,11 +94,13 @@ impl Ring {
         let mut rings =
             sizes.flat_map(|radius| [1.0, 1.5, 2.0, 3.0, 1_000.0].map(|stretch| hidden(radius, stretch)));
         let first = rings.next().unwrap_or_default();
-        rings
-            .fold(first, |ring, next| if ring.gap() >= AIR || ring.gap() >= next.gap() { ring } else { next })
+        rings.fold(
+            first,
+            |ring, next| if ring.gap() >= MIN_GAP || ring.gap() >= next.gap() { ring } else { next },
+        )
     }
 
-    /// How wide the ring is spread: the area that its servers enclose, more or less.
+    /// The area of the bounding box of the servers' centers.
     fn spread(&self) -> f64 {
         let (left, right) = extent(&self.servers, |at| at.x);
         let (top, bottom) = extent(&self.servers, |at| at.y);
@@ -112,7 +112,7 @@ impl Ring {
         Ring::placed(caption, count, width, height, radius(count, width, height), 1.0)
     }
 
-    /// The same, with servers of this size, and a ring that may be so much wider than usual for its height.
+    /// `stretch` multiplies the largest aspect ratio that the ellipse may have.
     fn placed(
         caption: fn(&Point) -> Caption,
         count: usize,
@@ -128,7 +128,7 @@ impl Ring {
         let (above, below) = (room(Caption::Above, LINE.y), room(Caption::Below, LINE.y));
         let beside = room(Caption::Right, LINES.x);
         let in_line = if above + below > 2.0 * edge { LINE.x / 2.0 } else { 0.0 };
-        let (above, below) = (above + air(height), below + air(height));
+        let (above, below) = (above + padding(height), below + padding(height));
         let side = beside.max(radius + HALO).max(if beside > edge { 0.0 } else { in_line });
         let (top, bottom) = extent(&around, |at| at.y);
         let half_height =
@@ -159,18 +159,13 @@ impl Ring {
         (Point { x: left, y: top }, Point { x: left + size.x, y: top + size.y })
     }
 
-    /// The room between the two servers that are nearest to each other: less than nothing if they overlap.
+    /// The smallest gap between two servers; negative if they overlap.
     fn gap(&self) -> f64 {
         let reach = self.radius + TIMER_GAP;
-        let before = |place: usize| self.servers.iter().take(place);
-        let pairs = self
-            .servers
-            .iter()
-            .enumerate()
-            .flat_map(|(place, one)| before(place).map(move |other| (one, other)));
-        pairs
-            .map(|(one, other)| (one.x - other.x).hypot(one.y - other.y) - 2.0 * reach)
-            .fold(f64::INFINITY, f64::min)
+        let servers = self.servers.iter().enumerate();
+        let distances =
+            servers.flat_map(|(i, one)| self.servers.iter().take(i).map(|other| one.distance(other)));
+        distances.fold(f64::INFINITY, f64::min) - 2.0 * reach
     }
 
     /// Whether no server touches another.
@@ -190,7 +185,7 @@ impl Ring {
                     from.x > -1.0 && to.x < self.width + 1.0 && from.y > -1.0 && to.y < self.height + 1.0;
                 let clear_of_servers = self.servers.iter().all(|other| {
                     let near = Point { x: other.x.max(from.x).min(to.x), y: other.y.max(from.y).min(to.y) };
-                    (near.x - other.x).hypot(near.y - other.y) >= reach
+                    near.distance(other) >= reach
                 });
                 let clear_of_captions = corners().take(place).all(|(other_from, other_to)| {
                     from.x >= other_to.x
@@ -202,7 +197,7 @@ impl Ring {
             })
     }
 
-    /// How much larger than 1 signs are drawn on a large stage.
+    /// The scale of icons: more than 1 on a large stage.
     #[must_use]
     pub fn scale(&self) -> f64 {
         (self.radius / 36.0).clamp(1.0, 1.3)
@@ -245,12 +240,12 @@ fn extent(points: &[Point], along: fn(&Point) -> f64) -> (f64, f64) {
     points.iter().map(along).fold((start, start), |(least, most), at| (least.min(at), most.max(at)))
 }
 
-/// Where words about a server stand that is there on the circle, on a narrow stage.
+/// The caption's side for a point of the unit circle, on a narrow stage.
 fn up_or_down(at: &Point) -> Caption {
     if at.y < 0.0 { Caption::Above } else { Caption::Below }
 }
 
-/// Where words about a server stand that is there on the circle.
+/// The caption's side for a point of the unit circle, on a wide stage.
 fn outward(at: &Point) -> Caption {
     if at.x > 0.1 {
         Caption::Right
@@ -310,7 +305,7 @@ mod tests {
                     assert!(server.x - reach >= 0.0 && server.x + reach <= width, "{where_it_is}");
                     assert!(server.y - reach >= 0.0 && server.y + reach <= height, "{where_it_is}");
                     for other in &ring.servers[..place] {
-                        let apart = (server.x - other.x).hypot(server.y - other.y);
+                        let apart = server.distance(other);
                         assert!(apart >= 2.0 * reach, "{where_it_is} and {other:?}");
                     }
                 }
@@ -357,9 +352,8 @@ mod tests {
     fn the_servers_stand_evenly_from_the_top() {
         for count in 3..=9 {
             let circle = circle(count);
-            let apart = |one: &Point, other: &Point| (one.x - other.x).hypot(one.y - other.y);
-            let step = apart(&circle[0], &circle[1]);
-            assert!((apart(&circle[count - 1], &circle[0]) - step).abs() < 1e-6, "{count}");
+            let step = circle[0].distance(&circle[1]);
+            assert!((circle[count - 1].distance(&circle[0]) - step).abs() < 1e-6, "{count}");
             assert!(circle.iter().all(|at| (at.x.hypot(at.y) - 1.0).abs() < 1e-6), "{count}");
         }
     }
@@ -368,10 +362,9 @@ mod tests {
     fn a_message_goes_from_edge_to_edge_and_passes_its_reply() {
         let ring = Ring::new(5, 500.0, 300.0);
         let way = |from, to, share| ring.on_the_way(from, to, share).expect("on the ring");
-        let distance = |one: Point, other: Point| (one.x - other.x).hypot(one.y - other.y);
-        assert!(distance(way(0, 2, 0.0), ring.servers[0]) < ring.radius + 24.0);
-        assert!(distance(way(0, 2, 1.0), ring.servers[2]) < ring.radius + 24.0);
-        assert!((distance(way(0, 2, 0.5), way(2, 0, 0.5)) - 2.0 * LANE).abs() < 1e-9);
+        assert!(way(0, 2, 0.0).distance(&ring.servers[0]) < ring.radius + 24.0);
+        assert!(way(0, 2, 1.0).distance(&ring.servers[2]) < ring.radius + 24.0);
+        assert!((way(0, 2, 0.5).distance(&way(2, 0, 0.5)) - 2.0 * LANE).abs() < 1e-9);
         assert_eq!(ring.on_the_way(0, 5, 0.5), None);
     }
 }

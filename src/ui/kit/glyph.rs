@@ -3,16 +3,15 @@
 
 use crate::raft::{AppendReply, Body, Message};
 
-/// How a message looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Glyph {
-    /// RequestVote, and what leads to one.
+    /// RequestVote, PreVote or TimeoutNow.
     VoteRequest,
     /// RequestVoteReply or PreVoteReply with the vote.
     VoteGranted,
     VoteRefused,
     Append,
-    /// AppendEntries without, or ConfirmTerm.
+    /// AppendEntries without entries, or ConfirmTerm.
     Heartbeat,
     /// AppendEntriesReply, success, or ConfirmTermReply.
     Appended,
@@ -21,7 +20,7 @@ pub enum Glyph {
 }
 
 impl Glyph {
-    /// All of them, as the legend lists them.
+    /// In the legend's order.
     pub const ALL: [Glyph; 7] = [
         Glyph::VoteRequest,
         Glyph::VoteGranted,
@@ -32,7 +31,6 @@ impl Glyph {
         Glyph::AppendRefused,
     ];
 
-    /// The look of a message.
     #[must_use]
     pub fn of(message: &Message) -> Glyph {
         match &message.body {
@@ -52,7 +50,7 @@ impl Glyph {
         }
     }
 
-    /// The outline, around the origin.
+    /// The SVG path of the outline, around the origin.
     #[must_use]
     pub fn outline(self) -> &'static str {
         match self {
@@ -64,7 +62,7 @@ impl Glyph {
         }
     }
 
-    /// Its wake, for one that goes to the right: the longer the more it weighs.
+    /// The SVG path of the trail behind a message that moves to the right; longer for heavier messages.
     #[must_use]
     pub fn wake(self) -> &'static str {
         match self {
@@ -75,7 +73,7 @@ impl Glyph {
         }
     }
 
-    /// What stands inside, around the origin: a letter drawn as lines, a tick or a cross.
+    /// The SVG path of the letter, tick or cross inside, around the origin.
     #[must_use]
     pub fn mark(self) -> &'static str {
         match self {
@@ -87,7 +85,7 @@ impl Glyph {
         }
     }
 
-    /// The class that colours it.
+    /// The CSS classes that colour it.
     #[must_use]
     pub fn class(self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! The sliders for network, timers and disks: each a single number with a slider of round values.
+//! The sliders for network, timers and disks: their values, limits and stops.
 
 mod typing;
 
@@ -7,7 +7,7 @@ pub use typing::NotTaken;
 use crate::sim::{DialValue, Dials, Micros, Setup, Span};
 use crate::text::{self, Label};
 
-/// A knob. Spans have two: where they begin, and how wide they are.
+/// One slider with its number field. A range has two: its minimum and its width.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Knob {
     Latency,
@@ -21,7 +21,6 @@ pub enum Knob {
     ElectionTimeout,
     /// By how much election timeouts differ at most.
     ElectionRange,
-    /// From heartbeat to heartbeat.
     Heartbeat,
     /// The shortest time of a write to disk.
     Disk,
@@ -29,26 +28,27 @@ pub enum Knob {
     DiskRange,
 }
 
-/// What a knob is measured in; its values are whole numbers of a thousandth of that, or a ten-thousandth.
+/// The unit in which a knob is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
+    /// Values are microseconds.
     Milliseconds,
-    /// Values are parts of a million.
+    /// Values are parts per million.
     Percent,
 }
 
-/// The slider's values of lengths of time, in milliseconds.
+/// The slider's stops for durations, in milliseconds.
 const LENGTHS: [u64; 24] =
     [0, 1, 2, 3, 5, 8, 10, 15, 20, 30, 40, 50, 75, 100, 150, 200, 250, 300, 400, 500, 750, 1000, 1500, 2000];
 
-/// The slider's values of shares, in parts of a million.
+/// The slider's stops for probabilities, in parts per million.
 const SHARES: [u64; 14] = [
     0, 1_000, 5_000, 10_000, 20_000, 50_000, 100_000, 150_000, 200_000, 300_000, 400_000, 500_000, 750_000,
     1_000_000,
 ];
 
 impl Knob {
-    /// All knobs, those that belong together beside each other.
+    /// In the panel's order.
     pub const ALL: [Knob; 9] = [
         Knob::Latency,
         Knob::Jitter,
@@ -61,7 +61,6 @@ impl Knob {
         Knob::DiskRange,
     ];
 
-    /// What it is called.
     #[must_use]
     pub fn name(self) -> Label {
         match self {
@@ -77,7 +76,7 @@ impl Knob {
         }
     }
 
-    /// What it does, in a sentence.
+    /// The tooltip.
     #[must_use]
     pub fn explained(self) -> Label {
         match self {
@@ -93,7 +92,6 @@ impl Knob {
         }
     }
 
-    /// What it is measured in.
     #[must_use]
     pub fn unit(self) -> Unit {
         if matches!(self, Knob::Loss | Knob::Duplication) { Unit::Percent } else { Unit::Milliseconds }
@@ -115,19 +113,15 @@ impl Knob {
         }
     }
 
-    /// What turning it to `value` does to a world with these dials. A value beyond what a world takes is brought
-    /// within; a span that is moved keeps its width as far as it can.
+    /// The setting that results from turning the knob to `value`, clamped to what a world accepts. A range that is moved keeps
+    /// its width as far as it can.
     #[must_use]
     pub fn turned(self, dials: &Dials, value: u64) -> DialValue {
         let begins = |span: Span| {
-            let min = value.clamp(self.least(), Setup::LONGEST.0);
-            Span {
-                min: Micros(min),
-                max: Micros(min.saturating_add(span.max.since(span.min).0).min(Setup::LONGEST.0)),
-            }
+            let min = Micros(value.clamp(self.least(), Setup::LONGEST.0));
+            Span { min, max: min.plus(span.max.since(span.min)).min(Setup::LONGEST) }
         };
-        let wide =
-            |span: Span| Span { max: Micros(span.min.0.saturating_add(value).min(Setup::LONGEST.0)), ..span };
+        let wide = |span: Span| Span { max: span.min.plus(Micros(value)).min(Setup::LONGEST), ..span };
         let share = |other: u32| u32::try_from(value).unwrap_or(u32::MAX).min(MILLION.saturating_sub(other));
         match self {
             Knob::Latency => DialValue::Latency(begins(dials.latency)),
@@ -142,13 +136,13 @@ impl Knob {
         }
     }
 
-    /// The least that a world takes.
+    /// The minimum that a world accepts.
     #[must_use]
     pub fn least(self) -> u64 {
         if matches!(self, Knob::ElectionTimeout | Knob::Heartbeat) { Setup::SHORTEST_TIMER.0 } else { 0 }
     }
 
-    /// The most that a world takes.
+    /// The maximum that a world accepts.
     #[must_use]
     pub fn most(self) -> u64 {
         match self.unit() {
@@ -163,11 +157,12 @@ impl Knob {
         self.stops().len() - 1
     }
 
-    /// The value at a position of the slider; positions beyond the last stand at the last.
+    /// The value at a position of the slider, which is clamped to the last.
     #[must_use]
     pub fn at(self, position: usize) -> u64 {
         let stops = self.stops();
-        stops.get(position).or(stops.last()).map_or(0, |stop| self.scale() * stop)
+        let scale = if self.unit() == Unit::Milliseconds { 1_000 } else { 1 };
+        stops.get(position).or(stops.last()).map_or(0, |stop| scale * stop)
     }
 
     /// The position that is the nearest to a value.
@@ -191,34 +186,25 @@ impl Knob {
         format!("{} {}", self.number(value), self.unit().sign())
     }
 
-    /// The value that a number in its unit names; `None` if it is none. The bounds are for [`Knob::turned`]; what is
-    /// negative becomes 0. [`Knob::typed`] says what is wrong.
+    /// Parses a number in the knob's unit without checking its bounds; a negative one becomes 0. See also [`Knob::typed`].
     #[must_use]
     pub fn parse(self, number: &str) -> Option<u64> {
-        // Conversions stay within the bounds of a u64.
+        // The cast saturates.
         self.parts(number).ok().map(|parts| parts as u64)
     }
 
     fn stops(self) -> &'static [u64] {
         match self {
             Knob::Loss | Knob::Duplication => &SHARES,
-            // A timer of no time at all would keep virtual time from going on.
+            // A timer of 0 would keep virtual time from advancing.
             Knob::ElectionTimeout | Knob::Heartbeat => &LENGTHS[1..],
             _ => &LENGTHS,
         }
     }
-
-    /// What a stop's number is multiplied with to be a value.
-    fn scale(self) -> u64 {
-        match self.unit() {
-            Unit::Milliseconds => 1_000,
-            Unit::Percent => 1,
-        }
-    }
 }
 
-/// What brings all dials back to where they were at the beginning. Of the two shares the one that falls comes first, for
-/// together they have a bound.
+/// The settings that reset all dials to `beginning`. Of loss and duplication the one that falls comes first, since their sum
+/// is limited.
 #[must_use]
 pub fn as_it_began(now: &Dials, beginning: &Dials) -> Vec<DialValue> {
     let loss = (now.loss_ppm != beginning.loss_ppm).then_some(DialValue::Loss(beginning.loss_ppm));
@@ -245,7 +231,6 @@ impl Unit {
     }
 }
 
-/// All messages, in parts of a million.
 const MILLION: u32 = 1_000_000;
 
 #[cfg(test)]

@@ -1,10 +1,9 @@
-//! How a cluster is led: who leads, or what keeps it from having one leader that can commit.
+//! The cluster's status line: who leads, or why no leader can commit.
 
 use super::views::{RoleView, ServerView, is_split_vote};
 use crate::raft::{ServerId, Term};
 use crate::text::{self, finding};
 
-/// How it is led.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Leadership {
     /// Too few servers run to elect a leader or to commit anything.
@@ -14,21 +13,18 @@ pub enum Leadership {
     },
     /// A leader leads the latest term.
     Leads(ServerId, Term),
-    /// It does, and the leader of an earlier term has not heard of it.
+    /// The leader of an earlier term has not yet heard of the new one.
     TwoLeaders {
-        /// The leader of the latest term.
         new: (ServerId, Term),
-        /// The one that has been replaced.
         old: (ServerId, Term),
     },
-    /// None of the candidates can win any more.
+    /// None of the candidates can win.
     SplitVote {
-        /// How many votes it takes.
         majority: usize,
         servers: usize,
     },
     Election(Term),
-    /// Some server leads an earlier term.
+    /// The latest term has no leader, but an earlier one has.
     NoLeaderIn(Term),
     NoLeader,
 }
@@ -39,7 +35,6 @@ fn later(one: (ServerId, Term), other: (ServerId, Term)) -> (ServerId, Term) {
 }
 
 impl Leadership {
-    /// How servers are led that are like this.
     #[must_use]
     pub fn of(servers: &[ServerView]) -> Leadership {
         let running = || servers.iter().filter(|server| server.standing != RoleView::Stopped);
@@ -64,7 +59,6 @@ impl Leadership {
         }
     }
 
-    /// That, as a title.
     #[must_use]
     pub fn name(self) -> String {
         match self {

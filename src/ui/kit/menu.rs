@@ -1,30 +1,27 @@
-//! Where a context menu opens: beside what it is about, within the window, and never over it.
+//! Positions a context menu: beside its target, inside of the viewport, and never over the target.
 
-/// A rectangle of the window, in CSS pixels.
+/// A rectangle in the viewport, in CSS pixels; `x` and `y` are its top left corner.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Area {
-    /// Its left edge.
     pub x: f64,
     pub y: f64,
     pub width: f64,
     pub height: f64,
 }
 
-/// Where a menu stands.
+/// The top left corner of a menu.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct MenuPlace {
-    /// Its left edge.
     pub x: f64,
     pub y: f64,
-    /// How high it may be; what does not fit is scrolled to.
+    /// Its `max-height`; the rest scrolls.
     pub height: f64,
 }
 
-/// The room between a menu and what it is about, and between it and the window's edge.
+/// The gap between a menu and its target, and between the menu and the viewport's edge.
 pub const GAP: f64 = 8.0;
 
-/// The place for a menu of this width and height in a window of this one: right of what it is about, or left of it, or
-/// below or above, where there is more room.
+/// Takes the target, the menu's size and the viewport's. Tries right of the target, then left, then below or above.
 #[must_use]
 pub fn place(about: Area, (width, height): (f64, f64), (all_width, all_height): (f64, f64)) -> MenuPlace {
     let right = about.x + about.width + GAP;
@@ -46,7 +43,7 @@ pub fn place(about: Area, (width, height): (f64, f64), (all_width, all_height): 
     }
 }
 
-/// The place nearest to `wanted` at which so much fits.
+/// Clamps a coordinate so that `length` fits into `all`.
 fn within(wanted: f64, length: f64, all: f64) -> f64 {
     wanted.min(all - length - GAP).max(GAP)
 }

@@ -1,4 +1,4 @@
-//! Where the paper has what the page refers to.
+//! Links from citations such as `§5.2` to the pages of the Raft paper and the thesis.
 
 /// The extended paper, and its author's thesis.
 const PAPER: &str = "https://raft.github.io/raft.pdf#page=";
@@ -6,8 +6,7 @@ const THESIS: &str = "https://web.stanford.edu/~ouster/cgi-bin/papers/OngaroPhD.
 
 const BETWEEN: [char; 5] = [';', ',', '；', '，', '、'];
 
-/// The parts of a reference such as `Figure 2, RequestVote 2; §5.4.1`, in order and with what stands between them, each
-/// with the address of what it names, if it names a section or a figure.
+/// Splits a citation such as `Figure 2, RequestVote 2; §5.4.1` into parts and separators, with a URL for each section or figure.
 pub fn references(text: &str) -> impl Iterator<Item = (&str, Option<String>)> {
     let mut in_figure = false;
     text.split_inclusive(BETWEEN).flat_map(move |part| {

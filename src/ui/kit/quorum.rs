@@ -1,4 +1,4 @@
-//! Who holds an entry: in memory, on disk, or something else in its place.
+//! The replication status of one entry: which servers have it in memory or on disk, and whether they are a majority.
 
 use super::views::LogView;
 use crate::raft::{EntryId, Index, ServerId, ServerSet};
@@ -6,31 +6,29 @@ use crate::raft::{EntryId, Index, ServerId, ServerSet};
 /// What a server has at the index of an entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Holds {
-    /// The entry, on its disk.
     OnDisk,
-    /// The entry, in its memory only.
+    /// The entry, but not yet on disk.
     InMemory,
+    /// An entry of another term.
     Another,
-    /// No entry.
     Nothing,
 }
 
 /// An entry, and what each server has at its index.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Quorum {
-    /// The server on which it is looked at.
+    /// The server in whose log the entry was selected.
     pub server: ServerId,
     pub entry: EntryId,
-    /// What each server has, in their order.
     pub holds: Vec<(ServerId, Holds)>,
     /// How many disks have to hold it.
     pub majority: usize,
-    /// Who knows that it is committed.
+    /// The servers that know that it is committed.
     pub committed: ServerSet,
 }
 
 impl Quorum {
-    /// The entry of a server at an index, held against the logs of all; `None` if there is none.
+    /// `None` if the server has no entry at this index.
     #[must_use]
     pub fn of(logs: &[LogView], server: ServerId, index: Index) -> Option<Quorum> {
         let term = logs.iter().find(|view| view.id == server)?.log.get(index)?.term;
@@ -42,25 +40,19 @@ impl Quorum {
             Some(_) if view.on_disk.is_some_and(|last| index <= last) => Holds::OnDisk,
             Some(_) => Holds::InMemory,
         };
-        let holds: Vec<(ServerId, Holds)> = logs.iter().map(|view| (view.id, holds(view))).collect();
-        let has_it = |server: ServerId| {
-            holds
-                .iter()
-                .any(|(holder, holds)| *holder == server && matches!(holds, Holds::OnDisk | Holds::InMemory))
-        };
-        let committed = logs.iter().filter(|view| view.commit_index >= index && has_it(view.id));
+        let holds = logs.iter().map(|view| (view.id, holds(view))).collect();
+        let has_it = |view: &LogView| view.log.get(index).is_some_and(|there| there.term == term);
+        let committed = logs.iter().filter(|view| view.commit_index >= index && has_it(view));
         let (committed, majority) = (committed.map(|view| view.id).collect(), logs.len() / 2 + 1);
         Some(Quorum { server, entry, holds, majority, committed })
     }
 
-    /// What a server has there.
     #[must_use]
     pub fn at(&self, server: ServerId) -> Holds {
         let found = self.holds.iter().find(|(holder, _)| *holder == server);
         found.map_or(Holds::Nothing, |(_, holds)| *holds)
     }
 
-    /// The servers that have this there.
     #[must_use]
     pub fn holders(&self, what: Holds) -> ServerSet {
         self.holds.iter().filter(|(_, holds)| *holds == what).map(|(server, _)| *server).collect()

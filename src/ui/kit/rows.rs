@@ -1,40 +1,36 @@
-//! Virtual scrolling: the rows of a long list, or the columns of a wide one, of which only those in sight are made.
+//! Virtual scrolling: which rows of a long list, or columns of a wide one, are rendered.
 
 use std::ops::Range;
 
-/// The rows that are made, and how high what stands above and below them is.
+/// The rendered rows, and the heights of the spacers above and below them in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct VisibleRows {
-    /// The first row, from 0 on.
     pub first: usize,
     pub count: usize,
-    /// The height above them, in CSS pixels.
     pub above: f64,
-    /// The height below them.
     pub below: f64,
 }
 
-/// How high rows are.
+/// The heights of a list's rows.
 #[derive(Clone, Debug)]
 pub struct Rows {
-    /// Those of the first rows; all others are as high as usual.
+    /// Of the first rows; all others have the height `usual`.
     heights: Vec<f64>,
     all: usize,
     usual: f64,
 }
 
-/// Rows above and below those in sight that are made too, so that a quick scroll finds some.
+/// Overscan: the rows rendered above and below the viewport, so that fast scrolling shows no gap.
 const MARGIN: usize = 8;
 
 impl Rows {
-    /// So many rows of one height, in CSS pixels.
+    /// Rows of one fixed height, in CSS pixels.
     #[must_use]
     pub const fn alike(all: usize, height: f64) -> Rows {
         Rows { heights: Vec::new(), all, usual: height }
     }
 
-    /// Rows of which some have been seen: each with its height in CSS pixels. The others are as high as those are; `usual`
-    /// is for them until one was seen.
+    /// Rows with their measured heights. Unmeasured ones get the average, or `usual` if none is measured.
     #[must_use]
     pub fn new(heights: impl Iterator<Item = Option<f64>>, usual: f64) -> Rows {
         let heights: Vec<Option<f64>> = heights.collect();
@@ -45,7 +41,7 @@ impl Rows {
         Rows { heights: heights.into_iter().map(|height| height.unwrap_or(usual)).collect(), all, usual }
     }
 
-    /// How far below the top of the list a row begins.
+    /// The offset of a row from the top of the list.
     #[must_use]
     pub fn top(&self, row: usize) -> f64 {
         let row = row.min(self.all);
@@ -53,7 +49,7 @@ impl Rows {
         known.iter().sum::<f64>() + (row - known.len()) as f64 * self.usual
     }
 
-    /// Those that are at least partly between two heights.
+    /// The rows that are at least partly between two offsets.
     #[must_use]
     pub fn between(&self, top: f64, bottom: f64) -> Range<usize> {
         self.row_at(top)..(self.row_at(bottom) + 1).min(self.all)
@@ -70,7 +66,7 @@ impl Rows {
         first
     }
 
-    /// Those in sight at a scroll position, and some around them.
+    /// The rows to render at a scroll position, in a viewport of this height.
     #[must_use]
     pub fn in_sight(&self, scrolled: f64, height: f64) -> VisibleRows {
         let seen = self.between(scrolled, scrolled + height);
@@ -83,7 +79,7 @@ impl Rows {
         }
     }
 
-    /// Where to scroll so that a row is in sight, a third from the top; `None` if it is in sight.
+    /// The scroll position that puts a row a third from the viewport's top; `None` if it is already visible.
     #[must_use]
     pub fn towards(&self, row: usize, scrolled: f64, height: f64) -> Option<f64> {
         let (top, bottom) = (self.top(row), self.top(row + 1));

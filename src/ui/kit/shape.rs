@@ -1,38 +1,41 @@
-//! What is drawn of a cluster, as values: the page makes elements of them, a moving picture a text.
+//! SVG shapes as values: the page renders them as elements, the animated picture as text.
 
 use crate::text::markup;
 use std::borrow::Cow;
 use std::fmt;
 
-/// Something that is drawn. Its colours are its class's; lengths are in CSS pixels.
+/// Colours come from the CSS class; lengths are in CSS pixels.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Shape {
-    /// A disc, or a ring.
-    Circle { class: &'static str, at: (i32, i32), radius: i32 },
-    /// A line, or an outline.
+    Circle {
+        class: &'static str,
+        at: (i32, i32),
+        radius: i32,
+    },
     Path {
         class: Cow<'static, str>,
         d: Cow<'static, str>,
-        /// Where it is drawn, if not where its course says.
         transform: Option<String>,
     },
-    /// A cell of a table, with room for its edge.
-    Cell { width: i32, height: i32 },
-    /// Words in a line.
-    Words { class: &'static str, at: (i32, i32), words: String },
-    /// A light around a disc.
+    /// The rectangle of a log entry, offset by half a pixel for its border.
+    Cell {
+        width: i32,
+        height: i32,
+    },
+    /// One line of text.
+    Words {
+        class: &'static str,
+        at: (i32, i32),
+        words: String,
+    },
+    /// A halo between two radii; `id` is the unique id of its gradient.
     Glow {
-        /// The name of its gradient, which no other light has.
         id: String,
-        /// The radius of the disc.
         from: i32,
-        /// How far it shines.
         to: i32,
     },
-    /// Several that are moved together.
     Group {
         class: &'static str,
-        /// Where they are drawn.
         transform: String,
         shapes: Vec<Shape>,
     },
@@ -45,32 +48,30 @@ impl Shape {
         Shape::Circle { class, at: (0, 0), radius }
     }
 
-    /// A path where its course says.
     #[must_use]
     pub fn path(class: impl Into<Cow<'static, str>>, d: impl Into<Cow<'static, str>>) -> Shape {
         Shape::Path { class: class.into(), d: d.into(), transform: None }
     }
 
-    /// Words in a line.
     #[must_use]
     pub fn words(class: &'static str, x: i32, y: i32, words: String) -> Shape {
         Shape::Words { class, at: (x, y), words }
     }
 
-    /// Where a light begins, in whole percent of its reach.
+    /// The offset of a halo's first gradient stop, in percent.
     #[must_use]
     pub fn glow_begins(from: i32, to: i32) -> i32 {
         from * 100 / to.max(1)
     }
 }
 
-/// As SVG has it.
+/// SVG markup.
 impl fmt::Display for Shape {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Shape::Circle { class, at: (x, y), radius } => {
                 write!(f, "<circle class=\"{class}\"")?;
-                // Most stand in the middle.
+                // 0 is the default.
                 for (name, value) in [("cx", x), ("cy", y)].iter().filter(|(_, value)| **value != 0) {
                     write!(f, " {name}=\"{value}\"")?;
                 }
@@ -101,16 +102,15 @@ impl fmt::Display for Shape {
     }
 }
 
-/// A text as XML has it, between tags or quotes.
+/// Escapes text for XML content or attributes.
 #[must_use]
 pub fn escaped(text: &str) -> String {
-    // Other control characters cannot stand in XML at all.
+    // XML does not allow most control characters.
     let allowed: String = text.chars().filter(|letter| !letter.is_control()).collect();
     markup::escaped(&allowed)
 }
 
-/// A text in lines. SVG breaks none, and nobody knows how wide its letters will be: these are wide ones. The room is in halves
-/// of a letter that is as wide as high.
+/// Word wrap, which SVG lacks. The font is unknown, so an ASCII character counts as 2 units of `room`, any other as 3.
 #[must_use]
 pub fn lines_of(text: &str, room: usize) -> Vec<String> {
     let width = |text: &str| text.chars().map(|letter| if letter.is_ascii() { 2 } else { 3 }).sum::<usize>();

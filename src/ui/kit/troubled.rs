@@ -1,16 +1,14 @@
-//! A world for tests, in which much goes wrong.
+//! Test fixture: a run with crashes, restarts and elections.
 
 use super::views;
 use crate::raft::ServerId;
 use crate::sim::{Action, Micros, Setup, World};
 
-/// What it is made from.
 pub fn setup() -> Setup {
     Setup::new(7, 5)
 }
 
-/// So many quarters of a second in which leaders are elected, crash, come back and commit. `each` sees the new world,
-/// and then what each event and each action has made of it.
+/// Runs for this many quarters of a second. `each` is called with the new world, and after each event and each action.
 pub fn troubled(quarters: u32, mut each: impl FnMut(&World)) -> World {
     let mut world = World::new(setup()).expect("a world");
     each(&world);

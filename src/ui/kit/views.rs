@@ -1,4 +1,4 @@
-//! What the page shows, as small values: a component is drawn again only when its value has changed.
+//! View models: small values that describe what the page shows, so that a component renders only when its value changes.
 
 mod changes;
 mod entry_detail;
@@ -23,8 +23,7 @@ pub use server_view::{RoleView, ServerView};
 use crate::raft::{Role, ServerId, ServerSet, Term};
 use crate::sim::{Server, World};
 
-/// Who leads, as far as somebody outside can tell: of the running leaders the one with the latest term, for an older
-/// one has been replaced and does not know it yet.
+/// The running leader with the latest term: one with an earlier term has been replaced and does not know it yet.
 #[must_use]
 pub fn leader(world: &World) -> Option<(ServerId, Term)> {
     let leaders = world.servers().filter_map(|server| {
@@ -34,7 +33,7 @@ pub fn leader(world: &World) -> Option<(ServerId, Term)> {
     leaders.max_by_key(|(_, term)| *term)
 }
 
-/// The servers as the ring shows them: each follows a leader only as long as it can hear it.
+/// The servers as the ring shows them: each follows a leader only while that leader's messages reach it.
 pub fn on_the_ring(world: &World) -> impl Iterator<Item = ServerView> {
     let (members, apart, cut_off) = (world.members(), world.disconnected(), cut_off(world));
     world.servers().map(move |server| {
@@ -47,7 +46,7 @@ pub fn on_the_ring(world: &World) -> impl Iterator<Item = ServerView> {
     })
 }
 
-/// Whether what one server sends gets to another.
+/// Whether `from` runs and its messages reach `server`.
 #[must_use]
 pub fn hears(world: &World, server: ServerId, from: ServerId) -> bool {
     let apart = world.disconnected();
@@ -55,7 +54,7 @@ pub fn hears(world: &World, server: ServerId, from: ServerId) -> bool {
     runs && !world.cut(from, server) && !apart.contains(from) && !apart.contains(server)
 }
 
-/// The servers that are cut off from all others, each by itself: nothing gets to them or from them.
+/// The servers that are isolated from all others in both directions.
 #[must_use]
 pub fn cut_off(world: &World) -> ServerSet {
     let (members, apart) = (world.members(), world.disconnected());
@@ -67,7 +66,7 @@ pub fn cut_off(world: &World) -> ServerSet {
     members.iter().filter(alone).collect()
 }
 
-/// Whether several candidates of a term have shared the votes so that none can get a majority of them any more (§5.2).
+/// Whether several candidates of a term have split the votes so that none can win (§5.2).
 #[must_use]
 pub fn is_split_vote(servers: &[ServerView], term: Term) -> bool {
     let votes = |candidate: ServerId| {

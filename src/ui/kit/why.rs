@@ -1,37 +1,36 @@
-//! Why a server decided as it did: the numbers that it compared, side by side, and which of them settled it.
+//! The view model of the *Why?* card: the values that a server compared for a decision, and which of them settled it.
 
-use crate::raft::{Decision, EntryId, Index, Matched, ServerId, Term, VoteRefusal};
+use crate::raft::{Decision, EntryId, Index, Matched, ServerId, ServerSet, Term, VoteRefusal};
 use crate::sim::HappeningKind;
 use crate::text::{self, Label, Rule, why_name as name};
 
-/// A line of the comparison.
+/// A row of the card's table.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Compared {
     /// What is compared, by the paper's name.
     pub name: String,
-    /// The one side; see [`text::why_sides`].
+    /// The left column; see [`text::why_sides`].
     pub one: String,
-    /// How the two stand to each other; empty where there is no other side.
+    /// The operator between the columns; empty if there is only one value.
     pub sign: &'static str,
     pub other: String,
     /// Whether this line settled it.
     pub decides: bool,
 }
 
-/// A decision, laid open.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Card {
     pub server: ServerId,
     pub rule: Rule,
-    /// What the two sides are called.
+    /// The headings of the two columns.
     pub sides: (String, String),
     pub compared: Vec<Compared>,
-    /// What came of it, in a sentence.
+    /// The result, as a sentence.
     pub outcome: String,
 }
 
 impl Card {
-    /// What somebody decided, or what became of its wish to be elected; `None` for all that is neither.
+    /// The card for a decision or a refused vote; `None` for other happenings.
     #[must_use]
     pub fn of(what: &HappeningKind) -> Option<Card> {
         match what {
@@ -40,17 +39,13 @@ impl Card {
                 server: *candidate,
                 rule: text::why_no_vote(),
                 sides: text::why_sides_of_a_count(),
-                compared: vec![
-                    against(name::VOTES, votes.len(), *majority),
-                    alone(name::VOTERS, text::why_servers(*votes)),
-                ],
+                compared: count(name::VOTES, *votes, *majority),
                 outcome: text::happening(what).sentence,
             }),
             _ => None,
         }
     }
 
-    /// A decision of a server.
     #[must_use]
     pub fn new(server: ServerId, decision: &Decision) -> Card {
         Card {
@@ -81,7 +76,6 @@ impl Compared {
     }
 }
 
-/// How two numbers stand to each other.
 fn sign<T: Ord>(one: T, other: T) -> &'static str {
     match one.cmp(&other) {
         std::cmp::Ordering::Less => "<",
@@ -94,9 +88,10 @@ fn numbers<T: Ord + Copy + ToString>(name: impl ToString, one: T, other: T) -> C
     line(name, one, sign(one, other), other)
 }
 
-/// A count against what is needed.
-fn against(name: Label, has: usize, needed: usize) -> Compared {
-    line(name, has, if has >= needed { "≥" } else { "<" }, needed).decides()
+/// The number of servers against the majority, and who they are.
+fn count(name: Label, servers: ServerSet, majority: usize) -> Vec<Compared> {
+    let sign = if servers.len() >= majority { "≥" } else { "<" };
+    vec![line(name, servers.len(), sign, majority).decides(), alone(name::VOTERS, text::why_servers(servers))]
 }
 
 fn compared(decision: &Decision) -> Vec<Compared> {
@@ -109,40 +104,28 @@ fn compared(decision: &Decision) -> Vec<Compared> {
             vec![line("currentTerm", term, "=", term), alone(name::VOTES, format!("0 / {majority}"))]
         }
         Decision::GrantVote { candidate, mine, theirs, voted_for, .. } => {
-            let vote = line(
-                "votedFor",
-                candidate,
-                if voted_for.is_none() { "" } else { "=" },
-                text::why_vote(voted_for),
-            );
+            let sign = if voted_for.is_none() { "" } else { "=" };
+            let vote = line("votedFor", candidate, sign, text::why_vote(voted_for));
             [vec![vote], last_entries(theirs, mine)].concat()
         }
         Decision::GrantPreVote { mine, theirs, .. } => last_entries(theirs, mine),
-        Decision::RefuseVote { candidate, because } => refused(candidate, because),
-        Decision::CountVote { votes, majority, .. } => {
-            vec![against(name::VOTES, votes.len(), majority), alone(name::VOTERS, text::why_servers(votes))]
+        Decision::RefuseVote { because: VoteRefusal::NewerLog { mine, theirs }, .. } => {
+            last_entries(theirs, mine)
         }
-        Decision::BecomeLeader { votes, .. } => {
-            // It is won with the vote that makes the majority.
-            let majority = votes.len();
-            vec![against(name::VOTES, votes.len(), majority), alone(name::VOTERS, text::why_servers(votes))]
+        Decision::RefuseVote { candidate, because: VoteRefusal::AlreadyVoted { voted_for, term } } => {
+            vec![line("term", term, "=", term), line("votedFor", candidate, "≠", voted_for).decides()]
         }
+        Decision::CountVote { votes, majority, .. } => count(name::VOTES, votes, majority),
+        // The election is won with the vote that makes the majority.
+        Decision::BecomeLeader { votes, .. } => count(name::VOTES, votes, votes.len()),
         Decision::AdoptTerm { from, to, .. } => vec![numbers("term", to, from).decides()],
         Decision::AcceptLeader { term, .. } => vec![line("term", term, "=", term).decides()],
         Decision::RefuseStaleTerm { theirs, mine, .. } => vec![numbers("term", theirs, mine).decides()],
-        Decision::LoseQuorum { heard, majority } => {
-            vec![against(name::HEARD, heard.len(), majority), alone(name::VOTERS, text::why_servers(heard))]
-        }
+        Decision::LoseQuorum { heard, majority } => count(name::HEARD, heard, majority),
         Decision::ServeRead { index, confirmed_by } => {
             vec![alone("readIndex", index), alone(name::VOTERS, text::why_servers(confirmed_by)).decides()]
         }
         Decision::HandOver { .. } | Decision::KeepLeadership { .. } | Decision::Ignore { .. } => Vec::new(),
-        _ => compared_logs(decision),
-    }
-}
-
-fn compared_logs(decision: &Decision) -> Vec<Compared> {
-    match *decision {
         Decision::AcceptEntries { prev_log, matched, new_entries, .. } => vec![
             line("prevLogIndex", prev_log.index, "=", prev_log.index),
             line("prevLogTerm", prev_log.term, "=", prev_log.term).decides(),
@@ -179,7 +162,6 @@ fn compared_logs(decision: &Decision) -> Vec<Compared> {
             line(name::LAST_NEW, "", "", matched).decides_if(leader_commit > matched),
             line("commitIndex", from, "→", to),
         ],
-        _ => Vec::new(),
     }
 }
 
@@ -192,16 +174,7 @@ fn last_entries(theirs: EntryId, mine: EntryId) -> Vec<Compared> {
     ]
 }
 
-fn refused(candidate: ServerId, because: VoteRefusal) -> Vec<Compared> {
-    match because {
-        VoteRefusal::AlreadyVoted { voted_for, term } => {
-            vec![line("term", term, "=", term), line("votedFor", candidate, "≠", voted_for).decides()]
-        }
-        VoteRefusal::NewerLog { mine, theirs } => last_entries(theirs, mine),
-    }
-}
-
-/// How far each disk holds the log, the furthest first: what stands at the majority's place is held by a majority.
+/// The servers' matchIndex, highest first: the value at the majority's position is stored on a majority.
 fn committed(matched: Matched, from: Index, to: Index, term: Term, current: Term) -> Vec<Compared> {
     let mut servers: Vec<(ServerId, Index)> = matched.iter().collect();
     servers.sort_by_key(|(server, index)| (std::cmp::Reverse(*index), *server));
@@ -219,7 +192,6 @@ fn committed(matched: Matched, from: Index, to: Index, term: Term, current: Term
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::ServerSet;
 
     fn id(number: u8) -> ServerId {
         ServerId::new(number).expect("a server")

@@ -4,31 +4,29 @@ use super::{Knob, Unit};
 use crate::sim::Dials;
 use crate::text;
 
-/// Why a dial is not turned to what was typed.
+/// Why a typed number is rejected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NotTaken {
     /// It is no number in the dial's unit.
     NotANumber,
-    /// It can be read in two ways: thousands set apart, or thousandths.
+    /// The comma may be a thousands separator or a decimal comma.
     Ambiguous {
         /// With the comma between thousands: `1500`.
         thousands: String,
         /// With a decimal comma: `1.5`.
         decimal: String,
     },
-    /// The dial does not go so far.
     OutOfRange {
-        /// The least that it can be turned to now.
         least: u64,
         most: u64,
     },
 }
 
 impl Knob {
-    /// The value that was typed, if it is not more than this.
+    /// Parses and validates a typed value; `most` is its maximum.
     ///
     /// # Errors
-    /// [`NotTaken`]: the dial stays where it is.
+    /// If it is no number, ambiguous, or out of range.
     pub fn typed(self, text: &str, most: u64) -> Result<u64, NotTaken> {
         let parts = self.parts(text)?;
         let least = self.least();
@@ -37,7 +35,7 @@ impl Knob {
         if within { Ok(parts as u64) } else { Err(NotTaken::OutOfRange { least, most }) }
     }
 
-    /// What was typed, in whole parts of the unit, be it within bounds or not.
+    /// Parses to microseconds or parts per million, without checking bounds.
     pub(super) fn parts(self, text: &str) -> Result<f64, NotTaken> {
         let text: String = text.trim().chars().map(narrow).collect();
         let number = text.trim_end_matches(|sign: char| sign.is_alphabetic() || sign == '%');
@@ -51,7 +49,7 @@ impl Knob {
         Ok((decimal(number.trim_end())? * parts as f64).round())
     }
 
-    /// The value of one in its unit.
+    /// The value of 1 ms or 1 %.
     #[must_use]
     pub fn one(self) -> u64 {
         match self.unit() {
@@ -60,7 +58,7 @@ impl Knob {
         }
     }
 
-    /// The most that a world with these dials takes: two of them may share a bound.
+    /// The maximum given the other dials: two knobs may share a limit.
     #[must_use]
     pub fn most_beside(self, dials: &Dials) -> u64 {
         let other = match self {
@@ -76,7 +74,7 @@ impl Knob {
 }
 
 impl NotTaken {
-    /// In a sentence, for who has typed this for that dial.
+    /// The validation message.
     #[must_use]
     pub fn said(&self, knob: Knob, typed: &str) -> String {
         let unit = knob.unit().sign();
@@ -90,7 +88,7 @@ impl NotTaken {
     }
 }
 
-/// A sign as keyboards of the West have it: input methods write wide ones.
+/// Maps full-width and typographic characters, as input methods write them, to ASCII.
 fn narrow(sign: char) -> char {
     match sign {
         '！'..='～' => char::from_u32(u32::from(sign) - 0xfee0).unwrap_or(sign),
@@ -102,7 +100,7 @@ fn narrow(sign: char) -> char {
     }
 }
 
-/// A number with a decimal point or comma, and maybe something between its thousands.
+/// Parses a number with a decimal point or comma and optional thousands separators.
 fn decimal(text: &str) -> Result<f64, NotTaken> {
     let last = text.rfind(['.', ',']).filter(|last| text.matches(&text[*last..=*last]).count() == 1);
     let (whole, fraction) = last.map_or((text, ""), |last| (&text[..last], &text[last + 1..]));

@@ -1,41 +1,39 @@
-//! What has changed of a server since the event before, for as long as it takes to see it.
+//! Change highlighting in the server inspector: the values that have just changed, and what they were before.
 
 use super::server_detail::{FollowerLine, MemoryAndDisk, ServerDetail};
 use crate::raft::ServerId;
 use crate::sim::World;
 use crate::text::Label;
 
-/// What has changed: the values before.
+/// The previous values of what has changed.
 #[derive(Clone, Debug)]
 pub struct Changes {
     /// By the paper's name: in memory, and on disk.
     lines: Vec<(Label, Option<String>, Option<String>)>,
     followers: Vec<(ServerId, Option<u64>, Option<u64>)>,
-    /// How many events and actions there were.
+    /// The world's number of events and of actions.
     place: (u64, usize),
-    /// How often it was looked at since.
-    looks: u32,
+    /// How many refreshes the changes have been shown for.
+    age: u32,
 }
 
 impl PartialEq for Changes {
-    /// What is shown of them.
+    /// Compares only what is shown.
     fn eq(&self, other: &Changes) -> bool {
         (&self.lines, &self.followers) == (&other.lines, &other.followers)
     }
 }
 
-/// For how many looks a change is shown while the world runs: there are about eight in a second.
-const LOOKS: u32 = 10;
+/// For how many refreshes a change stays highlighted while the world runs; there are about eight in a second.
+const MAX_AGE: u32 = 10;
 
 impl Changes {
-    /// None so far.
     #[must_use]
     pub fn new(world: &World) -> Changes {
-        Changes { lines: Vec::new(), followers: Vec::new(), place: place(world), looks: 0 }
+        Changes { lines: Vec::new(), followers: Vec::new(), place: place(world), age: 0 }
     }
 
-    /// What has changed from one look to another. Step by step, what the last step has changed; while the world runs,
-    /// what has changed lately.
+    /// The changes after a refresh: those of the last step when stepping, the most recent ones while the world runs.
     #[must_use]
     pub fn followed(&self, before: &ServerDetail, now: &ServerDetail, world: &World) -> Changes {
         let place = place(world);
@@ -47,25 +45,25 @@ impl Changes {
         let followers: Vec<_> =
             before.followers.iter().zip(&now.followers).filter_map(|(was, is)| follower(was, is)).collect();
         let step = place.0.abs_diff(self.place.0) + place.1.abs_diff(self.place.1) as u64 <= 1;
-        if step || !lines.is_empty() || !followers.is_empty() || self.looks >= LOOKS {
-            return Changes { lines, followers, place, looks: 0 };
+        if step || !lines.is_empty() || !followers.is_empty() || self.age >= MAX_AGE {
+            return Changes { lines, followers, place, age: 0 };
         }
-        Changes { place, looks: self.looks + 1, ..self.clone() }
+        Changes { place, age: self.age + 1, ..self.clone() }
     }
 
-    /// What a value in memory was, if it has changed.
+    /// The previous value in memory, if it has changed.
     #[must_use]
     pub fn memory(&self, name: Label) -> Option<&str> {
         self.lines.iter().find(|(changed, ..)| *changed == name)?.1.as_deref()
     }
 
-    /// What a value on disk was, if it has changed.
+    /// The previous value on disk, if it has changed.
     #[must_use]
     pub fn disk(&self, name: Label) -> Option<&str> {
         self.lines.iter().find(|(changed, ..)| *changed == name)?.2.as_deref()
     }
 
-    /// What nextIndex and matchIndex of a follower were, if they have changed.
+    /// A follower's previous nextIndex and matchIndex, if they have changed.
     #[must_use]
     pub fn follower(&self, id: ServerId) -> (Option<u64>, Option<u64>) {
         let found = self.followers.iter().find(|(changed, ..)| *changed == id);
@@ -94,8 +92,7 @@ fn follower(was: &FollowerLine, is: &FollowerLine) -> Option<(ServerId, Option<u
 mod tests {
     use super::*;
     use crate::sim::{Action, Micros, Setup};
-    use crate::ui::kit::views;
-    use crate::ui::kit::views::{KvView, ServerView};
+    use crate::ui::kit::views::{self, KvView, ServerView};
 
     fn detail(world: &World, id: ServerId) -> ServerDetail {
         let server = world.server(id).expect("a server");

@@ -1,4 +1,4 @@
-//! An entry in the inspector.
+//! The view model of a log entry in the inspector.
 
 use super::log_view::LogView;
 use crate::raft::{Index, ServerId};
@@ -6,26 +6,24 @@ use crate::sim::{Milestone, World};
 use crate::text;
 use crate::ui::kit::quorum::{Holds, Quorum};
 
-/// An entry of a server's log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EntryDetail {
-    /// Who has it, as far as it is about this server's.
     pub quorum: Quorum,
     pub command: String,
-    /// Whether the leader has something else there.
+    /// Whether the leader has a different entry at this index.
     pub conflicts: bool,
     /// Who has proposed it, and when; `None` if it was on a disk before the run, or was put there.
     pub proposed: Option<Milestone>,
     /// Who has committed it first, and when.
     pub committed: Option<Milestone>,
-    /// What became of the request that it was made of.
+    /// The status of the client's request for it.
     pub request: Option<String>,
     /// The last index of the server's log.
     pub last: Index,
 }
 
 impl EntryDetail {
-    /// The entry of a server at an index; `None` if there is none.
+    /// `None` if the server has no entry at this index.
     #[must_use]
     pub fn new(world: &World, logs: &[LogView], server: ServerId, index: Index) -> Option<EntryDetail> {
         let view = logs.iter().find(|view| view.id == server)?;
@@ -43,19 +41,19 @@ impl EntryDetail {
         })
     }
 
-    /// Whether it is committed, as far as a server knows or did.
+    /// Whether any server knows, or once knew, that it is committed.
     #[must_use]
     pub fn is_committed(&self) -> bool {
         self.committed.is_some() || !self.quorum.committed.is_empty()
     }
 
-    /// Whether it is committed and nobody knows it: who did has started anew.
+    /// Whether it is committed but all servers that knew have restarted.
     #[must_use]
     pub fn is_forgotten(&self) -> bool {
         self.committed.is_some() && self.quorum.committed.is_empty()
     }
 
-    /// What a server has there, and whether it knows that it is committed.
+    /// For each server: what it has at this index, and whether it knows that the entry is committed.
     pub fn rows(&self) -> impl Iterator<Item = (ServerId, Holds, bool)> {
         let committed = self.quorum.committed;
         self.quorum.holds.iter().map(move |(server, holds)| (*server, *holds, committed.contains(*server)))

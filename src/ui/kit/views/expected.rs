@@ -1,62 +1,55 @@
-//! What a message would bring about if it arrived now: its receiver is asked, as a copy that nobody else hears.
+//! A dry run of a message in flight: what its receiver would do if it arrived now, found by delivering it to a clone.
 
-use crate::raft::{Decision, Index, Message, Output, Raft, Role, ServerId};
+use super::log_view::marks;
+use crate::raft::{Decision, Message, Output};
 use crate::sim::{World, refuses_vote, vote_refused};
 use crate::text::{self, Sentence};
 
-/// What a receiver would do.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Expected {
-    /// What it would decide, in order.
     pub decisions: Vec<Sentence>,
-    /// What a leader would note of the follower that has replied.
+    /// How a leader would update matchIndex and nextIndex of the sender.
     pub noted: Option<String>,
-    /// What it would reply: its title, and its fields by the paper's names.
+    /// The replies: each with its title, and its fields by the paper's names.
     pub answers: Vec<(&'static str, Vec<(&'static str, String)>)>,
     /// Whether the reply would wait for its disk.
     pub waits: bool,
-    /// Whether a reply is due: the message is not one itself.
+    /// Whether the message is a request.
     pub asks: bool,
 }
 
 impl Expected {
-    /// What a message would bring about in this world; `None` if its receiver does not run.
+    /// `None` if the receiver does not run.
     #[must_use]
     pub fn of(message: &Message, world: &World) -> Option<Expected> {
         let mut receiver = world.server(message.to)?.raft()?.clone();
-        let before = progress(&receiver, message.from);
+        let before = marks(&receiver, message.from);
         let mut output = Output::explained();
         receiver.receive(message.clone(), &mut output);
         let decisions = output.decisions.unwrap_or_default();
         let answers = output.messages.iter().map(|gated| gated.message());
         let answers = answers.filter(|answer| answer.to == message.from);
         let refused = refuses_vote(&message.body);
-        let told = |decision: &Decision| match vote_refused(&receiver, decision).filter(|_| refused) {
+        let sentence = |decision: &Decision| match vote_refused(&receiver, decision).filter(|_| refused) {
             Some(refusal) => text::happening(&refusal),
             None => text::decision(message.to, decision),
         };
         let after =
-            progress(&receiver, message.from).filter(|after| before.is_some_and(|before| before != *after));
+            marks(&receiver, message.from).filter(|after| before.is_some_and(|before| before != *after));
         Some(Expected {
-            decisions: decisions.iter().map(told).collect(),
-            noted: after.map(|(matched, next)| text::leader_notes(message.to, message.from, matched, next)),
+            decisions: decisions.iter().map(sentence).collect(),
+            noted: after.map(|after| text::leader_notes(message.to, message.from, after.matched, after.next)),
             answers: answers.map(|answer| (text::message_title(answer), text::fields(answer))).collect(),
             waits: !output.writes.is_empty(),
             asks: message.kind().is_request(),
         })
     }
 
-    /// Whether the receiver would go on as before, and say nothing.
+    /// Whether the receiver would neither change nor reply.
     #[must_use]
     pub fn changes_nothing(&self) -> bool {
         self.decisions.is_empty() && self.noted.is_none() && self.answers.is_empty()
     }
-}
-
-/// matchIndex and nextIndex of a leader for a follower.
-fn progress(leader: &Raft, follower: ServerId) -> Option<(Index, Index)> {
-    let Role::Leader(leading) = leader.role() else { return None };
-    leading.progress(follower).map(|progress| (progress.match_index(), progress.next_index()))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! A server's key-value state.
+//! The view model of a server's key-value store.
 
 use crate::kv::KvStore;
 use crate::raft::Index;
@@ -11,14 +11,13 @@ const SHOWN: usize = 50;
 /// How many of them fit beside the logs.
 const BRIEF: usize = 8;
 
-/// What a server's service holds.
 #[derive(Clone, Debug)]
 pub struct KvView {
-    /// How often the server has been made, and how far it has applied its log: the same entries make the same state.
-    made_from: (u32, Index),
-    /// The pairs, in the order of their keys; a few dozen at most.
+    /// The cache key: the server's incarnation and lastApplied. The same entries make the same state.
+    key: (u32, Index),
+    /// The first [`SHOWN`] pairs, in the order of their keys.
     pub pairs: Rc<[(String, String)]>,
-    /// How many there are.
+    /// The number of pairs in the store.
     pub count: usize,
     /// The first of them, in a line.
     pub summary: Rc<str>,
@@ -26,12 +25,12 @@ pub struct KvView {
 
 impl PartialEq for KvView {
     fn eq(&self, other: &KvView) -> bool {
-        self.made_from == other.made_from
+        self.key == other.key
     }
 }
 
 impl KvView {
-    /// What the service of a server holds that has been made so often; of a stopped one, nothing.
+    /// `store` is `None` for a stopped server.
     #[must_use]
     pub fn new(incarnation: u32, store: Option<&KvStore>) -> KvView {
         let pairs: Rc<[(String, String)]> = store
@@ -41,7 +40,7 @@ impl KvView {
             .map(|(key, value)| (key.to_string(), value.to_string()))
             .collect();
         KvView {
-            made_from: KvView::origin(incarnation, store),
+            key: KvView::key(incarnation, store),
             count: store.map_or(0, |store| store.pairs().len()),
             summary: text::pairs_in_short(pairs.iter().take(BRIEF)).into(),
             pairs,
@@ -51,17 +50,17 @@ impl KvView {
     /// Whether it has applied more than the no-op of the first election.
     #[must_use]
     pub fn has_applied(&self) -> bool {
-        self.count > 0 || self.made_from.1 > Index(1)
+        self.count > 0 || self.key.1 > Index(1)
     }
 
-    /// Whether this is still the view of that service.
+    /// Whether the view is still up to date.
     #[must_use]
     pub fn is_of(&self, incarnation: u32, store: Option<&KvStore>) -> bool {
-        self.made_from == KvView::origin(incarnation, store)
+        self.key == KvView::key(incarnation, store)
     }
 
-    fn origin(incarnation: u32, store: Option<&KvStore>) -> (u32, Index) {
-        // A stopped server has applied nothing, which no running one can be mistaken for: it has another number.
+    fn key(incarnation: u32, store: Option<&KvStore>) -> (u32, Index) {
+        // No running server has the incarnation 0.
         store.map_or((0, Index::ZERO), |store| (incarnation, store.last_applied()))
     }
 }

@@ -1,4 +1,4 @@
-//! The links between servers, as they are now.
+//! View models of the network links between servers, and the actions that cut, slow down and heal them.
 
 use crate::raft::ServerId;
 use crate::sim::{Action, Span, World};
@@ -7,21 +7,19 @@ use crate::text;
 /// One direction of a link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkState {
-    /// What is sent arrives, unless the network loses it by chance.
+    /// Messages arrive, unless the network loses them by chance.
     Whole,
-    /// It takes so much longer.
+    /// With this extra latency.
     Slow(Span),
-    /// It is cut: nothing arrives.
     Cut,
     /// One of its ends is disconnected: nothing arrives.
     Apart,
 }
 
-/// What a slow link takes on top of the latency, where the user names nothing else.
+/// The default extra latency of a slow link.
 pub const SLOW: Span = Span::millis(50, 100);
 
 impl LinkState {
-    /// The direction of a link in a world.
     #[must_use]
     pub fn of(world: &World, from: ServerId, to: ServerId) -> LinkState {
         let apart = world.disconnected();
@@ -33,7 +31,7 @@ impl LinkState {
         }
     }
 
-    /// What that direction of the link is, in words.
+    /// The state as a sentence, for tooltips and accessible names.
     #[must_use]
     pub fn told(self, from: ServerId, to: ServerId) -> String {
         let state = match self {
@@ -45,7 +43,7 @@ impl LinkState {
         text::way_is(from, to, &state)
     }
 
-    /// What makes it whole; nothing if it is, or if its ends are disconnected.
+    /// The actions that heal it; none if it is whole or an end is disconnected.
     #[must_use]
     pub fn healed(self, from: ServerId, to: ServerId) -> Vec<Action> {
         match self {
@@ -59,7 +57,7 @@ impl LinkState {
         if self == LinkState::Cut { Vec::new() } else { vec![Action::Cut { from, to }] }
     }
 
-    /// What makes it slow, and whole otherwise.
+    /// The actions that make it slow and not cut.
     #[must_use]
     pub fn slowed(self, from: ServerId, to: ServerId) -> Vec<Action> {
         let slow = Action::SlowLink { from, to, extra: SLOW };
@@ -70,7 +68,7 @@ impl LinkState {
         }
     }
 
-    /// What comes next when somebody goes through the states: whole, cut, slow, and whole again.
+    /// The actions of a click, which cycles through whole, cut and slow.
     #[must_use]
     pub fn next(self, from: ServerId, to: ServerId) -> Vec<Action> {
         match self {
@@ -80,7 +78,7 @@ impl LinkState {
         }
     }
 
-    /// Its class in the style sheet.
+    /// The CSS class.
     #[must_use]
     pub fn class(self) -> &'static str {
         match self {
@@ -109,15 +107,10 @@ impl LinkView {
     #[must_use]
     pub fn between(world: &World, one: ServerId, other: ServerId) -> LinkView {
         let (one, other) = (one.min(other), one.max(other));
-        LinkView {
-            one,
-            other,
-            there: LinkState::of(world, one, other),
-            back: LinkState::of(world, other, one),
-        }
+        let (there, back) = (LinkState::of(world, one, other), LinkState::of(world, other, one));
+        LinkView { one, other, there, back }
     }
 
-    /// All links of a world.
     #[must_use]
     pub fn all(world: &World) -> Vec<LinkView> {
         let members = world.members();

@@ -1,9 +1,9 @@
-//! A server's log as a row of the logs.
+//! The view model of a server's row in the logs panel.
 
-use crate::raft::{EntryId, Index, Log, Role, ServerId, Term};
+use crate::raft::{EntryId, Index, Log, Raft, Role, ServerId, Term};
 use crate::sim::{Server, World};
 
-/// Where a leader stands with a follower.
+/// The leader's nextIndex and matchIndex for a follower.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Marks {
     pub next: Index,
@@ -15,28 +15,27 @@ pub struct Marks {
 pub enum EntryState {
     /// This server knows that it is committed.
     Committed,
-    /// It is on this server's disk.
     OnDisk,
     /// A crash of this server would lose it.
     InMemory,
-    /// It is in the log, and nobody knows whether on disk.
+    /// A trace does not show whether it is on disk.
     InLog,
 }
 
 #[derive(Clone, Debug)]
 pub struct LogView {
     pub id: ServerId,
-    /// How often the server has been made: a disk may be changed between two.
+    /// How often the server has started: its disk may be edited between two starts.
     pub incarnation: u32,
-    /// Its log, shared with it; of a stopped server what its disk holds.
+    /// Shared with the server; for a stopped server, the log on its disk.
     pub log: Log,
     pub commit_index: Index,
-    /// Up to where the log is on disk; `None` where nobody knows.
+    /// The last index on disk; `None` in a trace.
     pub on_disk: Option<Index>,
     pub last_applied: Index,
     /// Up to where it equals the leader's log; all of it without a leader.
     pub agrees: Index,
-    /// What the leader knows about it; `None` for the leader itself and without one.
+    /// `None` for the leader itself, and without a leader.
     pub marks: Option<Marks>,
 }
 
@@ -52,11 +51,12 @@ impl PartialEq for LogView {
 }
 
 impl LogView {
-    /// The row of a server; `leader` is who leads the cluster.
+    /// `leader` is the cluster's leader, with whose log this one is compared.
     #[must_use]
     pub fn new(server: &Server, world: &World, leader: Option<ServerId>) -> LogView {
         let durable = server.disk().durable().log();
         let log = server.raft().map_or(durable, |raft| raft.log());
+        let leading = leader.and_then(|leader| world.server(leader)?.raft());
         LogView {
             id: server.id(),
             incarnation: server.incarnation(),
@@ -64,8 +64,10 @@ impl LogView {
             commit_index: server.raft().map_or(Index::ZERO, |raft| raft.commit_index()),
             last_applied: server.raft().map_or(Index::ZERO, |raft| raft.last_applied()),
             on_disk: Some(common_prefix(log, server.disk().safe().log())),
-            agrees: leading(world, leader).map_or(log.last_index(), |leading| common_prefix(log, leading)),
-            marks: leader.and_then(|leader| marks(world, leader, server.id())),
+            agrees: leading.map_or(log.last_index(), |leading| common_prefix(log, leading.log())),
+            marks: leading
+                .filter(|_| leader != Some(server.id()))
+                .and_then(|leading| marks(leading, server.id())),
         }
     }
 
@@ -80,29 +82,21 @@ impl LogView {
         index > self.agrees && index <= self.last().index
     }
 
-    /// How safe the entry at `index` is.
     #[must_use]
     pub fn state(&self, index: Index) -> EntryState {
-        if index <= self.commit_index {
-            EntryState::Committed
-        } else {
-            match self.on_disk {
-                None => EntryState::InLog,
-                Some(last) if index <= last => EntryState::OnDisk,
-                Some(_) => EntryState::InMemory,
-            }
+        match self.on_disk {
+            _ if index <= self.commit_index => EntryState::Committed,
+            None => EntryState::InLog,
+            Some(last) if index <= last => EntryState::OnDisk,
+            Some(_) => EntryState::InMemory,
         }
     }
 }
 
-/// The log of the leader.
-fn leading(world: &World, leader: Option<ServerId>) -> Option<&Log> {
-    Some(world.server(leader?)?.raft()?.log())
-}
-
-fn marks(world: &World, leader: ServerId, follower: ServerId) -> Option<Marks> {
-    let Role::Leader(leading) = world.server(leader)?.raft()?.role() else { return None };
-    let progress = leading.progress(follower).filter(|_| follower != leader)?;
+/// `None` unless `raft` is a leader.
+pub(super) fn marks(raft: &Raft, follower: ServerId) -> Option<Marks> {
+    let Role::Leader(leader) = raft.role() else { return None };
+    let progress = leader.progress(follower)?;
     Some(Marks { next: progress.next_index(), matched: progress.match_index() })
 }
 
@@ -123,8 +117,7 @@ pub fn common_prefix(one: &Log, other: &Log) -> Index {
     Index(same)
 }
 
-/// The number of a term's colour: neighbours differ, and after eight they come again. Before the first
-/// election there is no term yet, and it has a colour of its own.
+/// The number of a term's colour: eight colours repeat, and term 0 has a ninth.
 #[must_use]
 pub fn term_colour(term: Term) -> u64 {
     if term == Term::ZERO { 8 } else { term.0 % 8 }

@@ -1,13 +1,11 @@
-//! A message in the inspector. It stays there when it has ended.
+//! The view model of a message in the inspector. It stays selected after it has arrived or was lost.
 
 use super::expected::Expected;
 use crate::sim::{HappeningKind, InFlight, MessageId, World};
 use crate::text;
 
-/// A message in the inspector.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MessageDetail {
-    /// Its name in the world.
     pub id: MessageId,
     pub title: &'static str,
     /// Its sender and receiver.
@@ -15,18 +13,16 @@ pub struct MessageDetail {
     /// Its fields by the paper's names.
     pub fields: Vec<(&'static str, String)>,
     pub size: String,
-    /// How far it has come, or what became of it.
+    /// Its progress, or whether it has arrived or was lost.
     pub journey: String,
-    /// Whether it is on its way.
     pub in_flight: bool,
-    /// Whether it is held where it is.
+    /// Whether the user has paused it.
     pub held: bool,
-    /// What it would bring about if it arrived now; `None` if it will not.
+    /// `None` if it is not in flight, or its receiver does not run.
     pub expected: Option<Expected>,
 }
 
 impl MessageDetail {
-    /// A message that is on its way.
     #[must_use]
     pub fn new(flight: &InFlight, world: &World) -> MessageDetail {
         let message = &flight.message;
@@ -43,7 +39,7 @@ impl MessageDetail {
         }
     }
 
-    /// The message as it is now, or what became of it.
+    /// The view after a refresh.
     #[must_use]
     pub fn followed(&self, world: &World) -> MessageDetail {
         if let Some(flight) = world.in_flight().find(|flight| flight.id == self.id) {
@@ -59,12 +55,7 @@ impl MessageDetail {
             _ => false,
         });
         let journey = if lost { text::LOST } else { text::ARRIVED };
-        MessageDetail {
-            journey: journey.to_string(),
-            in_flight: false,
-            held: false,
-            expected: None,
-            ..self.clone()
-        }
+        let journey = journey.to_string();
+        MessageDetail { journey, in_flight: false, held: false, expected: None, ..self.clone() }
     }
 }

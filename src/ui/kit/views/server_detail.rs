@@ -1,4 +1,4 @@
-//! A server in the inspector: what it has in memory beside what its disk holds.
+//! The view model of a server in the inspector: its state in memory beside that on disk, its timer, writes and followers.
 
 use super::kv_view::KvView;
 use super::server_view::{RoleView, ServerView};
@@ -8,74 +8,68 @@ use crate::text::{self, Label};
 use crate::ui::kit::actions::{ActionButton, server_buttons};
 use std::sync::Arc;
 
-/// A line of the comparison.
+/// A row of the state table.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MemoryAndDisk {
     pub name: Label,
-    /// In memory; `None` for a server that does not run.
+    /// `None` for a stopped server.
     pub memory: Option<String>,
-    /// On disk; `None` for what has no place there.
+    /// `None` for volatile state.
     pub disk: Option<String>,
 }
 
 impl MemoryAndDisk {
-    /// Whether memory and disk say different things.
     #[must_use]
     pub fn differs(&self) -> bool {
         matches!((&self.memory, &self.disk), (Some(memory), Some(disk)) if memory != disk)
     }
 }
 
-/// A cell of a disk.
+/// A key of the simulated disk, with its raw value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cell {
     pub key: String,
-    /// What it holds, byte for byte.
     pub text: Arc<str>,
 }
 
-/// A follower as its leader knows it.
+/// A row of the leader's table of followers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FollowerLine {
     pub id: ServerId,
     pub next: u64,
     pub matched: u64,
-    /// How the leader sends to it.
     pub replication: Replication,
-    /// How many messages with entries or without are on their way to it, and how many entries they carry.
+    /// How many AppendEntries are in flight to it, and how many entries they carry.
     pub on_the_way: (usize, usize),
-    /// How long ago the leader has heard from it, if that is remembered.
+    /// The time since its last message reached the leader, if that is among the recent happenings.
     pub heard: Option<Micros>,
 }
 
-/// A server in the inspector.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ServerDetail {
-    /// What it is on the ring.
     pub view: ServerView,
     /// Why it does not run.
     pub stopped: Option<String>,
     /// Figure 2's state.
     pub lines: Vec<MemoryAndDisk>,
-    /// The timer that runs.
     pub timer: Option<String>,
     pub writes: Vec<String>,
-    /// Messages that wait for them.
+    /// The messages that wait for those writes.
     pub waiting: Vec<String>,
     pub followers: Vec<FollowerLine>,
     pub state: KvView,
     /// The cells of its disk that matter most: the first, and the last block of the log.
     pub cells: Vec<Cell>,
-    /// How many cells there are.
+    /// The number of all cells.
     pub cell_count: usize,
     pub buttons: Vec<ActionButton>,
     pub others: Vec<ServerId>,
-    /// What became of the last read from it.
+    /// The status of the last read from it.
     pub read: Option<String>,
 }
 
 impl ServerDetail {
-    /// The detail of a server; `view` and `state` are what the other parts of the page show of it.
+    /// `view` and `state` are passed in since other parts of the page have them already.
     #[must_use]
     pub fn new(server: &Server, world: &World, view: ServerView, state: KvView) -> ServerDetail {
         let now = world.now();
@@ -102,13 +96,11 @@ impl ServerDetail {
         }
     }
 
-    /// Whether it runs.
     #[must_use]
     pub fn running(&self) -> bool {
         self.view.standing != RoleView::Stopped
     }
 
-    /// Whether it leads.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.view.standing == RoleView::Leader
@@ -126,32 +118,17 @@ fn lines(server: &Server) -> Vec<MemoryAndDisk> {
     use text::figure2 as name;
     let disk = server.disk().durable();
     let raft = server.raft();
+    let row = |name, memory, disk| MemoryAndDisk { name, memory, disk };
     vec![
-        MemoryAndDisk {
-            name: name::CURRENT_TERM,
-            memory: raft.map(|raft| raft.term().to_string()),
-            disk: Some(disk.term().to_string()),
-        },
-        MemoryAndDisk {
-            name: name::VOTED_FOR,
-            memory: raft.map(|raft| text::vote(raft.voted_for())),
-            disk: Some(text::vote(disk.vote())),
-        },
-        MemoryAndDisk {
-            name: name::LOG,
-            memory: raft.map(|raft| text::last_entry(raft.log().last())),
-            disk: Some(text::last_entry(disk.log().last())),
-        },
-        MemoryAndDisk {
-            name: name::COMMIT_INDEX,
-            memory: raft.map(|raft| raft.commit_index().to_string()),
-            disk: None,
-        },
-        MemoryAndDisk {
-            name: name::LAST_APPLIED,
-            memory: raft.map(|raft| raft.last_applied().to_string()),
-            disk: None,
-        },
+        row(name::CURRENT_TERM, raft.map(|raft| raft.term().to_string()), Some(disk.term().to_string())),
+        row(name::VOTED_FOR, raft.map(|raft| text::vote(raft.voted_for())), Some(text::vote(disk.vote()))),
+        row(
+            name::LOG,
+            raft.map(|raft| text::last_entry(raft.log().last())),
+            Some(text::last_entry(disk.log().last())),
+        ),
+        row(name::COMMIT_INDEX, raft.map(|raft| raft.commit_index().to_string()), None),
+        row(name::LAST_APPLIED, raft.map(|raft| raft.last_applied().to_string()), None),
     ]
 }
 

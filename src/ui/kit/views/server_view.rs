@@ -1,45 +1,39 @@
-//! A server on the ring.
+//! The view model of a server on the ring.
 
 use crate::raft::{EntryId, Index, Role, ServerId, ServerSet, Term};
 use crate::sim::Server;
 use crate::text::{self, Label};
 
-/// What a server is to those outside.
+/// A server's role, or why it has none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoleView {
     Follower,
-    /// A candidate and its votes.
     Candidate {
-        /// Who has voted for it.
         votes: ServerSet,
     },
     Leader,
-    /// Not running.
     Stopped,
-    /// Nobody knows: a trace tells nothing of it yet.
+    /// A trace has not shown it yet.
     Unknown,
 }
 
-/// A server on the ring.
+/// For a stopped server, `term`, `vote` and `last` are those on its disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ServerView {
     pub id: ServerId,
     pub standing: RoleView,
-    /// currentTerm; of a stopped server what its disk says.
     pub term: Term,
-    /// votedFor; of a stopped server what its disk says.
     pub vote: Option<ServerId>,
-    /// Whom it follows; `None` if it knows of no leader, and on the ring also if it does not hear it.
+    /// Its leader; `None` if it knows of none, and on the ring also if the leader cannot reach it.
     pub follows: Option<ServerId>,
-    /// commitIndex; a stopped server knows of nothing committed.
+    /// 0 for a stopped server.
     pub commit_index: Index,
-    /// The last entry of its log; of a stopped server what its disk says.
     pub last: EntryId,
     /// How many votes win an election.
     pub majority: usize,
-    /// Whether it was not disconnected by itself.
+    /// `false` after the action *Disconnect*.
     pub connected: bool,
-    /// Whether it is cut off from all others, however that was done.
+    /// Whether it is isolated from all others, by that or by cut links.
     pub cut_off: bool,
     /// Whether it gets no time to run.
     pub paused: bool,
@@ -54,7 +48,6 @@ pub struct ServerView {
 }
 
 impl ServerView {
-    /// A server of a cluster.
     #[must_use]
     pub fn new(server: &Server, members: ServerSet, connected: bool) -> ServerView {
         let durable = server.disk().durable();
@@ -91,13 +84,12 @@ impl ServerView {
         }
     }
 
-    /// Whether it wants to be elected in this term.
     #[must_use]
     pub fn is_candidate_in(&self, term: Term) -> bool {
         matches!(self.standing, RoleView::Candidate { .. }) && self.term == term
     }
 
-    /// What it is in the classes of style sheets: `follower`, `candidate`, `leader` or `stopped`.
+    /// The CSS class of its role.
     #[must_use]
     pub fn class(&self) -> &'static str {
         match self.standing {
@@ -109,7 +101,7 @@ impl ServerView {
         }
     }
 
-    /// What it is called: follower, candidate, leader or stopped.
+    /// The name of its role.
     #[must_use]
     pub fn role(&self) -> Label {
         match self.standing {
