@@ -1,16 +1,13 @@
-//! The names of servers in traces of other Rafts.
+//! Server names for the ring and the logs, which also show traces of other Rafts that name their servers differently.
 
 use std::rc::Rc;
 
-/// Knows other names for servers.
-pub trait Rename {
-    /// The same sentence with these names in the place of `S1`, `S2` and so on.
-    fn rename(&self, sentence: &str) -> String;
-}
+/// Replaces `S1`, `S2` and so on in a sentence. It is a closure so that the code for traces stays in its lazily loaded part.
+type Replace = Rc<dyn Fn(&str) -> String>;
 
-/// The names of the servers that are shown; by default their own.
+/// The names of the servers that are shown; by default the page's own. Only clones are equal.
 #[derive(Clone, Default)]
-pub struct Names(Option<Rc<dyn Rename>>);
+pub struct Names(Option<Replace>);
 
 impl PartialEq for Names {
     fn eq(&self, other: &Names) -> bool {
@@ -22,15 +19,15 @@ impl PartialEq for Names {
 }
 
 impl Names {
-    pub fn new(names: Rc<dyn Rename>) -> Names {
-        Names(Some(names))
+    pub fn new(replace: Replace) -> Names {
+        Names(Some(replace))
     }
 
-    /// A sentence with these names.
+    /// Replaces the server names in a sentence.
     #[must_use]
     pub fn say(&self, sentence: String) -> String {
         match &self.0 {
-            Some(names) => names.rename(&sentence),
+            Some(replace) => replace(&sentence),
             None => sentence,
         }
     }

@@ -1,47 +1,36 @@
-//! What the page shows of the trace of another Raft: the numbers behind what is wrong, side by side.
+//! View models for the trace of another Raft. This file has the tables and the lesson that explain a fault.
 //!
 //! | to read | look into |
 //! |---|---|
-//! | the lesson about a mistake | `lessons.rs` |
-//! | the servers at a moment, and a message with its fields | `moment.rs`, `fields.rs` |
-//! | the messages between them, and the whole test | `course.rs`, `happenings.rs` |
+//! | the servers at one event, and the event list | `moment.rs` |
+//! | the timeline of a test, and the message diagram | `test_timeline.rs`, `happenings.rs` |
 //! | the same run on the page's own cluster | `retry.rs`, `actions.rs` |
 
 mod actions;
-mod course;
-mod fields;
 mod happenings;
-mod lessons;
 mod moment;
 mod retry;
+mod test_timeline;
 
-pub use course::{Messages, TestTimeline};
-pub use fields::fields;
-pub use lessons::lesson;
-pub use moment::{Moment, asked, is_listed, is_wrong};
-pub use retry::{Difference, Differs, Divergence, Retry, called_otherwise, members, names_on_page};
+pub use moment::{Moment, is_listed, message_fields};
+pub use retry::{Divergence, Retry, first_renamed, members, names_on_page};
+pub use test_timeline::{MessageDiagram, TestTimeline};
 
+use crate::raft::{Decision, VoteRefusal};
+use crate::text::lessons::Lesson;
 use crate::text::{self, traces as words};
-use crate::trace::{Fault, Reply, Trace};
-use crate::ui::kit::names::Rename;
+use crate::trace::{Fault, Trace};
 use crate::ui::kit::why::{Card, Compared};
 
-impl Rename for Trace {
-    fn rename(&self, sentence: &str) -> String {
-        Trace::rename(self, sentence)
-    }
-}
-
-/// Numbers with the names of their two sides.
+/// A table of compared values.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// What the two sides are called.
+    /// The headings of the two columns.
     pub sides: (String, String),
     pub lines: Vec<Compared>,
 }
 
-/// The numbers that show a fault: the answer beside the right one, and what decides which is right. Servers are called as in
-/// the trace.
+/// The tables that show a fault: the reply beside the right one, and the values that decide. Servers have the trace's names.
 #[must_use]
 pub fn comparisons(trace: &Trace, fault: &Fault) -> Vec<Comparison> {
     let (server, why) = match fault {
@@ -58,17 +47,16 @@ pub fn comparisons(trace: &Trace, fault: &Fault) -> Vec<Comparison> {
     all.map(|comparison| comparison.renamed(trace)).collect()
 }
 
-/// What was said, and what Figure 2 says.
+/// The server's reply beside the one that Figure 2 requires.
 fn answer(fault: &Fault) -> Option<Comparison> {
     let Fault::Answer { server, vote, said, right, .. } = fault else { return None };
     let agreed = if *vote { "voteGranted" } else { "success" };
     let sides = (words::said_by(*server), words::FIGURE_2_SAYS.to_string());
-    let of = |Reply { term, agreed }: &Reply| (*term, *agreed);
-    let ((term, yes), (right_term, right_yes)) = (of(said), of(right));
-    Some(Comparison { sides, lines: vec![line("term", term, right_term), line(agreed, yes, right_yes)] })
+    let lines = vec![line("term", said.term, right.term), line(agreed, said.agreed, right.agreed)];
+    Some(Comparison { sides, lines })
 }
 
-/// Two values of which only one can be right.
+/// A row that is highlighted if its values differ.
 fn line<T: PartialOrd + ToString>(name: &str, one: T, other: T) -> Compared {
     let sign = if one == other { "=" } else { "≠" };
     Compared {
@@ -93,6 +81,26 @@ impl Comparison {
             lines: self.lines.into_iter().map(renamed).collect(),
         }
     }
+}
+
+/// The lesson that shows the consequences of a fault.
+#[must_use]
+pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
+    Lesson::named(match fault {
+        Fault::Answer { said, right, why, .. } if said.term == right.term => match why.as_ref()? {
+            Decision::RefuseVote { because: VoteRefusal::NewerLog { .. }, .. }
+            | Decision::GrantVote { .. } => "election-restriction",
+            Decision::RefuseVote { .. } => "forgotten-vote",
+            Decision::RefuseEntries { .. } => "heartbeat",
+            _ => return None,
+        },
+        Fault::NotSaved { entry: Some(_), .. } => "saved-too-late",
+        Fault::NotSaved { .. } | Fault::SecondVote { .. } => "forgotten-vote",
+        Fault::NotElected { .. } => "old-reply",
+        Fault::NotCommitted { why: Some(_), .. } => "figure-8",
+        Fault::AppliedEarly { .. } => "commit-index",
+        _ => return None,
+    })
 }
 
 #[cfg(test)]

@@ -1,6 +1,5 @@
-//! Runs and traces that come to the page: links in its address, and files.
+//! Incoming runs and traces: links in the address, and files.
 
-mod choosing;
 mod history;
 pub mod inbox;
 mod notes_view;
@@ -8,27 +7,36 @@ mod served;
 mod trace_view;
 pub mod traces;
 
-pub use choosing::choose_file;
-
 use crate::browser;
 use crate::run::share::names_run;
+use crate::text::Label;
+use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::message::arrivals::ArrivalMsg;
 use crate::ui::kit::elements::order::RunSource;
-use web_sys::window;
+use web_sys::{HtmlInputElement, window};
+use yew::{Callback, Event, Html, TargetCast as _, html};
 
 /// The fragment of the page's address, if it is meant to hold a run.
 pub fn link() -> Option<String> {
     window()?.location().hash().ok().filter(|fragment| names_run(fragment))
 }
 
-/// What has come before the page was there.
+/// The file or link that was there before the program started.
 pub fn arrived() -> Option<RunSource> {
     let file = browser::early_file().is_some();
     file.then_some(RunSource::File).or_else(|| link().map(|_| RunSource::Link))
 }
 
-/// The name of the trace that the program serves with the page, as its address says, and whether a test still writes it.
-pub fn served_trace() -> Option<(String, bool)> {
-    let fragment = window()?.location().hash().ok()?;
-    let named = |(form, grows): (&str, bool)| Some((fragment.strip_prefix(form)?.to_owned(), grows));
-    [("#trace=", false), ("#watch=", true)].into_iter().find_map(named)
+/// A file picker for runs, scripts and traces. It accepts any file, since a trace may have any name.
+pub fn choose_file(word: Label, on: &Callback<Msg>) -> Html {
+    let on = on.clone();
+    let onchange = Callback::from(move |event: Event| {
+        if let Some(file) =
+            event.target_dyn_into::<HtmlInputElement>().and_then(|field| field.files()?.get(0))
+        {
+            on.emit(Msg::Dialog(None));
+            on.emit(ArrivalMsg::File(file).into());
+        }
+    });
+    html! { <label class="button">{ word }<input type="file" {onchange} /></label> }
 }

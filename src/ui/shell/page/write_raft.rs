@@ -1,4 +1,4 @@
-//! *Write Raft*: an editor for a student's program, and the lab's tests for it. All of it is fetched when its dialog opens.
+//! *Write Raft*: an editor for a student's program, and the lab's tests for it. Loaded lazily when its dialog opens.
 //!
 //! | to read | look into |
 //! |---|---|
@@ -23,7 +23,7 @@ use crate::ui::kit::elements::message::Dialog;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Component, Context, Html, Properties, html};
 
-/// What draws the dialog.
+/// Renders the dialog.
 pub type Draw = fn(&Props) -> Html;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -32,8 +32,7 @@ pub struct Props {
     pub on: Callback<Msg>,
 }
 
-/// The inside of the dialog, or what is seen until that is there.
-#[derive(Default)]
+/// The dialog's content, or a placeholder while its code is loading.
 pub struct WriteRaft(Option<Draw>);
 
 impl Component for WriteRaft {
@@ -43,7 +42,7 @@ impl Component for WriteRaft {
     fn create(ctx: &Context<WriteRaft>) -> WriteRaft {
         let link = ctx.link().clone();
         spawn_local(async move { link.send_message(lazy::load_write_raft().await) });
-        WriteRaft::default()
+        WriteRaft(None)
     }
 
     fn update(&mut self, ctx: &Context<WriteRaft>, draw: Option<Draw>) -> bool {
@@ -62,7 +61,7 @@ impl Component for WriteRaft {
     }
 }
 
-/// The [`Draw`] that is fetched.
+/// The entry point of the lazily loaded part.
 pub fn draw(props: &Props) -> Html {
     html! { <write_dialog::WriteDialog ..props.clone() /> }
 }

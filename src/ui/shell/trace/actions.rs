@@ -1,15 +1,15 @@
-//! What clients, testers and timers did to the servers of a trace, as actions of the page's own cluster.
+//! Converts what clients, testers and timers did in a trace to actions for the page's own cluster.
 
-use super::happenings::{Happenings, Step, lane, steps};
+use super::happenings::{Converter, Step, page_id, steps};
 use crate::raft::{Body, Decision, Index, Message, Payload, ServerId, ServerSet, Term};
-use crate::sim::{Action, HappeningKind as Happens, Micros};
-use crate::trace::{EventKind, Request, Test};
+use crate::sim::{Action, Happening, HappeningKind as Happens, Micros};
+use crate::trace::{Event, Request, Test};
 use std::collections::BTreeMap;
 
-/// So long it takes to ask for votes, in microseconds.
+/// How long a link is cut to lose a vote request or its reply, in microseconds.
 const ELECTION: u64 = 10_000;
-/// So much of a command is kept.
-const COMMAND: usize = 60;
+/// Commands are truncated to this many characters.
+const MAX_COMMAND: usize = 60;
 
 /// Whether new leaders append a no-op.
 #[must_use]
@@ -22,24 +22,28 @@ pub fn has_noops(test: &Test) -> bool {
     })
 }
 
-/// What was done to the cluster, with the times.
+/// The actions of a test with their times in the trace, in order.
 #[must_use]
 pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
-    let votes = Votes::of(test, members);
-    let mut happenings = Happenings::new(members);
+    let elections = elections(test, members);
+    let mut converter = Converter::new(members);
     let mut proposed: BTreeMap<(ServerId, Term), Index> = BTreeMap::new();
     let mut actions = Vec::new();
     for (time, event, step) in steps(test, 0..test.events.len()) {
-        happenings.tell(test, (event, step), Micros(time), &mut |happening| {
-            if let Happens::Decided { server, decision: Decision::Campaign { term, .. } } = happening.what {
-                votes.lose(time, server, term, &mut actions);
+        for Happening { what, .. } in converter.convert(test, event, step, Micros(time)) {
+            if let Happens::Decided { server, decision: Decision::Campaign { term, .. } } = what {
+                let election = elections.get(&(server, term)).copied().unwrap_or_default();
+                for (from, to) in election.lossy_links(server, members) {
+                    actions.push((time, Action::Cut { from, to }));
+                    actions.push((time.saturating_add(ELECTION), Action::Heal { from, to }));
+                }
             }
-            actions.extend(action(&happening.what).map(|action| (time, action)));
-        });
-        if step == Step::Asks
-            && let Some(EventKind::Call(call)) = test.events.get(event).map(|event| &event.what)
+            actions.extend(action(&what).map(|action| (time, action)));
+        }
+        if step == Step::RequestSent
+            && let Some(call) = test.events.get(event).and_then(Event::call)
             && let Request::Message(message) = &call.request
-            && let Some(server) = lane(members, message.from)
+            && let Some(server) = page_id(members, message.from)
         {
             let last = proposed.entry((server, message.term)).or_default();
             let commands = commands(message, last).into_iter();
@@ -50,69 +54,54 @@ pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
     actions
 }
 
-/// Who has been asked for a vote by whom, in which term, and whose answer came back.
-struct Votes {
-    members: ServerSet,
-    asked: BTreeMap<(ServerId, Term), (ServerSet, ServerSet)>,
+/// The voters that got a candidate's request, and those whose reply came back.
+#[derive(Clone, Copy, Default)]
+struct Election {
+    reached: ServerSet,
+    replied: ServerSet,
 }
 
-impl Votes {
-    fn of(test: &Test, members: &[ServerId]) -> Votes {
-        let heard = test.replies_heard();
-        let mut votes = Votes {
-            members: members.iter().filter_map(|member| lane(members, *member)).collect(),
-            asked: BTreeMap::new(),
-        };
-        for (number, event) in test.events.iter().enumerate() {
-            let EventKind::Call(call) = &event.what else { continue };
-            let Request::Message(Message { from, to, term, body: Body::RequestVote { .. } }) = &call.request
-            else {
-                continue;
-            };
-            if let Some((from, to)) =
-                lane(members, *from).zip(lane(members, *to)).filter(|_| call.handled().is_some())
-            {
-                let (asked, answered) = votes.asked.entry((from, *term)).or_default();
-                asked.insert(to);
-                if heard.contains_key(&number) {
-                    answered.insert(to);
-                }
+impl Election {
+    /// The links that lost a request or a reply, as sender and receiver.
+    fn lossy_links(self, candidate: ServerId, members: &[ServerId]) -> Vec<(ServerId, ServerId)> {
+        let voters = members.iter().filter_map(|member| page_id(members, *member));
+        let lost = voters.filter(|voter| *voter != candidate && !self.replied.contains(*voter));
+        lost.map(|voter| if self.reached.contains(voter) { (voter, candidate) } else { (candidate, voter) })
+            .collect()
+    }
+}
+
+/// The elections of a test, by candidate and term.
+fn elections(test: &Test, members: &[ServerId]) -> BTreeMap<(ServerId, Term), Election> {
+    let replies = test.replies_heard();
+    let mut elections = BTreeMap::<_, Election>::new();
+    for (number, event) in test.events.iter().enumerate() {
+        if let Some(call) = event.call().filter(|call| call.handled().is_some())
+            && let Request::Message(Message { from, to, term, body: Body::RequestVote { .. } }) = call.request
+            && let Some((candidate, voter)) = page_id(members, from).zip(page_id(members, to))
+        {
+            let election = elections.entry((candidate, term)).or_default();
+            election.reached.insert(voter);
+            if replies.contains_key(&number) {
+                election.replied.insert(voter);
             }
         }
-        votes
     }
-
-    /// What the network has lost of an election is lost again: the links are cut for a moment.
-    fn lose(&self, time: u64, candidate: ServerId, term: Term, actions: &mut Vec<(u64, Action)>) {
-        let (asked, answered) = self.asked.get(&(candidate, term)).copied().unwrap_or_default();
-        for voter in self.members.iter().filter(|voter| *voter != candidate) {
-            let (from, to) = match (asked.contains(voter), answered.contains(voter)) {
-                (false, _) => (candidate, voter),
-                (true, false) => (voter, candidate),
-                (true, true) => continue,
-            };
-            actions.extend([
-                (time, Action::Cut { from, to }),
-                (time.saturating_add(ELECTION), Action::Heal { from, to }),
-            ]);
-        }
-    }
+    elections
 }
 
 fn action(what: &Happens) -> Option<Action> {
-    Some(match what {
-        Happens::Decided { server, decision: Decision::Campaign { .. } } => {
-            Action::Timeout { server: *server }
-        }
-        Happens::Crashed { server } => Action::Crash { server: *server },
-        Happens::Started { server, incarnation: 2.., .. } => Action::Restart { server: *server },
-        Happens::Disconnected { server } => Action::Disconnect { server: *server },
-        Happens::Connected { server } => Action::Connect { server: *server },
+    Some(match *what {
+        Happens::Decided { server, decision: Decision::Campaign { .. } } => Action::Timeout { server },
+        Happens::Crashed { server } => Action::Crash { server },
+        Happens::Started { server, incarnation: 2.., .. } => Action::Restart { server },
+        Happens::Disconnected { server } => Action::Disconnect { server },
+        Happens::Connected { server } => Action::Connect { server },
         _ => return None,
     })
 }
 
-/// The commands that a leader sends for the first time: clients have given them to it.
+/// The commands of its own term that a leader sends beyond `last`, which is advanced: clients have proposed them.
 fn commands(message: &Message, last: &mut Index) -> Vec<String> {
     let Body::AppendEntries { prev_log, entries, .. } = &message.body else { return Vec::new() };
     let mut commands = Vec::new();
@@ -121,7 +110,7 @@ fn commands(message: &Message, last: &mut Index) -> Vec<String> {
         if entry.term == message.term && index > *last {
             *last = index;
             if let Payload::Command(command) = &entry.payload {
-                commands.push(String::from_utf8_lossy(command).chars().take(COMMAND).collect());
+                commands.push(String::from_utf8_lossy(command).chars().take(MAX_COMMAND).collect());
             }
         }
     }

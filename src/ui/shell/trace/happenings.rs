@@ -1,4 +1,4 @@
-//! What happens in a test of a trace, as the page tells it of its own cluster.
+//! Converts the events of a trace to the simulator's [`Happening`]s, which the timeline and the diagram draw.
 
 use crate::raft::{Body, Decision, Index, Kind, Matched, Message, ServerId, ServerSet, Term};
 use crate::sim::{Gist, Happening, HappeningKind as Happens, LossReason, MessageId, Micros, Trip};
@@ -7,73 +7,73 @@ use crate::ui::timeline::{State, turned};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A part of an event: calls have several. In this order where moments are equal.
+/// A phase of an event; a call has several. Steps at the same time are sorted in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Step {
-    /// A request is sent.
-    Asks,
-    Arrives,
-    /// The request gets lost.
-    Lost,
-    /// The handler has ended, and a reply is sent.
-    Answers,
-    /// The sender of the request has the reply.
-    Heard,
-    /// The reply gets lost.
-    Unheard,
-    /// What is no call.
-    Happens,
+    RequestSent,
+    RequestArrives,
+    RequestLost,
+    ReplySent,
+    ReplyArrives,
+    ReplyLost,
+    /// An event that is not a call.
+    Other,
 }
 
-/// All steps of some events, in order, with their times and the numbers of the events.
+/// The steps of these events, in order, each with its time and the number of its event.
 #[must_use]
 pub fn steps(test: &Test, events: Range<usize>) -> Vec<(u64, usize, Step)> {
-    let heard = test.replies_heard();
+    let replies = test.replies_heard();
     let mut steps = Vec::new();
     for number in events {
         let Some(event) = test.events.get(number) else { continue };
+        let mut add = |time, step| steps.push((time, number, step));
         match &event.what {
             EventKind::Call(call) if call.parties().is_some() => match call.outcome {
                 Outcome::Handled { end, .. } => {
-                    let last = heard.get(&number).map_or((end, Step::Unheard), |heard| (*heard, Step::Heard));
-                    steps.extend([(call.sent, number, Step::Asks), (event.time, number, Step::Arrives)]);
-                    steps.extend([(end, number, Step::Answers), (last.0, number, last.1)]);
+                    add(call.sent, Step::RequestSent);
+                    add(event.time, Step::RequestArrives);
+                    add(end, Step::ReplySent);
+                    match replies.get(&number) {
+                        Some(time) => add(*time, Step::ReplyArrives),
+                        None => add(end, Step::ReplyLost),
+                    }
                 }
                 Outcome::NotDelivered => {
-                    let lost = event.time.max(call.sent);
-                    steps.extend([(call.sent, number, Step::Asks), (lost, number, Step::Lost)]);
+                    add(call.sent, Step::RequestSent);
+                    add(event.time.max(call.sent), Step::RequestLost);
                 }
                 Outcome::ReplyLost => {}
             },
             EventKind::Call(_) | EventKind::Save(_) | EventKind::Late { .. } => {}
             // The tester stops all servers in the end.
             _ if test.end.is_some_and(|end| end <= event.time) => {}
-            _ => steps.push((event.time, number, Step::Happens)),
+            _ => add(event.time, Step::Other),
         }
     }
     steps.sort_unstable();
     steps
 }
 
-/// The step in which something wrong shows.
+/// The step in which a fault shows.
 #[must_use]
-pub fn shown_in(shown: FaultPlace) -> Step {
+pub fn step_of(shown: FaultPlace) -> Step {
     match shown {
-        FaultPlace::Reply | FaultPlace::Liveness => Step::Answers,
-        FaultPlace::Request => Step::Asks,
-        FaultPlace::Apply => Step::Happens,
+        FaultPlace::Reply | FaultPlace::Liveness => Step::ReplySent,
+        FaultPlace::Request => Step::RequestSent,
+        FaultPlace::Apply => Step::Other,
     }
 }
 
-/// Tells of one step after the other, and remembers what that makes of the servers.
-pub struct Happenings<'a> {
+/// Converts step after step, and tracks the servers' roles and terms.
+pub struct Converter<'a> {
     members: &'a [ServerId],
     servers: Vec<Server>,
-    /// The messages that are on their way: the number of an event, and whether it is the reply.
-    under_way: BTreeMap<(usize, bool), Trip>,
+    /// By the number of the event, and whether the message is its reply.
+    in_flight: BTreeMap<(usize, bool), Trip>,
     committed: Index,
-    told: u64,
-    sent: u64,
+    last_happening: u64,
+    last_message: u64,
 }
 
 #[derive(Clone, Copy)]
@@ -84,68 +84,54 @@ struct Server {
     incarnation: u32,
 }
 
-impl<'a> Happenings<'a> {
-    /// Before anything has happened. Servers are told of by their place among these, S1 first.
+impl<'a> Converter<'a> {
+    /// The happenings name servers by their position in `members`: see [`page_id`].
     #[must_use]
-    pub fn new(members: &'a [ServerId]) -> Happenings<'a> {
+    pub fn new(members: &'a [ServerId]) -> Converter<'a> {
         let unknown = Server { state: State::Follower, term: Term::ZERO, incarnation: 0 };
-        Happenings {
+        Converter {
             members,
             servers: vec![unknown; members.len()],
-            under_way: BTreeMap::new(),
+            in_flight: BTreeMap::new(),
             committed: Index::ZERO,
-            told: 0,
-            sent: 0,
+            last_happening: 0,
+            last_message: 0,
         }
     }
 
-    /// A server is known to be this.
+    /// Sets the role and term of a server that is already running.
     pub fn set(&mut self, server: ServerId, state: State, term: Term) {
         if let Some(known) = self.servers.get_mut(server.position()) {
             *known = Server { state, term, incarnation: 1 };
         }
     }
 
-    /// The place of a server as the name that it has in the page's own runs.
-    #[must_use]
-    pub fn lane(&self, server: ServerId) -> Option<ServerId> {
-        lane(self.members, server)
-    }
-
     fn server(&self, server: ServerId) -> Option<Server> {
         self.servers.get(server.position()).copied()
     }
 
-    /// Tells of a step, at a moment of one's own choice.
-    pub fn tell(
-        &mut self,
-        test: &Test,
-        (number, step): (usize, Step),
-        at: Micros,
-        hear: &mut impl FnMut(&Happening),
-    ) {
-        let Some(event) = test.events.get(number) else { return };
-        let mut told = Vec::new();
-        match &event.what {
-            EventKind::Call(call) => _ = self.call(call, (number, step), at, &mut told),
-            other => told.extend(self.other(other)),
-        }
-        for what in told {
+    /// The happenings of a step of an event, all at the time `at`.
+    pub fn convert(&mut self, test: &Test, event: usize, step: Step, at: Micros) -> Vec<Happening> {
+        let kinds = match test.events.get(event).map(|event| &event.what) {
+            Some(EventKind::Call(call)) => self.call(call, event, step, at),
+            other => other.and_then(|other| self.other(other)).map(|kind| vec![kind]),
+        };
+        let numbered = kinds.unwrap_or_default().into_iter().map(|what| {
             if let Some((server, state, term)) = turned(&what)
                 && let Some(known) = self.servers.get_mut(server.position())
             {
                 (known.state, known.term) = (state, term.unwrap_or(known.term));
             }
-            self.told += 1;
-            hear(&Happening { number: self.told, event: number as u64 + 1, at, what });
-        }
+            self.last_happening += 1;
+            Happening { number: self.last_happening, event: event as u64 + 1, at, what }
+        });
+        numbered.collect()
     }
 
-    /// What is no call.
     fn other(&mut self, what: &EventKind) -> Option<Happens> {
         match what {
             EventKind::Start(server) => {
-                let server = self.lane(*server)?;
+                let server = page_id(self.members, *server)?;
                 let known = self.servers.get_mut(server.position())?;
                 known.incarnation += 1;
                 Some(Happens::Started { server, incarnation: known.incarnation, term: known.term })
@@ -157,7 +143,7 @@ impl<'a> Happenings<'a> {
             }
             EventKind::Connect(server) => self.running(*server).map(|server| Happens::Connected { server }),
             EventKind::Apply { server, index, .. } => {
-                let (server, to) = (self.lane(*server)?, Index(*index));
+                let (server, to) = (page_id(self.members, *server)?, Index(*index));
                 let decision = Decision::FollowCommit { from: to, to, leader_commit: to, matched: to };
                 Some(Happens::Decided { server, decision })
             }
@@ -166,73 +152,51 @@ impl<'a> Happenings<'a> {
     }
 
     fn running(&self, server: ServerId) -> Option<ServerId> {
-        self.lane(server).filter(|lane| self.server(*lane).is_some_and(|server| server.incarnation > 0))
+        page_id(self.members, server)
+            .filter(|id| self.server(*id).is_some_and(|server| server.incarnation > 0))
     }
 
-    fn call(
-        &mut self,
-        call: &Call,
-        (number, step): (usize, Step),
-        at: Micros,
-        told: &mut Vec<Happens>,
-    ) -> Option<()> {
+    fn call(&mut self, call: &Call, event: usize, step: Step, at: Micros) -> Option<Vec<Happens>> {
         let (from, to, term) = call.parties()?;
-        let (from, to) = (self.lane(from)?, self.lane(to)?);
-        match step {
-            Step::Asks => {
-                told.extend(self.shown_by_request(call, from, term));
-                let (kind, gist) = kind(&call.request);
-                let trip = Trip { id: MessageId(self.next()), kind, gist, term, from, to, arrives: at };
-                self.under_way.insert((number, false), trip);
-                told.push(Happens::Sent(trip));
-            }
-            Step::Answers => {
-                let (_, Reply { term: said, agreed }) = call.handled()?;
-                told.extend(self.shown_by_reply(call, (from, to), said));
-                let (kind, _) = kind(&call.request);
-                let kind =
-                    if kind == Kind::RequestVote { Kind::RequestVoteReply } else { Kind::AppendEntriesReply };
+        let (from, to) = (page_id(self.members, from)?, page_id(self.members, to)?);
+        let (kind, gist) = kind(&call.request);
+        let is_vote = kind == Kind::RequestVote;
+        let key = (event, matches!(step, Step::ReplySent | Step::ReplyArrives | Step::ReplyLost));
+        let request = Trip { id: MessageId(self.last_message + 1), kind, gist, term, from, to, arrives: at };
+        let (mut kinds, trip) = match step {
+            Step::RequestSent => (self.implied_by_request(call, is_vote, from, term), request),
+            Step::ReplySent => {
+                let (_, Reply { term, agreed }) = call.handled()?;
+                let kind = if is_vote { Kind::RequestVoteReply } else { Kind::AppendEntriesReply };
                 let gist = if agreed { Gist::Agrees } else { Gist::Refuses };
-                let trip = Trip {
-                    id: MessageId(self.next()),
-                    kind,
-                    gist,
-                    term: said,
-                    from: to,
-                    to: from,
-                    arrives: at,
-                };
-                self.under_way.insert((number, true), trip);
-                told.push(Happens::Sent(trip));
+                let decision = self.implied_by_reply(is_vote, from, to, term);
+                (Vec::from_iter(decision), Trip { kind, gist, term, from: to, to: from, ..request })
             }
-            Step::Arrives | Step::Heard => {
-                let trip = self.under_way.remove(&(number, step == Step::Heard))?;
-                told.push(Happens::Delivered(Trip { arrives: at, ..trip }));
+            Step::RequestArrives | Step::ReplyArrives => {
+                return Some(vec![Happens::Delivered(Trip { arrives: at, ..self.in_flight.remove(&key)? })]);
             }
-            Step::Lost | Step::Unheard => {
-                let trip = self.under_way.remove(&(number, step == Step::Unheard))?;
-                // It is drawn to the middle between the lanes.
+            Step::RequestLost | Step::ReplyLost => {
+                let trip = self.in_flight.remove(&key)?;
+                // Its arrow ends halfway between the lanes.
                 let arrives = at.plus(at.since(trip.arrives)).plus(Micros(2));
-                told.push(Happens::Lost { trip: Trip { arrives, ..trip }, why: LossReason::Chance });
+                return Some(vec![Happens::Lost { trip: Trip { arrives, ..trip }, why: LossReason::Chance }]);
             }
-            Step::Happens => {}
-        }
-        Some(())
+            Step::Other => return None,
+        };
+        self.last_message += 1;
+        self.in_flight.insert(key, trip);
+        kinds.push(Happens::Sent(trip));
+        Some(kinds)
     }
 
-    fn next(&mut self) -> u64 {
-        self.sent += 1;
-        self.sent
-    }
-
-    /// Who asks for votes is a candidate, and who sends entries leads.
-    fn shown_by_request(&mut self, call: &Call, from: ServerId, term: Term) -> Vec<Happens> {
+    /// A server that asks for votes is a candidate, and one that sends entries is a leader.
+    fn implied_by_request(&mut self, call: &Call, is_vote: bool, from: ServerId, term: Term) -> Vec<Happens> {
         let Some(known) = self.server(from) else { return Vec::new() };
         let majority = self.members.len() / 2 + 1;
-        let state = if kind(&call.request).0 == Kind::RequestVote { State::Candidate } else { State::Leader };
-        let mut told = Vec::new();
+        let state = if is_vote { State::Candidate } else { State::Leader };
+        let mut decisions = Vec::new();
         if (known.state, known.term) != (state, term) && (known.term < term || known.state != State::Leader) {
-            told.push(if state == State::Leader {
+            decisions.push(if state == State::Leader {
                 Decision::BecomeLeader { term, votes: ServerSet::EMPTY }
             } else {
                 Decision::Campaign { term, majority, told_by: None }
@@ -243,7 +207,7 @@ impl<'a> Happenings<'a> {
             && *leader_commit > self.committed
         {
             let before = std::mem::replace(&mut self.committed, *leader_commit);
-            told.push(Decision::Commit {
+            decisions.push(Decision::Commit {
                 from: before,
                 to: *leader_commit,
                 stored_on: ServerSet::EMPTY,
@@ -252,17 +216,16 @@ impl<'a> Happenings<'a> {
                 matched: Matched::new(ServerSet::EMPTY, |_| Index::ZERO),
             });
         }
-        told.into_iter().map(|decision| Happens::Decided { server: from, decision }).collect()
+        decisions.into_iter().map(|decision| Happens::Decided { server: from, decision }).collect()
     }
 
-    /// Who answers in a later term has adopted it, and who accepts entries follows.
-    fn shown_by_reply(&self, call: &Call, (from, to): (ServerId, ServerId), said: Term) -> Option<Happens> {
+    /// A server that replies with a later term has adopted it; a candidate that answers a leader of its term follows it.
+    fn implied_by_reply(&self, is_vote: bool, from: ServerId, to: ServerId, term: Term) -> Option<Happens> {
         let known = self.server(to)?;
-        let is_vote = kind(&call.request).0 == Kind::RequestVote;
-        let decision = if said > known.term {
-            Decision::AdoptTerm { from: known.term, to: said, shown_by: from }
-        } else if !is_vote && known.state == State::Candidate && said == known.term {
-            Decision::AcceptLeader { leader: from, term: said }
+        let decision = if term > known.term {
+            Decision::AdoptTerm { from: known.term, to: term, shown_by: from }
+        } else if !is_vote && known.state == State::Candidate && term == known.term {
+            Decision::AcceptLeader { leader: from, term }
         } else {
             return None;
         };
@@ -270,9 +233,9 @@ impl<'a> Happenings<'a> {
     }
 }
 
-/// The place of a server among these, as a name that the page's own runs have.
+/// A server's id on the page: its position in `members`, counted from 1.
 #[must_use]
-pub fn lane(members: &[ServerId], server: ServerId) -> Option<ServerId> {
+pub fn page_id(members: &[ServerId], server: ServerId) -> Option<ServerId> {
     let place = members.iter().position(|member| *member == server)?;
     ServerId::new(u8::try_from(place).ok()?.checked_add(1)?)
 }

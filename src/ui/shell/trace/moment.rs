@@ -1,19 +1,18 @@
-//! A moment of a trace, as what the ring and the logs of the page draw.
+//! View models for one event of a trace: the ring, the logs, and the event's row in the list.
 
-use crate::raft::{Body, Index, ServerId, ServerSet, Term};
-use crate::trace::{Condition, Event, EventKind, Request, ServerState, Test, Verdict};
+use crate::raft::{Body, Index, Message, ServerId, ServerSet};
+use crate::trace::{Condition, Event, EventKind, Request, ServerState, Test};
 use crate::ui::kit::views::{LogView, RoleView, ServerView, common_prefix};
 use std::rc::Rc;
 
-/// The servers at a moment.
 #[derive(Clone, Debug)]
 pub struct Moment {
     pub servers: Rc<[ServerView]>,
-    /// The logs', in the same order.
+    /// In the order of `servers`.
     pub logs: Rc<[LogView]>,
-    /// Whose logs may have entries that no line shows.
+    /// The servers whose logs may have entries that the trace does not show.
     pub may_have_more: ServerSet,
-    /// The index at which logs are compared next.
+    /// The index that the event is about; the logs scroll to it.
     pub compared: Option<Index>,
 }
 
@@ -31,7 +30,7 @@ impl Moment {
         };
         let servers = states.iter().map(|state| ServerView {
             id: state.server,
-            standing: standing(state.condition),
+            standing: role(state.condition),
             term: state.term,
             vote: state.vote,
             follows: follows(state),
@@ -48,7 +47,7 @@ impl Moment {
         });
         let logs = states.iter().map(|state| LogView {
             id: state.server,
-            // Logs of a wrong Raft may differ though they end alike.
+            // Forces a redraw: logs of a faulty Raft may differ though their last entries are equal.
             incarnation: u32::try_from(event).unwrap_or(u32::MAX),
             log: state.log.clone(),
             commit_index: state.commit_index,
@@ -65,23 +64,19 @@ impl Moment {
 
 /// The index that an event is about: the end of the shorter log for a vote, the entry before the new ones for an AppendEntries.
 fn compared(event: &Event, states: &[ServerState]) -> Option<Index> {
-    let message = match &event.what {
-        EventKind::Call(call) => match &call.request {
-            Request::Message(message) => message,
-            _ => return None,
-        },
-        EventKind::Apply { index, .. } => return Some(Index(*index)),
-        _ => return None,
-    };
-    let asked = states.iter().find(|state| state.server == message.to);
+    if let EventKind::Apply { index, .. } = event.what {
+        return Some(Index(index));
+    }
+    let Request::Message(message) = &event.call()?.request else { return None };
+    let receiver = states.iter().find(|state| state.server == message.to);
     match &message.body {
-        Body::RequestVote { last_log } => Some(last_log.index.min(asked?.log.last_index())),
+        Body::RequestVote { last_log } => Some(last_log.index.min(receiver?.log.last_index())),
         Body::AppendEntries { prev_log, .. } => Some(prev_log.index),
         _ => None,
     }
 }
 
-fn standing(condition: Condition) -> RoleView {
+fn role(condition: Condition) -> RoleView {
     match condition {
         Condition::Unknown => RoleView::Unknown,
         Condition::Stopped => RoleView::Stopped,
@@ -91,20 +86,19 @@ fn standing(condition: Condition) -> RoleView {
     }
 }
 
-/// Whether the tester has connected a server last, or never cut it off.
+/// Whether a server is connected just before an event.
 fn is_connected(test: &Test, event: usize, server: ServerId) -> bool {
-    let before = test.events.iter().take(event).rev();
-    let links = before.filter_map(|event| match event.what {
+    let last_change = test.events.iter().take(event).rev().find_map(|event| match event.what {
         EventKind::Connect(at) if at == server => Some(true),
         EventKind::Disconnect(at) if at == server => Some(false),
         _ => None,
     });
-    links.into_iter().next().unwrap_or(true)
+    last_change.unwrap_or(true)
 }
 
-/// Whether an event is worth a row: writes and late replies are not.
+/// Whether the event list shows an event, with a filter for one server. It never shows writes and late replies.
 #[must_use]
-pub fn is_listed(event: &Event, about: Option<ServerId>) -> bool {
+pub fn is_listed(event: &Event, filter: Option<ServerId>) -> bool {
     let ends = match &event.what {
         EventKind::Save(_) | EventKind::Late { .. } => return false,
         EventKind::Call(call) => match &call.request {
@@ -114,20 +108,27 @@ pub fn is_listed(event: &Event, about: Option<ServerId>) -> bool {
         EventKind::Start(server)
         | EventKind::Crash(server)
         | EventKind::Connect(server)
-        | EventKind::Disconnect(server) => [Some(*server), None],
-        EventKind::Apply { server, .. } => [Some(*server), None],
+        | EventKind::Disconnect(server)
+        | EventKind::Apply { server, .. } => [Some(*server), None],
     };
-    about.is_none() || ends.contains(&about)
+    filter.is_none() || ends.contains(&filter)
 }
 
-/// Whether Figure 2 would not have done this.
+/// The fields of a call's request and reply by their names in Figure 2; `None` for other events.
 #[must_use]
-pub fn is_wrong(verdict: &Verdict) -> bool {
-    matches!(verdict, Verdict::Wrong(_) | Verdict::Follows(_))
-}
-
-/// Who asked whom, in which term.
-#[must_use]
-pub fn asked(event: &Event) -> Option<(ServerId, ServerId, Term)> {
-    if let EventKind::Call(call) = &event.what { call.parties() } else { None }
+pub fn message_fields(event: &Event) -> Option<String> {
+    let call = event.call()?;
+    let Request::Message(Message { term, body, .. }) = &call.request else { return None };
+    let (request, agreed) = match body {
+        Body::RequestVote { last_log } => {
+            (format!("lastLogIndex {}, lastLogTerm {}", last_log.index, last_log.term), "voteGranted")
+        }
+        Body::AppendEntries { prev_log, leader_commit, .. } => {
+            let (index, before) = (prev_log.index, prev_log.term);
+            (format!("prevLogIndex {index}, prevLogTerm {before}, leaderCommit {leader_commit}"), "success")
+        }
+        _ => return None,
+    };
+    let reply = call.handled().map(|(_, reply)| format!(" → term {}, {agreed} {}", reply.term, reply.agreed));
+    Some(format!("term {term}, {request}{}", reply.unwrap_or_default()))
 }

@@ -1,110 +1,89 @@
-//! The run of a trace on the page's own cluster: the same crashes, cuts and commands, and the same election timers run out at
-//! the same moments. Both are compared, to find where they part.
+//! Replays a test of a trace on the page's own cluster, with the same crashes, disconnections, commands and election
+//! timeouts, and finds where the two runs diverge.
 
 use super::actions::{actions, has_noops};
-use super::happenings::{Step, lane, steps};
-use crate::raft::{Index, Raft, Role, ServerId, ServerSet, Term};
+use super::happenings::{Step, page_id, steps};
+use crate::raft::{Raft, Role, ServerId, ServerSet};
 use crate::script::{Script, print_action};
 use crate::sim::{Action, Micros, Server, Setup, World};
 use crate::text::traces as words;
-use crate::trace::{Condition, Event, EventKind, Fault, Judgement, ServerState, Test, Trace};
+use crate::trace::{Condition, Event, Fault, Judgement, ServerState, Test, Trace};
 use std::collections::VecDeque;
 use std::fmt::Write as _;
 
-/// Both are compared this often, in microseconds.
-const EVERY: u64 = 100_000;
-/// So often in a row they have to differ in the same: messages may be on their way.
-const STAYS: usize = 3;
-/// No run is compared for longer.
+/// The interval at which the two runs are compared, in microseconds like all times here.
+const INTERVAL: u64 = 100_000;
+/// A difference counts when this many comparisons in a row find it: messages may be in flight.
+const REPEATS: usize = 3;
+/// The longest time that is compared.
 const LONGEST: u64 = 120_000_000;
-/// So long the page's cluster has for its own answer, in microseconds.
-const ANSWER: u64 = 20_000;
-/// So long after a candidate that cannot win, the timer of a server that can runs out, in microseconds.
+/// The time that the page's cluster gets for its own reply to the faulty event.
+const REPLY_TIME: u64 = 20_000;
+/// How long after a candidate that cannot win a server that can times out.
 const TIMEOUT: u64 = 50_000;
 
-/// A script for the page's own cluster.
+/// A script that replays a test up to the first divergence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Retry {
-    /// The script, up to the first difference.
     pub script: String,
-    /// When that is, or the end.
+    /// The time at which the script ends.
     pub until: Micros,
-    /// Where the two runs part first.
     pub parts: Divergence,
 }
 
-/// Where two runs part.
+/// Where the trace and its replay first differ.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Divergence {
     Nowhere,
     /// At the first wrong event of the trace.
     Wrong,
     /// Before that, by chance.
-    Chance(Difference),
-}
-
-/// A server that is something else in the trace than on the page.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Difference {
-    /// When, in microseconds from the test's beginning.
-    pub at: u64,
-    pub server: ServerId,
-    pub differs: Differs,
-}
-
-/// The trace's first, then the page's.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Differs {
-    Term(Term, Term),
-    /// votedFor, in the same term.
-    Vote(Term, ServerId, ServerId),
-    /// The term of the entry at an index.
-    Entry(Index, Term, Term),
-    /// commitIndex: the trace's is beyond what the page's cluster has committed.
-    Commit(Index, Index),
+    Chance,
 }
 
 impl Retry {
-    /// Whether the page can have so many servers.
+    /// Whether the page can simulate the test's cluster.
     #[must_use]
     pub fn is_possible(test: &Test) -> bool {
         // The page's own servers begin with nothing on their disks.
         test.told.is_empty() && (1..=usize::from(Setup::MAX_SERVERS)).contains(&test.members().len())
     }
 
-    /// Makes the script; `None` for more servers than the page has.
+    /// `None` for more servers than the page can have.
     #[must_use]
     pub fn new(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<Retry> {
         let members = members(trace, test);
         let mut replay = Replay::new(trace, test, &members)?;
         let names = &names_on_page(trace, test);
         let wrong =
-            judgement.fault().and_then(|(event, fault)| Some((ended(test.events.get(event)?), fault)));
+            judgement.fault().and_then(|(event, fault)| Some((end_time(test.events.get(event)?), fault)));
         let ends = wrong.map_or(replay.ends, |(time, _)| time).min(replay.begins.saturating_add(LONGEST));
-        if let Some(difference) = replay.compare_until(test, ends) {
-            let until = Micros(difference.at);
-            replay.say(until, &names.rename(&difference.told()));
-            return Some(Retry { script: replay.script, until, parts: Divergence::Chance(difference) });
+        if let Some((until, difference)) = replay.compare_until(test, ends) {
+            replay.end_with_note(until, &names.rename(&difference));
+            return Some(Retry { script: replay.script, until, parts: Divergence::Chance });
         }
         let Some((time, fault)) = wrong else {
-            replay.say(replay.said, &words::ALIKE);
-            return Some(Retry { script: replay.script, until: replay.said, parts: Divergence::Nowhere });
+            replay.end_with_note(replay.waited, &words::ALIKE);
+            return Some(Retry { script: replay.script, until: replay.waited, parts: Divergence::Nowhere });
         };
-        let time =
-            if let Fault::NobodyLeads { quiet, .. } = fault { replay.stand(*quiet, time)? } else { time };
+        let time = if let Fault::NobodyLeads { quiet, .. } = fault {
+            replay.start_election(*quiet, time)?
+        } else {
+            time
+        };
         replay.act_until(time.saturating_add(1));
         replay.actions.retain(|(_, action)| matches!(action, Action::Heal { .. }));
-        replay.act_until(time.saturating_add(ANSWER));
-        let until = Micros(time.saturating_sub(replay.begins).saturating_add(ANSWER));
-        let told = words::fault(names, fault).sentence;
-        let told = words::right_here(names, fault)
-            .map_or_else(|| words::wrong_here(&told), |right| words::right_and_wrong(&right, &told));
-        replay.say(until, &told);
+        replay.act_until(time.saturating_add(REPLY_TIME));
+        let until = Micros(time.saturating_sub(replay.begins).saturating_add(REPLY_TIME));
+        let note = words::fault(names, fault).sentence;
+        let note = words::right_here(names, fault)
+            .map_or_else(|| words::wrong_here(&note), |right| words::right_and_wrong(&right, &note));
+        replay.end_with_note(until, &note);
         Some(Retry { script: replay.script, until, parts: Divergence::Wrong })
     }
 }
 
-/// The servers of a test, each in the place of its name on the page, which counts from 1: S0 comes last.
+/// The servers of a test in the order of their ids on the page, which count from 1: S0 comes last.
 #[must_use]
 pub fn members(trace: &Trace, test: &Test) -> Vec<ServerId> {
     let mut members: Vec<ServerId> = test.members().iter().collect();
@@ -114,30 +93,31 @@ pub fn members(trace: &Trace, test: &Test) -> Vec<ServerId> {
     members
 }
 
-/// The servers of a test with their names on the page, for what stands beside the page's own cluster.
+/// A trace without tests that only renames servers to their ids on the page.
 #[must_use]
 pub fn names_on_page(trace: &Trace, test: &Test) -> Trace {
     let members = members(trace, test);
-    let names = members.iter().filter_map(|member| Some((*member, lane(&members, *member)?.to_string())));
+    let names = members.iter().filter_map(|member| Some((*member, page_id(&members, *member)?.to_string())));
     Trace::with_names(names.collect())
 }
 
-/// The first server that the page calls otherwise than the trace, with its name there.
+/// The first server whose name in the trace is not its id on the page, with both.
 #[must_use]
-pub fn called_otherwise(trace: &Trace, test: &Test) -> Option<(ServerId, String)> {
+pub fn first_renamed(trace: &Trace, test: &Test) -> Option<(ServerId, String)> {
     let members = members(trace, test);
-    let names = members.iter().filter_map(|member| Some((lane(&members, *member)?, trace.name_of(*member))));
+    let names =
+        members.iter().filter_map(|member| Some((page_id(&members, *member)?, trace.name_of(*member))));
     names.into_iter().find(|(here, name)| here.to_string() != *name)
 }
 
-/// The page's own cluster, and the script that brings it there.
+/// The page's own cluster, and the script of what was done to it.
 struct Replay<'a> {
     members: &'a [ServerId],
     world: World,
     script: String,
-    /// Up to which moment the script has waited.
-    said: Micros,
-    /// What is still to be done, with the trace's times.
+    /// The sum of the script's `wait` lines.
+    waited: Micros,
+    /// The remaining actions, with the trace's times.
     actions: VecDeque<(u64, Action)>,
     begins: u64,
     ends: u64,
@@ -147,7 +127,7 @@ impl<'a> Replay<'a> {
     fn new(trace: &Trace, test: &Test, members: &'a [ServerId]) -> Option<Replay<'a>> {
         let actions = VecDeque::from(actions(test, members));
         let noop = if has_noops(test) { "on" } else { "off" };
-        let other = called_otherwise(trace, test);
+        let other = first_renamed(trace, test);
         let about = words::retried(other.as_ref().map(|(here, name)| (*here, &**name)));
         let setup = format!(
             "raftglass servers={} noop={noop} election-timeout=60..60s heartbeat=100ms latency=1..2ms disk=0..0ms",
@@ -157,23 +137,23 @@ impl<'a> Replay<'a> {
         world.disregard_invariants();
         Some(Replay {
             script: format!("{setup}\n// {about}\n"),
-            said: Micros::ZERO,
+            waited: Micros::ZERO,
             begins: actions.front().map_or(0, |(time, _)| *time),
-            ends: actions.back().map_or(0, |(time, _)| time.saturating_add(EVERY * (STAYS as u64 + 1))),
+            ends: actions.back().map_or(0, |(time, _)| time.saturating_add(INTERVAL * (REPEATS as u64 + 1))),
             members,
             world,
             actions,
         })
     }
 
-    /// Lets a server that can win stand for election, as Figure 2 has it, soon after the next one that cannot: when that is.
-    fn stand(&mut self, server: ServerId, after: u64) -> Option<u64> {
+    /// Times out a server that can win, as Figure 2 requires, soon after the next candidate that cannot. Returns that time.
+    fn start_election(&mut self, server: ServerId, after: u64) -> Option<u64> {
         let asks =
             |(time, action): &&(u64, Action)| *time > after && matches!(action, Action::Timeout { .. });
         let (next, _) = self.actions.iter().find(asks)?;
         let time = next.saturating_add(TIMEOUT);
         self.act_until(time);
-        self.actions.push_front((time, Action::Timeout { server: lane(self.members, server)? }));
+        self.actions.push_front((time, Action::Timeout { server: page_id(self.members, server)? }));
         Some(time)
     }
 
@@ -189,7 +169,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Goes on to the moment of an action. A command waits until the election is over, which may take a little longer here.
+    /// Advances to the time of an action. A command waits for the end of an election, which may take a little longer here.
     fn wait_for_leader(&mut self, action: &Action, at: Micros, until: Micros) -> Micros {
         let mut at = Micros(at.0 / 1_000 * 1_000).max(self.world.now());
         self.world.advance_to(at);
@@ -204,124 +184,91 @@ impl<'a> Replay<'a> {
         at
     }
 
-    /// Does what was done until then, and looks again and again whether both are the same. The script ends with the first
-    /// lasting difference.
-    fn compare_until(&mut self, test: &Test, ends: u64) -> Option<Difference> {
-        let stretches = ends.saturating_sub(self.begins) / EVERY;
+    /// Replays until `ends`. At the first lasting difference, cuts the script off where that began and returns its time and
+    /// its description.
+    fn compare_until(&mut self, test: &Test, ends: u64) -> Option<(Micros, String)> {
+        let intervals = ends.saturating_sub(self.begins) / INTERVAL;
         let times: Vec<u64> =
-            (1..=stretches).map(|number| self.begins.saturating_add(number * EVERY)).collect();
-        let spoken = spoken(test, self.members, self.begins, times.len());
-        let mut compared = Vec::new();
-        for ((time, states), spoken) in times.iter().zip(test.states_at(&times)).zip(spoken) {
+            (1..=intervals).map(|number| self.begins.saturating_add(number * INTERVAL)).collect();
+        let senders = senders(test, self.members, self.begins, times.len());
+        let (mut difference, mut repeats, mut start) = (None, 0, (Micros::ZERO, 0, Micros::ZERO));
+        for ((time, states), senders) in times.iter().zip(test.states_at(&times)).zip(senders) {
             self.act_until(*time);
-            let at = time - self.begins;
-            self.world.advance_to(Micros(at));
-            let differs = compare(&self.world, &states, self.members, spoken);
-            compared.push((at, self.script.len(), self.said, differs));
-            if let Some((difference, length, said)) = lasting(&compared) {
+            let at = Micros(time - self.begins);
+            self.world.advance_to(at);
+            let found = states.iter().find_map(|state| self.difference(state, senders));
+            if found != difference {
+                (difference, repeats, start) = (found, 0, (at, self.script.len(), self.waited));
+            }
+            repeats += 1;
+            if let Some(difference) = difference.take_if(|_| repeats == REPEATS) {
+                let (at, length, waited) = start;
                 self.script.truncate(length);
-                self.said = said;
-                return Some(difference);
+                self.waited = waited;
+                return Some((at, difference));
             }
         }
         None
     }
 
+    /// Describes how a server of the trace differs from its twin on the page, if it is one of `senders`.
+    fn difference(&self, state: &ServerState, senders: ServerSet) -> Option<String> {
+        let server = state.server;
+        let raft =
+            self.world.server(page_id(self.members, server).filter(|id| senders.contains(*id))?)?.raft()?;
+        if matches!(state.condition, Condition::Unknown | Condition::Stopped) {
+            return None;
+        }
+        if state.term != raft.term() {
+            return Some(words::differs_in_term(server, state.term, raft.term()));
+        }
+        let other = raft.voted_for().and_then(|vote| self.members.get(vote.position()).copied());
+        if let Some((vote, other)) = state.vote.zip(other).filter(|(vote, other)| vote != other) {
+            return Some(words::differs_in_vote(server, state.term, vote, other));
+        }
+        let index = state.log.last_index().min(raft.log().last_index());
+        let terms = state.log.term_at(index).zip(raft.log().term_at(index));
+        if let Some((term, other)) = terms.filter(|(term, other)| term != other) {
+            return Some(words::differs_in_entry(server, index, term, other));
+        }
+        let committed = self.world.committed_upto();
+        (state.commit_index > committed)
+            .then(|| words::differs_in_commit(server, state.commit_index, committed))
+    }
+
     fn write(&mut self, at: Micros, line: &str) {
-        let millis = at.since(self.said).0 / 1_000;
-        // Writing to a string never fails.
+        let millis = at.since(self.waited).0 / 1_000;
         if millis > 0 {
             let _ = writeln!(self.script, "wait {millis}ms");
-            self.said = self.said.plus(Micros(millis * 1_000));
+            self.waited = self.waited.plus(Micros(millis * 1_000));
         }
         let _ = writeln!(self.script, "{line}");
     }
 
     /// Ends the script with a note.
-    fn say(&mut self, at: Micros, note: &str) {
+    fn end_with_note(&mut self, at: Micros, note: &str) {
         self.write(at, &format!("> {note}"));
     }
 }
 
-/// When an event is over.
-fn ended(event: &Event) -> u64 {
-    match &event.what {
-        EventKind::Call(call) => call.handled().map_or(event.time, |(end, _)| end),
-        _ => event.time,
-    }
+fn end_time(event: &Event) -> u64 {
+    event.call().and_then(|call| call.handled()).map_or(event.time, |(end, _)| end)
 }
 
-type Compared = (u64, usize, Micros, Option<(ServerId, Differs)>);
-
-/// What both have differed in for long enough; and how long the script was when they began to, and what it had waited.
-fn lasting(last: &[Compared]) -> Option<(Difference, usize, Micros)> {
-    let tail = last.get(last.len().checked_sub(STAYS)?..)?;
-    let (at, length, said, differs) = *tail.first()?;
-    let (server, differs) = differs.filter(|first| tail.iter().all(|(.., other)| *other == Some(*first)))?;
-    Some((Difference { at, server, differs }, length, said))
-}
-
-/// Who has sent or answered something in each stretch of time: of the others the trace tells only what they were before.
-fn spoken(test: &Test, members: &[ServerId], begins: u64, stretches: usize) -> Vec<ServerSet> {
-    let mut spoken = vec![ServerSet::EMPTY; stretches];
+/// The servers that sent a request or a reply, for each interval. Of the others the trace has only an earlier state.
+fn senders(test: &Test, members: &[ServerId], begins: u64, intervals: usize) -> Vec<ServerSet> {
+    let mut senders = vec![ServerSet::EMPTY; intervals];
     for (time, event, step) in steps(test, 0..test.events.len()) {
-        let Some(EventKind::Call(call)) = test.events.get(event).map(|event| &event.what) else { continue };
-        let speaker = call.parties().and_then(|(from, to, _)| match step {
-            Step::Asks => lane(members, from),
-            Step::Answers => lane(members, to),
+        let parties = test.events.get(event).and_then(|event| event.call()?.parties());
+        let sender = parties.and_then(|(from, to, _)| match step {
+            Step::RequestSent => page_id(members, from),
+            Step::ReplySent => page_id(members, to),
             _ => None,
         });
-        let stretch = usize::try_from(time.saturating_sub(begins) / EVERY).unwrap_or(usize::MAX);
-        if let Some((speaker, stretch)) = speaker.zip(spoken.get_mut(stretch)) {
-            stretch.insert(speaker);
+        let interval = usize::try_from(time.saturating_sub(begins) / INTERVAL).unwrap_or(usize::MAX);
+        if let Some((sender, interval)) = sender.zip(senders.get_mut(interval)) {
+            interval.insert(sender);
         }
     }
-    spoken
-}
-
-/// The first server that differs, of those that have spoken.
-fn compare(
-    world: &World,
-    states: &[ServerState],
-    members: &[ServerId],
-    spoken: ServerSet,
-) -> Option<(ServerId, Differs)> {
-    let speaks =
-        |state: &&ServerState| lane(members, state.server).is_some_and(|server| spoken.contains(server));
-    states.iter().filter(speaks).find_map(|state| Some((state.server, differs(world, state, members)?)))
-}
-
-fn differs(world: &World, state: &ServerState, members: &[ServerId]) -> Option<Differs> {
-    let raft = world.server(lane(members, state.server)?)?.raft()?;
-    if matches!(state.condition, Condition::Unknown | Condition::Stopped) {
-        return None;
-    }
-    if state.term != raft.term() {
-        return Some(Differs::Term(state.term, raft.term()));
-    }
-    let other = raft.voted_for().and_then(|vote| members.get(vote.position()).copied());
-    if let Some((vote, other)) = state.vote.zip(other).filter(|(vote, other)| vote != other) {
-        return Some(Differs::Vote(state.term, vote, other));
-    }
-    let both = state.log.last_index().min(raft.log().last_index());
-    let terms = state.log.term_at(both).zip(raft.log().term_at(both));
-    if let Some((mine, other)) = terms.filter(|(mine, other)| mine != other) {
-        return Some(Differs::Entry(both, mine, other));
-    }
-    let committed = world.committed_upto();
-    (state.commit_index > committed).then_some(Differs::Commit(state.commit_index, committed))
-}
-
-impl Difference {
-    /// It as a sentence.
-    #[must_use]
-    pub fn told(&self) -> String {
-        let server = self.server;
-        match self.differs {
-            Differs::Term(one, other) => words::differs_in_term(server, one, other),
-            Differs::Vote(term, one, other) => words::differs_in_vote(server, term, one, other),
-            Differs::Entry(index, one, other) => words::differs_in_entry(server, index, one, other),
-            Differs::Commit(one, other) => words::differs_in_commit(server, one, other),
-        }
-    }
+    senders
 }

@@ -1,96 +1,119 @@
-//! Runs and traces that come to the page, and what is done to a trace that is open.
+//! Messages about incoming files and links, and the interface of the trace viewer, whose code is loaded lazily.
 
 use super::super::take_once::TakeOnce;
 use super::Msg;
 use crate::raft::ServerId;
-use crate::trace::Notes;
-use std::any::Any;
+use crate::trace::{Note, Notes};
 use web_sys::File;
 use yew::{Callback, Html};
 
-/// What happens to what comes.
+/// Messages for the inbox.
 #[derive(Debug)]
 pub enum ArrivalMsg {
-    /// The address has changed.
-    Address,
-    /// A file is held over the page, or not any more.
-    Held(bool),
-    /// A file was chosen or dropped.
+    HashChange,
+    /// Whether a file is dragged over the page.
+    Dragging(bool),
+    /// A file was chosen, dropped or pasted.
     File(File),
-    /// The file that was open before the page was loaded anew; `None` if the browser has forgotten it.
-    Kept(Option<File>),
-    /// There is something to say of what has come last.
-    Remark(String),
-    /// The trace that comes with the page is wanted.
+    /// The file that was open before a reload; `None` if the browser has lost it.
+    Restored(Option<File>),
+    /// A notice that is dismissed when the next file or link arrives.
+    Notice(String),
+    /// Opens the example trace.
     Example,
-    /// A file has been looked through for a trace, and there is something to show.
+    /// A file was parsed as a trace.
     Read(File, TakeOnce<Contents>),
-    /// A trace that a test still writes has been read again.
+    /// A watched trace has grown and was parsed again.
     Grown(TakeOnce<Contents>),
-    /// The trace is closed.
     CloseTrace,
-    /// The tab has gone to another place of its history, or another run was opened: the trace is closed.
-    Left,
+    /// The tab went to another history entry, or another run was opened: closes the trace.
+    Navigated,
 }
 
-/// What is in a file, as far as traces go.
+/// The result of parsing a file as a trace.
 pub enum Contents {
     Trace(Box<dyn OpenTrace>),
-    /// What comes with traces, as it is seen by itself.
+    /// A program's prints or a tester's notes, and their viewer in case they belong to no open trace.
     Notes(Notes, Box<dyn OpenTrace>),
-    /// A trace that is not read: what there is to say.
-    Beside(String),
-    Other,
-    /// Perhaps a trace: what reads them could not be fetched.
+    /// A trace that cannot be read, and why.
+    Unreadable(String),
+    NoTrace,
+    /// The parser could not be loaded.
     NotFetched,
-    /// Nobody wants to know any more.
-    Unwanted,
+    Cancelled,
 }
 
-/// A trace that is open, over the page.
-pub trait OpenTrace: Any {
-    /// Reacts to what was done to it; `true` if it has to be drawn again.
+/// The viewer of a trace or of notes.
+pub trait OpenTrace {
+    /// Returns whether to render again.
     fn react(&mut self, msg: TraceMsg) -> bool;
-    /// All that there is to see; what the page has to say stands in it where it covers the page.
+    /// `notices` are shown inside of the viewer while it covers the page.
     fn view(&self, notices: Html, on: &Callback<Msg>) -> Html;
-    /// Shows what comes with this trace below it.
-    fn lay_under(&mut self, notes: &Notes) -> NotesPlace;
-    /// Goes on from what was seen of the same trace when it was shorter.
-    fn go_on_from(&mut self, before: Box<dyn Any>);
-    /// Whether it lies over the whole page, and not beside the cluster.
+    fn attach_notes(&mut self, notes: &Notes) -> AttachResult;
+    fn into_state(self: Box<Self>) -> ViewerState;
+    /// Takes over from the viewer of the same file when it was shorter.
+    fn restore(&mut self, before: ViewerState);
+    /// Whether it is a modal dialog over the whole page.
     fn covers(&self) -> bool;
 }
 
-/// Whether something could be shown below a trace.
-pub enum NotesPlace {
-    Under,
-    /// It is of another run.
-    OfAnother,
-    /// Nothing is shown below this.
-    Not,
+pub enum AttachResult {
+    Attached,
+    /// They are a tester's notes of another run.
+    OtherRun,
+    /// They need a viewer of their own.
+    Unrelated,
 }
 
-/// What is done to a trace that is open.
+/// What is carried over to the next viewer when a watched file grows.
+pub enum ViewerState {
+    Trace {
+        event_count: usize,
+        has_fault: bool,
+        test: usize,
+        event: usize,
+        filter: Option<ServerId>,
+        mode: TraceMode,
+        quiz_started: bool,
+        notes: Vec<(usize, Vec<Note>)>,
+    },
+    Notes {
+        first_failure: Option<usize>,
+        from: usize,
+    },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TraceMode {
+    /// A modal dialog over the whole page.
+    Dialog,
+    /// Beside the same run on the page's own cluster.
+    SideBySide,
+    /// Only a bar, while the page asks questions about the trace.
+    Quiz,
+}
+
+/// Messages for the viewer.
 #[derive(Clone, Copy, Debug)]
 pub enum TraceMsg {
-    /// A test is chosen.
-    Test(usize),
-    /// An event of it is looked at.
-    Event(usize),
-    /// The event nearest to so many milliseconds after the test's beginning is.
-    Time(u64),
-    /// The next one in the list is, or the one before.
-    Step { later: bool },
-    /// Only events with this server are listed, or all again.
-    Server(ServerId),
-    /// The same run has begun on the page's own cluster.
-    Beside,
-    /// Questions are asked about it.
-    Asks,
-    /// An event of a test is looked at, by itself.
-    Place { test: usize, event: usize },
-    /// The trace is looked at by itself again.
-    Whole,
-    /// Prints or a tester's notes are looked at from this one on.
-    Notes { from: usize },
+    SelectTest(usize),
+    SelectEvent(usize),
+    /// Selects the event nearest to a time, in milliseconds from the test's start.
+    Seek(u64),
+    /// Selects the next listed event, or the previous one.
+    Step {
+        later: bool,
+    },
+    /// Lists only the events of this server, or all again.
+    ToggleFilter(ServerId),
+    Mode(TraceMode),
+    /// Shows an event of a test in the dialog.
+    Place {
+        test: usize,
+        event: usize,
+    },
+    /// Pages through notes: shows those from this one on.
+    Notes {
+        from: usize,
+    },
 }

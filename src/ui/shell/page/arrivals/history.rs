@@ -1,29 +1,28 @@
-//! The place of an open trace in the tab's history: *Back* leads to the cluster.
+//! The history entry of an open trace, so that *Back* returns to the cluster.
 
 use wasm_bindgen::JsValue;
 use web_sys::{History, window};
 
-/// A place of its own, as long as the trace is open.
-pub struct Place {
-    /// What the tab remembers there: the run that is open.
+pub struct HistoryEntry {
+    /// `history.state`, which names the open run.
     state: JsValue,
 }
 
-impl Place {
-    /// Begins one; `None` in a frame, whose history is that of the page around it.
-    pub fn begin() -> Option<Place> {
+impl HistoryEntry {
+    /// `None` in an iframe, whose history is that of the host page.
+    pub fn push() -> Option<HistoryEntry> {
         let state = history()?.state().ok()?;
         history()?.push_state(&state, "").ok()?;
-        Some(Place { state })
+        Some(HistoryEntry { state })
     }
 
-    /// The one that the tab is at, after a reload.
-    pub fn here() -> Option<Place> {
-        Some(Place { state: history()?.state().ok()? })
+    /// The current entry, after a reload.
+    pub fn current() -> Option<HistoryEntry> {
+        Some(HistoryEntry { state: history()?.state().ok()? })
     }
 
-    /// Leaves it; `false` if another run was opened since, whose place it is now.
-    pub fn leave(self) -> bool {
+    /// Goes back; `false` if another run was opened since and has taken over the entry.
+    pub fn go_back(self) -> bool {
         let history = history().filter(|history| history.state().is_ok_and(|state| state == self.state));
         history.is_some_and(|history| history.back().is_ok())
     }

@@ -1,12 +1,12 @@
-//! Drag and drop, paste and links: listens for what comes, and opens them in slices.
+//! Listens for drag and drop, paste and address changes, opens the files and links, and holds the trace viewer.
 
-use super::history::Place;
-use super::{link, served, served_trace, trace_view, traces};
+use super::history::HistoryEntry;
+use super::{link, served, trace_view, traces};
 use crate::browser::{self, Opened, Parcel, unwrap};
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::ScriptProblem;
-use crate::ui::kit::elements::message::arrivals::{ArrivalMsg, Contents, NotesPlace, OpenTrace, TraceMsg};
+use crate::ui::kit::elements::message::arrivals::{ArrivalMsg, AttachResult, Contents, OpenTrace, TraceMsg};
 use crate::ui::kit::elements::order::{Fetch, Fetching, Order, OrderResult, RunSource, Ticket};
 use crate::ui::kit::elements::take_once::TakeOnce;
 use crate::ui::shell::page::lazy;
@@ -14,6 +14,7 @@ use crate::ui::shell::page::tools::complain;
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect};
 use std::cell::RefCell;
+use std::mem::{replace, take};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
@@ -22,120 +23,91 @@ use yew::{Callback, Html, html};
 
 /// The most lines that are pasted into a field: browsers need seconds to lay out more.
 const LONGEST_PASTE: usize = 10_000;
-/// With this begins a line of a trace: what has such lines is pasted into no field.
-const HOOKS: &str = "{\"t\":";
+/// The start of a line that the hook writes. Pasted text with such lines is opened as a trace.
+const TRACE_LINE: &str = "{\"t\":";
 
-/// Takes in what comes, as long as it lives.
 pub struct Inbox {
-    /// Whether a file is held over the page.
-    held: bool,
-    /// The trace that is open.
+    /// Whether a file is dragged over the page.
+    dragging: bool,
     trace: Option<Box<dyn OpenTrace>>,
-    /// Its place in the tab's history.
-    place: Option<Place>,
-    /// Whether the tab is on its way back from there.
-    leaves: bool,
-    /// What is still written of it is read on.
+    history_entry: Option<HistoryEntry>,
+    /// Whether the next `popstate` comes from closing the trace.
+    going_back: bool,
     watch: Option<served::Watch>,
-    /// The file that came before this was there.
+    /// The file that was dropped before the program started.
     early: Option<File>,
-    /// Whether the file that was open before a reload is still wanted.
-    wants_kept: bool,
-    /// What the page says of what has come last.
-    remarks: Vec<String>,
+    /// Whether to reopen the file from before a reload: nothing else has arrived since.
+    may_restore: bool,
+    /// The notices about the last file or link.
+    notices: Vec<String>,
     on: Callback<Msg>,
     _listeners: Vec<EventListener>,
 }
 
 impl Inbox {
-    /// Listens from now on, and opens the trace that is served with the page, if there is one.
+    /// Starts listening, and opens the served trace or the file from before a reload.
     pub fn new(on: &Callback<Msg>) -> Inbox {
         let reloaded = browser::has_kept_file();
-        if reloaded && served_trace().is_none() && browser::early_file().is_none() {
+        if reloaded && served::requested().is_none() && browser::early_file().is_none() {
             let on = on.clone();
-            spawn_local(async move { on.emit(ArrivalMsg::Kept(browser::kept_file().await).into()) });
+            spawn_local(async move { on.emit(ArrivalMsg::Restored(browser::kept_file().await).into()) });
         }
         Inbox {
-            held: false,
+            dragging: false,
             trace: None,
-            place: if reloaded { Place::here() } else { None },
-            leaves: false,
+            history_entry: if reloaded { HistoryEntry::current() } else { None },
+            going_back: false,
             watch: served::open(on),
             early: browser::take_early_file(),
-            wants_kept: true,
-            remarks: Vec::new(),
+            may_restore: true,
+            notices: Vec::new(),
             on: on.clone(),
             _listeners: window().map(|window| listeners(&window, on)).unwrap_or_default(),
         }
     }
 
-    /// Reacts to what was done to the trace that is open; `true` if it has to be drawn again.
+    /// Returns whether to render again.
     pub fn react_to_trace(&mut self, msg: TraceMsg) -> bool {
         self.trace.as_mut().is_some_and(|trace| trace.react(msg))
     }
 
-    /// Reacts to what has come; `true` if it has to be drawn again.
+    /// Returns whether to render again.
     pub fn react(&mut self, msg: &ArrivalMsg) -> bool {
         match msg {
-            ArrivalMsg::Address => {
+            ArrivalMsg::HashChange => {
                 if link().is_some() {
-                    self.make_way();
+                    self.supersede();
                     self.on.emit(Order::of(RunSource::Link).into());
                 }
                 return false;
             }
-            ArrivalMsg::Held(held) => {
-                let changed = self.held != *held;
-                self.held = *held;
-                return changed;
-            }
+            ArrivalMsg::Dragging(dragging) => return replace(&mut self.dragging, *dragging) != *dragging,
             ArrivalMsg::File(file) => {
-                (self.held, self.watch) = (false, None);
-                self.make_way();
+                (self.dragging, self.watch) = (false, None);
+                self.supersede();
                 let file = file.clone();
                 self.on.emit(fetch(&self.on, move |ticket, on| {
                     lazy::open(Parcel::File(file.clone()), ticket, on)
                 }));
             }
-            ArrivalMsg::Kept(_) if !self.wants_kept => return false,
-            ArrivalMsg::Kept(Some(file)) => return self.react(&ArrivalMsg::File(file.clone())),
-            ArrivalMsg::Kept(None) => {
+            ArrivalMsg::Restored(_) if !self.may_restore => return false,
+            ArrivalMsg::Restored(Some(file)) => return self.react(&ArrivalMsg::File(file.clone())),
+            ArrivalMsg::Restored(None) => {
                 browser::forget_file();
                 return false;
             }
-            ArrivalMsg::Remark(sentence) => {
+            ArrivalMsg::Notice(sentence) => {
                 self.on.emit(Msg::Notice(sentence.clone()));
-                self.remarks.push(sentence.clone());
+                self.notices.push(sentence.clone());
                 return false;
             }
             ArrivalMsg::Example => {
-                self.make_way();
+                self.supersede();
                 self.on.emit(Msg::Dialog(None));
                 self.on.emit(fetch(&self.on, open_example));
                 return false;
             }
-            ArrivalMsg::Read(file, contents) => {
-                let trace = match contents.take() {
-                    Some(Contents::Trace(trace)) => trace,
-                    Some(Contents::Notes(notes, alone)) => {
-                        match self.trace.as_mut().map(|trace| trace.lay_under(&notes)) {
-                            Some(NotesPlace::Under) => return true,
-                            Some(NotesPlace::OfAnother) => {
-                                self.on.emit(
-                                    ArrivalMsg::Remark(text::traces::OF_ANOTHER_RUN.to_string()).into(),
-                                );
-                                return false;
-                            }
-                            Some(NotesPlace::Not) | None => alone,
-                        }
-                    }
-                    _ => return false,
-                };
-                trace_view::to_top();
-                self.trace = Some(trace);
-                self.place = self.place.take().or_else(Place::begin);
-                browser::keep_file(file);
-            }
+            ArrivalMsg::Read(file, contents) => return self.show(file, contents.take()),
             ArrivalMsg::Grown(contents) => {
                 let Some(Contents::Trace(mut trace) | Contents::Notes(_, mut trace)) =
                     contents.take().filter(|_| self.watch.is_some())
@@ -143,23 +115,45 @@ impl Inbox {
                     return false;
                 };
                 if let Some(before) = self.trace.take() {
-                    trace.go_on_from(before);
+                    trace.restore(before.into_state());
                 }
                 self.trace = Some(trace);
             }
             ArrivalMsg::CloseTrace if self.trace.is_none() => return false,
             ArrivalMsg::CloseTrace => {
-                self.leaves = self.place.take().is_some_and(Place::leave);
+                self.going_back = self.history_entry.take().is_some_and(HistoryEntry::go_back);
                 self.close();
             }
-            ArrivalMsg::Left => {
-                if std::mem::take(&mut self.leaves) || self.trace.is_none() {
+            ArrivalMsg::Navigated => {
+                if take(&mut self.going_back) || self.trace.is_none() {
                     return false;
                 }
-                self.place = None;
+                self.history_entry = None;
                 self.close();
             }
         }
+        true
+    }
+
+    /// Opens the viewer for a file, or attaches its notes to the open trace.
+    fn show(&mut self, file: &File, contents: Option<Contents>) -> bool {
+        self.trace = Some(match contents {
+            Some(Contents::Trace(viewer)) => viewer,
+            Some(Contents::Notes(notes, viewer)) => {
+                match self.trace.as_mut().map(|trace| trace.attach_notes(&notes)) {
+                    Some(AttachResult::Attached) => return true,
+                    Some(AttachResult::OtherRun) => {
+                        self.on.emit(ArrivalMsg::Notice(text::traces::OF_ANOTHER_RUN.to_string()).into());
+                        return false;
+                    }
+                    Some(AttachResult::Unrelated) | None => viewer,
+                }
+            }
+            _ => return false,
+        });
+        trace_view::scroll_to_top();
+        self.history_entry = self.history_entry.take().or_else(HistoryEntry::push);
+        browser::keep_file(file);
         true
     }
 
@@ -176,19 +170,19 @@ impl Inbox {
         }
     }
 
-    /// What is to be seen of it, over the page, with what the page has to say if it is covered.
+    /// The trace viewer and the drop zone.
     pub fn view(&self, notices: Html) -> Html {
         html! {
             <>
                 { self.trace.as_ref().map(|trace| trace.view(notices, &self.on)).unwrap_or_default() }
-                if self.held {
+                if self.dragging {
                     <div class="drop-here"><p>{ text::DROP_HERE }</p></div>
                 }
             </>
         }
     }
 
-    /// Whether that is a dialog over all of the page, under which time stands still.
+    /// Whether the viewer covers the page, which pauses the run.
     pub fn covers(&self) -> bool {
         self.trace.as_ref().is_some_and(|trace| trace.covers())
     }
@@ -198,10 +192,10 @@ impl Inbox {
         browser::forget_file();
     }
 
-    /// Something new comes, and nothing else is wanted: what was said of the last one is over.
-    fn make_way(&mut self) {
-        self.wants_kept = false;
-        self.remarks.drain(..).for_each(|sentence| self.on.emit(Msg::Dismiss(sentence.into())));
+    /// Prepares for a new file or link: dismisses the notices about the last one.
+    fn supersede(&mut self) {
+        self.may_restore = false;
+        self.notices.drain(..).for_each(|sentence| self.on.emit(Msg::Dismiss(sentence.into())));
     }
 }
 
@@ -211,18 +205,18 @@ fn fetch(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fetching +
     Order::of(RunSource::Fetched(Fetch::new(move |ticket| begin(ticket, on.clone())))).into()
 }
 
-/// Opens what has come, or shows it if it is a trace.
+/// Opens the run in a link or file, or shows the file if it is a trace.
 pub fn open(parcel: Parcel, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         let (mut doing, mut unread) = (text::ARRIVING, false);
         if let Parcel::File(file) = &parcel {
             doing = text::ARRIVING_FILE;
-            // What reads it may have to be fetched.
+            // The parser may have to be loaded first.
             on.emit(Msg::Progress(ticket.clone(), doing, (0, 0)));
-            match traces::recognise(file, ticket.goes_on(text::traces::READING, &on)).await {
-                Contents::Other => {}
+            match traces::parse(file, ticket.goes_on(text::traces::READING, &on)).await {
+                Contents::NoTrace => {}
                 Contents::NotFetched => unread = true,
-                Contents::Beside(advice) => return nothing(advice, &ticket, &on),
+                Contents::Unreadable(advice) => return refuse(advice, &ticket, &on),
                 contents => {
                     if ticket.is_wanted() {
                         on.emit(ArrivalMsg::Read(file.clone(), TakeOnce::new(contents)).into());
@@ -234,16 +228,16 @@ pub fn open(parcel: Parcel, ticket: Ticket, on: Callback<Msg>) -> Fetching {
         match unwrap(parcel, ticket.goes_on(doing, &on)).await {
             Ok(None) => OrderResult::Nothing(Vec::new()),
             Ok(Some(session)) => {
-                on.emit(ArrivalMsg::Left.into());
+                on.emit(ArrivalMsg::Navigated.into());
                 OrderResult::Opened(Opened::Ready(session))
             }
-            Err(_) if unread => nothing(text::LATER_NOT_FETCHED.to_string(), &ticket, &on),
-            Err(error) => nothing(text::share_error(&error), &ticket, &on),
+            Err(_) if unread => refuse(text::LATER_NOT_FETCHED.to_string(), &ticket, &on),
+            Err(error) => refuse(text::share_error(&error), &ticket, &on),
         }
     })
 }
 
-/// Fetches the trace that comes with the page, and shows it.
+/// Fetches the example trace and shows it.
 fn open_example(ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         on.emit(Msg::Progress(ticket.clone(), text::ARRIVING_FILE, (0, 0)));
@@ -254,10 +248,10 @@ fn open_example(ticket: Ticket, on: Callback<Msg>) -> Fetching {
     })
 }
 
-/// What has come is not opened, and it is said why.
-fn nothing(why: String, ticket: &Ticket, on: &Callback<Msg>) -> OrderResult {
+/// Opens nothing, and shows why.
+fn refuse(why: String, ticket: &Ticket, on: &Callback<Msg>) -> OrderResult {
     if ticket.is_wanted() {
-        on.emit(ArrivalMsg::Remark(why.clone()).into());
+        on.emit(ArrivalMsg::Notice(why.clone()).into());
         if link().is_some() {
             complain(on, &why);
         }
@@ -266,31 +260,32 @@ fn nothing(why: String, ticket: &Ticket, on: &Callback<Msg>) -> OrderResult {
 }
 
 fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
-    // What the pointer has come to last with what it holds.
+    // The element that the drag has entered last.
     let entered: Rc<RefCell<Option<EventTarget>>> = Rc::default();
     let left = entered.clone();
     let enter = move |event: &Event| {
         entered.replace(event.target());
-        held(event)
+        drag_over(event)
     };
     // Between two elements the next one is entered before the last one is left. Not every browser names the other one in
     // the event.
-    let leave = move |event: &Event| (*left.borrow() == event.target()).then_some(ArrivalMsg::Held(false));
+    let leave =
+        move |event: &Event| (*left.borrow() == event.target()).then_some(ArrivalMsg::Dragging(false));
     let dropped = on.clone();
     let drop = move |event: &Event| {
         let files = files(event)?.files();
         event.prevent_default();
         let Some((files, first)) = files.and_then(|files| files.get(0).map(|first| (files, first))) else {
-            return Some(ArrivalMsg::Held(false));
+            return Some(ArrivalMsg::Dragging(false));
         };
-        let remark = ArrivalMsg::Remark(text::one_file(&first.name()));
+        let notice = ArrivalMsg::Notice(text::one_file(&first.name()));
         dropped.emit(ArrivalMsg::File(first).into());
-        (files.length() > 1).then_some(remark)
+        (files.length() > 1).then_some(notice)
     };
     let notices = on.clone();
     let paste = move |event: &Event| {
         let text = pasted(event)?;
-        let traced = text.contains(HOOKS) && text.contains("\"rpc\":");
+        let traced = text.contains(TRACE_LINE) && text.contains("\"rpc\":");
         if !traced && text.lines().nth(LONGEST_PASTE).is_none() {
             return None;
         }
@@ -305,17 +300,20 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
         EventListener::new_with_options(window, name, EventListenerOptions::enable_prevent_default(), msg)
     };
     vec![
-        listen("hashchange", tell(on, |_| Some(ArrivalMsg::Address))),
-        listen("popstate", tell(on, |_| Some(ArrivalMsg::Left))),
-        listen("dragenter", tell(on, enter)),
-        listen("dragover", tell(on, held)),
-        listen("dragleave", tell(on, leave)),
-        listen("drop", tell(on, drop)),
-        listen("paste", tell(on, paste)),
+        listen("hashchange", handler(on, |_| Some(ArrivalMsg::HashChange))),
+        listen("popstate", handler(on, |_| Some(ArrivalMsg::Navigated))),
+        listen("dragenter", handler(on, enter)),
+        listen("dragover", handler(on, drag_over)),
+        listen("dragleave", handler(on, leave)),
+        listen("drop", handler(on, drop)),
+        listen("paste", handler(on, paste)),
     ]
 }
 
-fn tell(on: &Callback<Msg>, msg: impl Fn(&Event) -> Option<ArrivalMsg> + 'static) -> Box<dyn FnMut(&Event)> {
+fn handler(
+    on: &Callback<Msg>,
+    msg: impl Fn(&Event) -> Option<ArrivalMsg> + 'static,
+) -> Box<dyn FnMut(&Event)> {
     let on = on.clone();
     Box::new(move |event| {
         if let Some(msg) = msg(event) {
@@ -324,11 +322,11 @@ fn tell(on: &Callback<Msg>, msg: impl Fn(&Event) -> Option<ArrivalMsg> + 'static
     })
 }
 
-/// Files that are held over the page may be dropped anywhere; other things are left to who knows them.
-fn held(event: &Event) -> Option<ArrivalMsg> {
+/// Accepts dragged files anywhere on the page, and ignores other drags.
+fn drag_over(event: &Event) -> Option<ArrivalMsg> {
     files(event)?.set_drop_effect("copy");
     event.prevent_default();
-    Some(ArrivalMsg::Held(true))
+    Some(ArrivalMsg::Dragging(true))
 }
 
 fn pasted(event: &Event) -> Option<String> {
@@ -337,6 +335,6 @@ fn pasted(event: &Event) -> Option<String> {
 }
 
 fn files(event: &Event) -> Option<DataTransfer> {
-    let held = event.dyn_ref::<DragEvent>()?.data_transfer()?;
-    held.types().includes(&"Files".into(), 0).then_some(held)
+    let dragged = event.dyn_ref::<DragEvent>()?.data_transfer()?;
+    dragged.types().includes(&"Files".into(), 0).then_some(dragged)
 }

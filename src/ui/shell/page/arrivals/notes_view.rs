@@ -1,4 +1,4 @@
-//! Prints of a program, or the notes of a tester, over the page: a lane for each server, and the text as it is.
+//! The viewer for a program's prints or a tester's notes: a paged table with a column for each server.
 
 use crate::raft::ServerId;
 use crate::text::{self, traces as words};
@@ -7,16 +7,16 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::dialog::on_close;
 use crate::ui::kit::elements::message::Dialog;
-use crate::ui::kit::elements::message::arrivals::{ArrivalMsg, NotesPlace, OpenTrace, TraceMsg};
-use std::any::Any;
+use crate::ui::kit::elements::message::arrivals::{
+    ArrivalMsg, AttachResult, OpenTrace, TraceMsg, ViewerState,
+};
 use yew::{Callback, Html, html};
 
-/// So many notes are in sight at once.
+/// Notes on one page.
 const ROWS: usize = 200;
-/// So many of them come before the first failure.
+/// How many notes are shown above the first failure.
 const BEFORE: usize = 20;
 
-/// Notes that are open.
 pub struct NotesView {
     file: String,
     notes: Notes,
@@ -24,7 +24,7 @@ pub struct NotesView {
 }
 
 impl NotesView {
-    /// Opens them at the first failure, with some of what comes before it in sight.
+    /// Opens the page with the first failure.
     pub fn new(file: String, notes: Notes) -> NotesView {
         let from = first_failure(&notes).map_or(0, |failure| failure.saturating_sub(BEFORE));
         NotesView { file, notes, from }
@@ -74,7 +74,7 @@ impl OpenTrace for NotesView {
                 <header>
                     <h2 id="trace-title">{ self.file.clone() }</h2>
                     <p>{ words::found(&self.notes) }</p>
-                    { Button { class: "main", ..Button::new(words::BACK, ArrivalMsg::CloseTrace.into()) }.view(on) }
+                    { Button::new(words::BACK, ArrivalMsg::CloseTrace.into()).main().view(on) }
                 </header>
                 <section class="finding">
                     { notices }
@@ -99,16 +99,20 @@ impl OpenTrace for NotesView {
         }
     }
 
-    fn lay_under(&mut self, _: &Notes) -> NotesPlace {
-        NotesPlace::Not
+    fn attach_notes(&mut self, _: &Notes) -> AttachResult {
+        AttachResult::Unrelated
     }
 
-    fn go_on_from(&mut self, before: Box<dyn Any>) {
-        // The first failure is news.
-        if let Ok(before) = before.downcast::<NotesView>()
-            && first_failure(&before.notes) == first_failure(&self.notes)
+    fn into_state(self: Box<Self>) -> ViewerState {
+        ViewerState::Notes { first_failure: first_failure(&self.notes), from: self.from }
+    }
+
+    fn restore(&mut self, before: ViewerState) {
+        // A new first failure is shown instead of the old page.
+        if let ViewerState::Notes { first_failure: known, from } = before
+            && known == first_failure(&self.notes)
         {
-            self.from = before.from;
+            self.from = from;
         }
     }
 
@@ -121,7 +125,7 @@ fn first_failure(notes: &Notes) -> Option<usize> {
     notes.notes.iter().position(|note| note.check == Some(false))
 }
 
-/// As programs call them that count from 0.
+/// The programs count their servers from 0.
 fn name(server: ServerId) -> String {
     format!("S{}", server.number() - 1)
 }

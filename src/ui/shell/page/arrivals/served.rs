@@ -1,7 +1,6 @@
-//! Traces that are served beside the page: the example, and the one of `raftglass check FILE --open`, whose name stands in the
-//! address.
+//! Fetches traces over HTTP: the example, and the one that `raftglass check FILE --open` serves, which is polled while it grows.
 
-use super::{served_trace, traces};
+use super::traces;
 use crate::text::traces as words;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::arrivals::ArrivalMsg;
@@ -14,32 +13,33 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, Response, window};
 use yew::Callback;
 
-/// So many milliseconds after it was read, a trace is asked for again.
+const OK: u16 = 200;
+/// The status for a trace that has just the `known` number of bytes.
+const UNCHANGED: u16 = 204;
+/// The pause between two polls, in milliseconds.
 const PAUSE: u32 = 1_000;
 
-/// A trace is read on as long as this lives.
+/// Polling stops when this is dropped.
 pub type Watch = Rc<()>;
 
-/// What has come of asking for more of a trace.
-enum TraceUpdate {
-    Bytes(Uint8Array),
-    /// There is none yet.
-    None,
-    /// Nobody serves one any more.
-    Over,
+/// The name of the served trace in the address, and whether a test still writes it.
+pub fn requested() -> Option<(String, bool)> {
+    let fragment = window()?.location().hash().ok()?;
+    let named = |(form, grows): (&str, bool)| Some((fragment.strip_prefix(form)?.to_owned(), grows));
+    [("#trace=", false), ("#watch=", true)].into_iter().find_map(named)
 }
 
 /// Opens the trace that the address names, if it names one.
 pub fn open(on: &Callback<Msg>) -> Option<Watch> {
-    let (name, grows) = served_trace()?;
+    let (name, grows) = requested()?;
     let (on, watch) = (on.clone(), Rc::new(()));
     if grows {
-        spawn_local(read_on(name, on, Rc::downgrade(&watch)));
+        spawn_local(poll(name, on, Rc::downgrade(&watch)));
         return Some(watch);
     }
     spawn_local(async move {
-        if let TraceUpdate::Bytes(bytes) = more(0).await
-            && let Some(file) = file(&bytes, &name)
+        if let Some((OK, response)) = get("trace?known=0").await
+            && let Some(file) = to_file(response, &name).await
         {
             on.emit(ArrivalMsg::File(file).into());
         }
@@ -47,54 +47,42 @@ pub fn open(on: &Callback<Msg>) -> Option<Watch> {
     None
 }
 
-/// Reads a trace again whenever it has grown.
-async fn read_on(name: String, on: Callback<Msg>, watch: Weak<()>) {
-    let (mut known, mut waits) = (0, false);
+/// Parses a trace again whenever it has grown, until the server is gone.
+async fn poll(name: String, on: Callback<Msg>, watch: Weak<()>) {
+    let (mut known_bytes, mut notified) = (0, false);
     while watch.strong_count() > 0 {
-        match more(known).await {
-            TraceUpdate::Bytes(bytes) => {
-                known = bytes.byte_length();
-                let Some(file) = file(&bytes, &name) else { return };
+        match get(&format!("trace?known={known_bytes}")).await {
+            Some((OK, response)) => {
+                let Some(file) = to_file(response, &name).await else { return };
+                known_bytes = file.size() as u32;
                 let watched = watch.clone();
-                let contents =
-                    traces::recognise(&file, Rc::new(move |_, _| watched.strong_count() > 0)).await;
+                let contents = traces::parse(&file, Rc::new(move |_, _| watched.strong_count() > 0)).await;
                 on.emit(ArrivalMsg::Grown(TakeOnce::new(contents)).into());
             }
-            TraceUpdate::None if known == 0 && !waits => {
-                waits = true;
+            Some((UNCHANGED, _)) if known_bytes == 0 && !notified => {
+                notified = true;
                 on.emit(Msg::Notice(words::not_written_yet(&name)));
             }
-            TraceUpdate::None => {}
-            TraceUpdate::Over => return,
+            Some((UNCHANGED, _)) => {}
+            _ => return,
         }
         TimeoutFuture::new(PAUSE).await;
     }
 }
 
-fn file(bytes: &Uint8Array, name: &str) -> Option<File> {
-    File::new_with_buffer_source_sequence(&Array::of1(bytes), name).ok()
-}
-
 /// A small trace with a mistake in it.
 pub async fn example() -> Option<File> {
-    let response = JsFuture::from(window()?.fetch_with_str("traces/example.jsonl")).await.ok()?;
-    let response = response.dyn_into::<Response>().ok().filter(Response::ok)?;
-    file(&Uint8Array::new(&JsFuture::from(response.array_buffer().ok()?).await.ok()?), "example.jsonl")
+    let (_, response) = get("traces/example.jsonl").await.filter(|(_, response)| response.ok())?;
+    to_file(response, "example.jsonl").await
 }
 
-/// The trace, if it has not just as many bytes as are known.
-async fn more(known: u32) -> TraceUpdate {
-    let asked = async || {
-        let response =
-            JsFuture::from(window()?.fetch_with_str(&format!("trace?known={known}"))).await.ok()?;
-        let response = response.dyn_into::<Response>().ok()?;
-        Some(match response.status() {
-            200 => TraceUpdate::Bytes(Uint8Array::new(
-                &JsFuture::from(response.array_buffer().ok()?).await.ok()?,
-            )),
-            204 => TraceUpdate::None,
-            _ => TraceUpdate::Over,
-        })
-    };
-    asked().await.unwrap_or(TraceUpdate::Over)
+/// The response with its HTTP status.
+async fn get(url: &str) -> Option<(u16, Response)> {
+    let response: Response = JsFuture::from(window()?.fetch_with_str(url)).await.ok()?.dyn_into().ok()?;
+    Some((response.status(), response))
+}
+
+async fn to_file(response: Response, name: &str) -> Option<File> {
+    let bytes = Uint8Array::new(&JsFuture::from(response.array_buffer().ok()?).await.ok()?);
+    File::new_with_buffer_source_sequence(&Array::of1(&bytes), name).ok()
 }

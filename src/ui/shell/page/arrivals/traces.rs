@@ -1,4 +1,4 @@
-//! Reads a file that may hold the trace of another Raft. What reads it is loaded when a file comes.
+//! Parses and judges a file that may be a trace, without blocking the page. The parser is loaded lazily.
 
 use super::{notes_view::NotesView, trace_view::TraceView};
 use crate::browser::{ProgressCallback, pause};
@@ -14,25 +14,25 @@ use std::pin::{Pin, pin};
 use std::task::Poll;
 use wasm_bindgen_futures::JsFuture;
 
-/// Reads and judges what is in a file with this name.
+/// Takes the file's bytes and its name.
 pub type TraceReader = fn(Vec<u8>, String, ProgressCallback) -> Pin<Box<dyn Future<Output = Contents>>>;
 
-/// So many milliseconds are worked until the browser may do other things.
-const PIECE: f64 = 12.0;
-/// How much there is to do: half of it is reading, half judging.
+/// The longest work between two yields to the browser, in milliseconds.
+const SLICE: f64 = 12.0;
+/// The progress bar's maximum: half of it is parsing, half judging.
 const ALL: usize = 1_000;
 
-/// What is in a file, if it has to do with traces.
-pub async fn recognise(file: &web_sys::File, goes_on: ProgressCallback) -> Contents {
+/// Loads the parser and parses a file. `goes_on` gets the progress, and cancels by returning `false`.
+pub async fn parse(file: &web_sys::File, goes_on: ProgressCallback) -> Contents {
     if file.size() > LARGEST as f64 {
-        return Contents::Beside(words::not_read(Unreadable::TooLarge));
+        return Contents::Unreadable(words::not_read(Unreadable::TooLarge));
     }
-    let Ok(bytes) = JsFuture::from(file.array_buffer()).await else { return Contents::Other };
+    let Ok(bytes) = JsFuture::from(file.array_buffer()).await else { return Contents::NoTrace };
     let Some(read) = lazy::load_traces().await else { return Contents::NotFetched };
     read(Uint8Array::new(&bytes).to_vec(), file.name(), goes_on).await
 }
 
-/// The [`TraceReader`] that is fetched.
+/// The entry point of the lazily loaded part.
 pub fn read(
     bytes: Vec<u8>,
     name: String,
@@ -40,7 +40,7 @@ pub fn read(
 ) -> Pin<Box<dyn Future<Output = Contents>>> {
     Box::pin(async move {
         let done = Cell::new(0);
-        let mut work = pin!(judged(&bytes, &done));
+        let mut work = pin!(parse_and_judge(&bytes, &done));
         let read = poll_fn(|context| {
             if !goes_on(done.get() as u64, ALL as u64) {
                 return Poll::Ready(None);
@@ -48,7 +48,7 @@ pub fn read(
             work.as_mut().poll(context).map(Some)
         });
         match read.await {
-            None => Contents::Unwanted,
+            None => Contents::Cancelled,
             Some(Ok((File::Trace(trace), judgements))) => {
                 Contents::Trace(Box::new(TraceView::new(name, trace, judgements)))
             }
@@ -56,26 +56,26 @@ pub fn read(
                 Contents::Notes(notes.clone(), Box::new(NotesView::new(name, notes)))
             }
             Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => {
-                Contents::Beside(words::NOT_KNOWN.to_string())
+                Contents::Unreadable(words::NOT_KNOWN.to_string())
             }
-            Some(Err(Unreadable::NoTrace)) => Contents::Other,
-            Some(Err(why)) => Contents::Beside(words::not_read(why)),
+            Some(Err(Unreadable::NoTrace)) => Contents::NoTrace,
+            Some(Err(why)) => Contents::Unreadable(words::not_read(why)),
         }
     })
 }
 
-/// Reads and judges in pieces of a frame at most, and says how much is done.
-async fn judged(bytes: &[u8], done: &Cell<usize>) -> Result<(File, Vec<Judgement>), Unreadable> {
+/// Parses and judges in slices of at most a frame, and writes the progress to `done`.
+async fn parse_and_judge(bytes: &[u8], done: &Cell<usize>) -> Result<(File, Vec<Judgement>), Unreadable> {
     let mut since = Date::now();
-    let mut breathe = async || {
-        if Date::now() - since > PIECE {
+    let mut yield_if_due = async || {
+        if Date::now() - since > SLICE {
             pause().await;
             since = Date::now();
         }
     };
     let mut reading = async |line: usize, lines: usize| {
         done.set(ALL / 2 * line / lines.max(1));
-        breathe().await;
+        yield_if_due().await;
     };
     let file = File::read_in_pieces(bytes, &mut reading).await?;
     let File::Trace(trace) = &file else { return Ok((file, Vec::new())) };
@@ -85,7 +85,7 @@ async fn judged(bytes: &[u8], done: &Cell<usize>) -> Result<(File, Vec<Judgement
         let mut judging = async |part: usize, parts: usize| {
             let judged = before + test.events.len() * part / parts.max(1);
             done.set(ALL / 2 + ALL / 2 * judged / events.max(1));
-            breathe().await;
+            yield_if_due().await;
         };
         judgements.push(test.judge_in_pieces(&mut judging).await);
         before += test.events.len();

@@ -1,4 +1,4 @@
-//! The field for the program. Once `write/editor.js` is there, it has an editor in its place.
+//! The code editor: a `<textarea>` that `write/editor.js` upgrades once it is loaded.
 
 use crate::text::{self, Language, write_raft as words};
 use wasm_bindgen::JsCast as _;
@@ -7,10 +7,10 @@ use web_sys::{Response, window};
 use yew::{Callback, Html, InputEvent, NodeRef, html};
 
 const SCRIPT: &str = "write/editor.js";
-/// Tab indents in the editor, so Escape leads out of it, to this.
+/// Tab indents in the editor, so Escape moves the focus out of it, to this selector.
 const LEADS_TO: &str = ".writing .main";
 
-/// Fetches the editor, unless it is there. Without it, the program is written into a plain field.
+/// Loads the editor's script, once.
 pub fn fetch() {
     let Some(document) = window().and_then(|window| window.document()) else { return };
     if matches!(document.query_selector(&format!("script[src=\"{SCRIPT}\"]")), Ok(Some(_))) {
@@ -25,8 +25,8 @@ pub fn fetch() {
     }
 }
 
-/// The program that one begins with, in the page's language.
-pub async fn first_program() -> Option<String> {
+/// Fetches the starter program in the page's language.
+pub async fn template() -> Option<String> {
     let folder = if text::language() == Language::English { "" } else { "zh/" };
     let fetched =
         JsFuture::from(window()?.fetch_with_str(&format!("write/{folder}my_raft.js"))).await.ok()?;
@@ -35,9 +35,9 @@ pub async fn first_program() -> Option<String> {
     JsFuture::from(text).await.ok()?.as_string()
 }
 
-/// The editor; `wrong` is a line at which something is wrong, and what.
-pub fn view(program: &str, field: &NodeRef, wrong: Option<(u32, &str)>, typed: Callback<InputEvent>) -> Html {
-    let line = wrong.map(|(line, what)| format!("{line} {what}"));
+/// `error` is a line number to mark, with its message.
+pub fn view(program: &str, field: &NodeRef, error: Option<(u32, &str)>, typed: Callback<InputEvent>) -> Html {
+    let line = error.map(|(line, message)| format!("{line} {message}"));
     html! {
         <code-editor {line} words={words::editor_words()} leads-to={LEADS_TO}>
             <textarea ref={field.clone()} aria-label={words::PROGRAM} spellcheck="false" autocapitalize="off"

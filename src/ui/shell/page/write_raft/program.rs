@@ -1,4 +1,4 @@
-//! The student's program for the lab's servers: it runs in the worker, in an interpreter that `write/worker.js` has loaded.
+//! Runs a student's program as the lab's servers, in the JavaScript interpreter that `write/worker.js` has loaded.
 
 use crate::lab::{Lines, Silence};
 use crate::raft::ServerId;
@@ -29,17 +29,17 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn printed(this: &Cluster, server: u8) -> String;
 
-    /// Why a program does not go on.
-    type Thrown;
+    /// The exception that stopped a program.
+    type Exception;
 
     #[wasm_bindgen(method, getter)]
-    fn kind(this: &Thrown) -> String;
+    fn kind(this: &Exception) -> String;
 
     #[wasm_bindgen(method, getter)]
-    fn message(this: &Thrown) -> String;
+    fn message(this: &Exception) -> String;
 
     #[wasm_bindgen(method, getter)]
-    fn line(this: &Thrown) -> Option<u32>;
+    fn line(this: &Exception) -> Option<u32>;
 }
 
 /// Whether this is the worker that tests a student's program.
@@ -47,10 +47,9 @@ pub fn is_tested_here() -> bool {
     Reflect::has(&global(), &"raftglassPrograms".into()).unwrap_or_default()
 }
 
-/// Why a program has stopped.
+/// Why a program has stopped, and in which line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stopped {
-    /// The line of the program, if it is known.
     pub line: Option<u32>,
     pub why: String,
 }
@@ -59,36 +58,35 @@ pub struct Stopped {
 pub struct Interpreted {
     program: String,
     cluster: Cluster,
-    /// Why one of them has stopped.
     stopped: Rc<RefCell<Option<Stopped>>>,
 }
 
 impl Interpreted {
-    /// Servers that have never run; `stopped` will have why one of them has stopped. An error if there is nothing to run them.
+    /// `stopped` receives the error that stops a server. Fails if the interpreter cannot be loaded.
     pub async fn new(program: &str, stopped: &Rc<RefCell<Option<Stopped>>>) -> Result<Interpreted, JsValue> {
         let cluster = new_cluster().await?.unchecked_into();
         Ok(Interpreted { program: program.to_owned(), cluster, stopped: stopped.clone() })
     }
 
-    fn silence(&self, thrown: JsValue) -> Silence {
-        let thrown: Thrown = thrown.unchecked_into();
-        let why = match &*thrown.kind() {
+    fn silence(&self, exception: JsValue) -> Silence {
+        let exception: Exception = exception.unchecked_into();
+        let why = match &*exception.kind() {
             "loop" => words::ENDLESS.to_string(),
             "memory" => words::MEMORY_FULL.to_string(),
-            _ => thrown.message(),
+            _ => exception.message(),
         };
-        self.stopped.replace(Some(Stopped { line: thrown.line(), why: why.clone() }));
+        self.stopped.replace(Some(Stopped { line: exception.line(), why: why.clone() }));
         Silence::Ended(why)
     }
 }
 
 impl Lines for Interpreted {
     fn start(&mut self, server: ServerId) -> Result<(), Silence> {
-        self.cluster.start(server.number(), &self.program).map_err(|thrown| self.silence(thrown))
+        self.cluster.start(server.number(), &self.program).map_err(|exception| self.silence(exception))
     }
 
     fn ask(&mut self, server: ServerId, line: &str) -> Result<String, Silence> {
-        let printed = self.cluster.ask(server.number(), line).map_err(|thrown| self.silence(thrown))?;
+        let printed = self.cluster.ask(server.number(), line).map_err(|exception| self.silence(exception))?;
         match printed.trim_end().split_once('\n') {
             Some((_, more)) => Err(Silence::Unasked(more.to_owned())),
             None if printed.is_empty() => {

@@ -1,4 +1,4 @@
-//! What the tests have found so far.
+//! The test results of *Write Raft*: the list of tests, and the details of a failure.
 
 use super::testing::{Failed, TestProgress, capitalized};
 use super::write_dialog::{WriteDialog, WriteMsg};
@@ -9,7 +9,6 @@ use web_sys::File;
 use yew::html::Scope;
 use yew::{Html, html};
 
-/// How far a test is.
 #[derive(Clone, PartialEq, Default)]
 enum State {
     #[default]
@@ -19,70 +18,67 @@ enum State {
     Failed(Box<Failed>),
 }
 
-/// The tests, and what there is to say.
 pub struct Results {
-    /// By their places in [`ALL`].
+    /// In the order of [`ALL`].
     tests: Vec<State>,
-    /// The one that is run alone.
+    /// The test that is run alone.
     only: Option<usize>,
-    /// How often all of them have passed: then they are run with other random numbers.
+    /// How often all tests have passed: each time, the next run gets another random seed.
     rounds: u64,
-    /// Whether what runs them is still on its way.
-    waits: bool,
-    /// Why nothing runs.
-    trouble: Option<Label>,
+    /// Whether the workers are still loading.
+    loading: bool,
+    /// Why the tests cannot run.
+    error: Option<Label>,
 }
 
 impl Default for Results {
     fn default() -> Results {
-        Results { tests: vec![State::NotRun; ALL.len()], only: None, rounds: 0, waits: false, trouble: None }
+        Results { tests: vec![State::NotRun; ALL.len()], only: None, rounds: 0, loading: false, error: None }
     }
 }
 
 impl Results {
-    /// What chance is made from in the next run.
     pub fn seed(&self) -> u64 {
         self.rounds + 1
     }
 
-    /// All tests are run, or one.
+    /// Resets all tests, or one, for a new run.
     pub fn begin(&mut self, only: Option<usize>) {
         match only {
             Some(test) => self.tests[test] = State::NotRun,
             None => self.tests.fill(State::NotRun),
         }
-        (self.only, self.waits, self.trouble) = (only, true, None);
+        (self.only, self.loading, self.error) = (only, true, None);
     }
 
-    /// No test runs any more.
     pub fn end(&mut self) {
-        self.waits = false;
+        self.loading = false;
         self.tests.iter_mut().filter(|test| **test == State::Running).for_each(|test| *test = State::NotRun);
         if self.passed().0 == ALL.len() {
             self.rounds += 1;
         }
     }
 
-    pub fn hear(&mut self, news: TestProgress) {
-        self.waits = false;
-        match news {
+    pub fn update(&mut self, progress: TestProgress) {
+        self.loading = false;
+        match progress {
             TestProgress::Begun(test) => self.tests[test] = State::Running,
             TestProgress::Passed(test) => self.tests[test] = State::Passed,
             TestProgress::Failed(test, failed) => self.tests[test] = State::Failed(failed),
             TestProgress::Done | TestProgress::Stopped => {}
-            TestProgress::NotLoaded => self.trouble = Some(words::NOT_RUN),
-            TestProgress::NoWorker => self.trouble = Some(words::NO_WORKER),
+            TestProgress::NotLoaded => self.error = Some(words::NOT_RUN),
+            TestProgress::NoWorker => self.error = Some(words::NO_WORKER),
         }
     }
 
-    /// How many of those that are run have passed, and how many they are.
+    /// How many tests of this run have passed, and how many it has.
     fn passed(&self) -> (usize, usize) {
         let run =
             || self.tests.iter().enumerate().filter(|(place, _)| self.only.is_none_or(|only| only == *place));
         (run().filter(|(_, test)| **test == State::Passed).count(), run().count())
     }
 
-    /// The failure that is told: that of the test that was run alone, or the first.
+    /// The failure to show: that of the test that was run alone, or the first.
     fn failed(&self) -> Option<(usize, &Failed)> {
         let mut tests = self.tests.iter().enumerate();
         tests.find_map(|(place, test)| match test {
@@ -91,13 +87,13 @@ impl Results {
         })
     }
 
-    /// The line of the program at which it has stopped, and why.
+    /// The line at which the program has stopped, and the error message.
     pub fn line(&self) -> Option<(u32, &str)> {
         let (_, failed) = self.failed()?;
-        Some((failed.line?, &failed.saw))
+        Some((failed.line?, &failed.message))
     }
 
-    /// The program has changed, and its lines with it; `true` if one was marked.
+    /// Unmarks that line after an edit. Returns whether one was marked.
     pub fn forget_line(&mut self) -> bool {
         let lines = self.tests.iter_mut().filter_map(|test| match test {
             State::Failed(failed) => failed.line.take(),
@@ -106,7 +102,7 @@ impl Results {
         lines.count() > 0
     }
 
-    /// The run of a test that has failed, as a file with its trace.
+    /// The trace of a failed test, as a file.
     pub fn trace(&self, test: usize) -> Option<File> {
         let State::Failed(failed) = self.tests.get(test)? else { return None };
         let name = format!("{}.trace", ALL[test].name);
@@ -118,9 +114,9 @@ impl Results {
         let is_new = self.tests.iter().all(|test| *test == State::NotRun);
         html! {
             <div class="writing-results">
-                if let Some(trouble) = self.trouble {
-                    <p role="alert" class="writing-wrong">{ trouble }</p>
-                } else if self.waits {
+                if let Some(error) = self.error {
+                    <p role="alert" class="writing-wrong">{ error }</p>
+                } else if self.loading {
                     <p role="status">{ words::PREPARING }</p>
                 } else if is_new {
                     <p>{ words::ABOUT }</p>
@@ -147,7 +143,7 @@ impl Results {
                 <h3>{ part_title(part) }</h3>
                 <ul class="writing-tests">
                     { for tests.map(|(place, (test, state))| {
-                        let (class, said) = match state {
+                        let (class, status) = match state {
                             State::NotRun => ("", words::NOT_RUN_YET),
                             State::Running => ("running", words::RUNNING),
                             State::Passed => ("passed", words::PASSED),
@@ -157,7 +153,7 @@ impl Results {
                             <li key={place}>
                                 <button type="button" {class} title={lab::about(test.name)} aria-pressed={(self.failed().is_some_and(|(shown, _)| shown == place)).to_string()}
                                     onclick={link.callback(move |_| WriteMsg::Run(Some(place)))}>
-                                    { test.name }<span class="unseen">{ format!(": {said}") }</span>
+                                    { test.name }<span class="unseen">{ format!(": {status}") }</span>
                                 </button>
                             </li>
                         }
@@ -172,7 +168,7 @@ fn failure(test: usize, failed: &Failed, link: &Scope<WriteDialog>) -> Html {
     html! {
         <div class="writing-wrong" role="alert">
             <h3>{ ALL[test].name }</h3>
-            <p>{ &failed.saw }</p>
+            <p>{ &failed.message }</p>
             if let Some(wrong) = &failed.wrong {
                 <h4>{ traces::FIRST_WRONG }</h4>
                 <p>{ wrong }</p>

@@ -1,4 +1,4 @@
-//! The lab's tests for a student's program, in workers of the browser.
+//! Runs the lab's tests on a student's program in web workers: both the page's side and the worker's.
 
 use super::program::{Interpreted, Stopped};
 use crate::browser::worker::{self, Worker};
@@ -10,60 +10,56 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::rc::Rc;
 
-/// What runs the tests, once it is there.
+/// The workers' script.
 const SCRIPT: &str = "write/worker.js";
 /// How many workers share all tests. One test takes almost as long as the others together.
 const WORKERS: usize = 2;
 
-/// What is to be tested.
+/// A worker's job.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Order {
-    /// In which the failures are told.
+pub struct TestJob {
+    /// The language of the failure messages.
     pub language: Language,
-    /// What chance is made from.
     pub seed: u64,
-    /// The places of the tests that are wanted, among [`ALL`].
+    /// Indexes into [`ALL`].
     pub tests: Vec<usize>,
     pub program: String,
 }
 
-/// What the worker tells.
+/// A worker's message to the page. The numbers are indexes into [`ALL`].
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum TestProgress {
-    /// It has begun with the test at this place.
     Begun(usize),
     Passed(usize),
     Failed(usize, Box<Failed>),
-    /// A worker has done what it had to.
+    /// The worker has run all of its tests.
     Done,
-    /// The program does not go on, which the other tests would find, too.
+    /// The program has crashed or hangs, so the other tests are skipped.
     Stopped,
-    /// What runs the tests has not come.
+    /// The worker or the interpreter could not be loaded.
     NotLoaded,
     /// The browser has no workers for this page.
     NoWorker,
 }
 
-/// Why a test has failed.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Failed {
-    /// What the test has seen.
-    pub saw: String,
+    pub message: String,
     /// The first answer that Figure 2 would not have given.
     pub wrong: Option<String>,
     /// The line of the program in which it has stopped.
     pub line: Option<u32>,
-    /// What the program was given when it stopped, and after how long.
+    /// The time and the input at which the program stopped.
     pub given: Option<(String, String)>,
-    /// What it has answered, if that is wrong.
+    /// The program's output for it, if that is invalid.
     pub answer: Option<String>,
-    /// What it has printed last.
+    /// The program's last prints.
     pub printed: String,
     /// The messages between the servers, as a trace.
     pub trace: String,
 }
 
-/// The tests go on as long as this lives.
+/// Running tests. Dropping this terminates their workers.
 pub struct Testing {
     _workers: Vec<Worker>,
     /// How many of them are not done.
@@ -71,24 +67,24 @@ pub struct Testing {
 }
 
 impl Testing {
-    /// Begins to test a program. `None` where the browser has no workers for this page.
-    pub fn begin(order: &Order, heard: impl Fn(TestProgress) + Clone + 'static) -> Option<Testing> {
+    /// `None` where the browser has no workers for this page.
+    pub fn begin(job: &TestJob, on_progress: impl Fn(TestProgress) + Clone + 'static) -> Option<Testing> {
         let begin = |share: usize| {
-            let tests = order.tests.iter().copied().skip(share).step_by(WORKERS).collect();
-            let order = Order { tests, ..order.clone() };
-            let (heard, failed) = (heard.clone(), heard.clone());
-            let hear = move |message| {
-                heard(serde_wasm_bindgen::from_value(message).unwrap_or(TestProgress::NotLoaded))
+            let tests = job.tests.iter().copied().skip(share).step_by(WORKERS).collect();
+            let job = TestJob { tests, ..job.clone() };
+            let (notify, failed) = (on_progress.clone(), on_progress.clone());
+            let on_message = move |message| {
+                notify(serde_wasm_bindgen::from_value(message).unwrap_or(TestProgress::NotLoaded))
             };
-            Worker::start(SCRIPT, &order.to_string(), hear, move || failed(TestProgress::NotLoaded))
+            Worker::start(SCRIPT, &job.to_string(), on_message, move || failed(TestProgress::NotLoaded))
         };
-        let workers: Vec<Worker> = (0..WORKERS.min(order.tests.len())).map(begin).collect::<Option<_>>()?;
+        let workers: Vec<Worker> = (0..WORKERS.min(job.tests.len())).map(begin).collect::<Option<_>>()?;
         Some(Testing { busy: workers.len(), _workers: workers })
     }
 
-    /// Whether the tests go on after this.
-    pub fn goes_on(&mut self, news: &TestProgress) -> bool {
-        match news {
+    /// Counts the workers that are done. Returns whether the tests continue after this message.
+    pub fn continues(&mut self, progress: &TestProgress) -> bool {
+        match progress {
             TestProgress::Begun(_) | TestProgress::Passed(_) | TestProgress::Failed(..) => true,
             TestProgress::Done => {
                 self.busy -= 1;
@@ -100,27 +96,27 @@ impl Testing {
 }
 
 impl TestProgress {
-    fn tell(&self) {
+    fn post(&self) {
         if let Ok(message) = serde_wasm_bindgen::to_value(self) {
             worker::tell_page(&message);
         }
     }
 }
 
-impl fmt::Display for Order {
+impl fmt::Display for TestJob {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let tests = self.tests.iter().map(usize::to_string).collect::<Vec<_>>().join(",");
         write!(f, "{} {} {tests}\n{}", self.language.tag(), self.seed, self.program)
     }
 }
 
-impl Order {
-    /// What [`Display`](fmt::Display) has written.
-    pub fn parse(text: &str) -> Option<Order> {
+impl TestJob {
+    /// The inverse of [`Display`](fmt::Display).
+    pub fn parse(text: &str) -> Option<TestJob> {
         let (head, program) = text.split_once('\n')?;
         let [language, seed, tests] = head.split(' ').collect::<Vec<_>>().try_into().ok()?;
         let program = program.to_owned();
-        Some(Order {
+        Some(TestJob {
             language: Language::of_tag(language)?,
             seed: seed.parse().ok()?,
             tests: tests.split(',').map(|place| place.parse().ok()).collect::<Option<_>>()?,
@@ -129,51 +125,51 @@ impl Order {
     }
 }
 
-/// In the worker: makes the tests, and tells the page of each.
+/// The worker's entry point: runs the tests and reports each to the page.
 pub async fn run() {
-    let Some(order) = worker::order().and_then(|order| Order::parse(&order)) else {
-        return TestProgress::NotLoaded.tell();
+    let Some(job) = worker::order().and_then(|job| TestJob::parse(&job)) else {
+        return TestProgress::NotLoaded.post();
     };
-    // What fails is told in the page's language, or in English where that does not come.
-    languages::say(languages::fetch(order.language).await.flatten());
-    for place in order.tests {
+    // Falls back to English if the language cannot be loaded.
+    languages::say(languages::fetch(job.language).await.flatten());
+    for place in job.tests {
         let Some(test) = ALL.get(place) else { continue };
-        TestProgress::Begun(place).tell();
+        TestProgress::Begun(place).post();
         let stopped = Rc::default();
-        let Ok(lines) = Interpreted::new(&order.program, &stopped).await else {
-            return TestProgress::NotLoaded.tell();
+        let Ok(lines) = Interpreted::new(&job.program, &stopped).await else {
+            return TestProgress::NotLoaded.post();
         };
-        let servers = Programs::new(lines, order.seed, test.servers);
-        let (report, trace) = test.run_with_trace(order.seed, Box::new(servers), false);
+        let servers = Programs::new(lines, job.seed, test.servers);
+        let (report, trace) = test.run_with_trace(job.seed, Box::new(servers), false);
         let Err(failure) = report.verdict else {
-            TestProgress::Passed(place).tell();
+            TestProgress::Passed(place).post();
             continue;
         };
         let failed = Failed::new(&failure, stopped.take(), trace.unwrap_or_default());
-        TestProgress::Failed(place, Box::new(failed)).tell();
+        TestProgress::Failed(place, Box::new(failed)).post();
         if let Failure::Program(_) = failure {
-            return TestProgress::Stopped.tell();
+            return TestProgress::Stopped.post();
         }
     }
-    TestProgress::Done.tell();
+    TestProgress::Done.post();
 }
 
 impl Failed {
     fn new(failure: &Failure, stopped: Option<Stopped>, trace: String) -> Failed {
-        let (line, saw) = match stopped {
+        let (line, message) = match stopped {
             Some(Stopped { line: Some(line), why }) => (Some(line), words::in_line(line, &why)),
             Some(Stopped { line: None, why }) => (None, why),
             None => (None, capitalized(&lab::failure(failure))),
         };
-        let mut failed = Failed { saw, line, ..Failed::default() };
+        let mut failed = Failed { message, line, ..Failed::default() };
         if trace.contains("\"rpc\":") {
-            (failed.wrong, failed.trace) = (judged(&trace), trace);
+            (failed.wrong, failed.trace) = (first_fault(&trace), trace);
         } else if line.is_none() {
-            failed.saw = format!("{}. {}.", failed.saw, capitalized(&lab::NO_MESSAGES));
+            failed.message = format!("{}. {}.", failed.message, capitalized(&lab::NO_MESSAGES));
         }
         if let Failure::Program(program) = failure {
             failed.printed = program.printed.clone();
-            // Nobody has to be told of the first event.
+            // The first input is not worth showing.
             failed.given = (program.time.0 > 0).then(|| (seconds(program.time.0), program.given.clone()));
             if let ProgramFault::Mistake(answer, _) = &program.fault {
                 failed.answer = Some(answer.trim().to_owned());
@@ -184,14 +180,14 @@ impl Failed {
 }
 
 /// The first step that breaks Figure 2, if the judge of traces finds one.
-fn judged(text: &str) -> Option<String> {
+fn first_fault(text: &str) -> Option<String> {
     let trace = Trace::read(text.as_bytes()).ok()?;
     let judgement = trace.tests.first()?.judge();
     let Sentence { sentence, section } = traces::fault(&trace, judgement.fault()?.1);
     Some(format!("{sentence} ({section})"))
 }
 
-/// A sentence of the terminal, which begins after a colon there, by itself.
+/// The command line's messages begin in lower case.
 pub fn capitalized(sentence: &str) -> String {
     let mut letters = sentence.chars();
     letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()

@@ -1,7 +1,7 @@
-//! The dialog: the program, the buttons, and what the tests have found.
+//! The dialog of *Write Raft*: editor, buttons and test results.
 
 use super::results::Results;
-use super::testing::{Order, TestProgress, Testing};
+use super::testing::{TestJob, TestProgress, Testing};
 use super::{Props, editor};
 use crate::browser;
 use crate::lab::ALL;
@@ -14,36 +14,32 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Component, Context, Event, Html, InputEvent, NodeRef, TargetCast as _, html};
 
-/// Under what the browser keeps the program.
-const KEPT: &str = "my-raft";
-/// What a program is called as a file.
+/// The storage key of the program.
+const STORAGE_KEY: &str = "my-raft";
 const FILE: &str = "my_raft.js";
 
 pub enum WriteMsg {
-    /// Somebody has typed.
     Typed(String),
-    /// This takes the place of the program: what a file holds, or the one to begin with.
+    /// Replaces the program, with a file's text or the template.
     Replace(String),
-    /// The program that one begins with is wanted again.
+    /// Fetches the template.
     StartOver,
-    /// It has come, for this program.
-    Begin {
+    /// The template has arrived; `before` is the program at the time of the request.
+    Template {
         before: String,
         program: String,
     },
     Save,
-    /// All tests are run, or one.
+    /// Runs all tests, or one.
     Run(Option<usize>),
     Stop,
-    /// What the worker tells.
-    News(TestProgress),
-    /// The run of a test that has failed is shown.
+    Progress(TestProgress),
+    /// Opens the trace of a failed test.
     Show(usize),
 }
 
 pub struct WriteDialog {
     program: String,
-    /// The field that holds it, in the editor.
     field: NodeRef,
     results: Results,
     testing: Option<Testing>,
@@ -55,7 +51,7 @@ impl Component for WriteDialog {
 
     fn create(ctx: &Context<WriteDialog>) -> WriteDialog {
         editor::fetch();
-        let kept = browser::preference(KEPT).filter(|kept| !kept.trim().is_empty());
+        let kept = browser::preference(STORAGE_KEY).filter(|kept| !kept.trim().is_empty());
         if kept.is_none() {
             ctx.link().send_message(WriteMsg::StartOver);
         }
@@ -71,7 +67,7 @@ impl Component for WriteDialog {
         let on = &ctx.props().on;
         match msg {
             WriteMsg::Typed(program) => {
-                browser::prefer(KEPT, &program);
+                browser::prefer(STORAGE_KEY, &program);
                 self.program = program;
                 // The line that was wrong is marked until something changes.
                 return self.results.forget_line();
@@ -87,17 +83,17 @@ impl Component for WriteDialog {
             WriteMsg::StartOver => {
                 let (link, before) = (ctx.link().clone(), self.program.clone());
                 spawn_local(async move {
-                    if let Some(program) = editor::first_program().await {
-                        link.send_message(WriteMsg::Begin { before, program });
+                    if let Some(program) = editor::template().await {
+                        link.send_message(WriteMsg::Template { before, program });
                     }
                 });
                 return false;
             }
-            // What was typed while it came stays.
-            WriteMsg::Begin { before, program } if before == self.program => {
+            // Text that was typed in the meantime is not overwritten.
+            WriteMsg::Template { before, program } if before == self.program => {
                 return self.update(ctx, WriteMsg::Replace(program));
             }
-            WriteMsg::Begin { .. } => return false,
+            WriteMsg::Template { .. } => return false,
             WriteMsg::Save => {
                 let content = Content::Text(self.program.clone().into(), "text/javascript");
                 files::save(File { name: FILE.to_owned(), content }, on);
@@ -110,27 +106,27 @@ impl Component for WriteDialog {
                 let (language, seed, program) =
                     (ctx.props().language, self.results.seed(), self.program.clone());
                 let tests = only.map_or_else(|| (0..ALL.len()).collect(), |only| vec![only]);
-                let order = Order { language, seed, tests, program };
-                self.testing = Testing::begin(&order, move |news| link.send_message(WriteMsg::News(news)));
+                let job = TestJob { language, seed, tests, program };
+                self.testing =
+                    Testing::begin(&job, move |progress| link.send_message(WriteMsg::Progress(progress)));
                 if self.testing.is_none() {
-                    self.results.hear(TestProgress::NoWorker);
+                    self.results.update(TestProgress::NoWorker);
                 }
             }
             WriteMsg::Stop => {
                 self.testing = None;
                 self.results.end();
             }
-            WriteMsg::News(news) => {
-                let goes_on = self.testing.as_mut().is_some_and(|testing| testing.goes_on(&news));
-                self.results.hear(news);
-                if !goes_on {
-                    self.testing = None;
-                    self.results.end();
+            WriteMsg::Progress(progress) => {
+                let continues = self.testing.as_mut().is_some_and(|testing| testing.continues(&progress));
+                self.results.update(progress);
+                if !continues {
+                    return self.update(ctx, WriteMsg::Stop);
                 }
             }
             WriteMsg::Show(test) => {
                 if let Some(trace) = self.results.trace(test) {
-                    // It lies over this dialog, which is there again when it is closed.
+                    // The trace viewer covers this dialog until it is closed.
                     on.emit(ArrivalMsg::File(trace).into());
                 }
                 return false;
@@ -172,7 +168,7 @@ impl Component for WriteDialog {
     }
 }
 
-/// Reads the file that is chosen.
+/// The file input's handler: replaces the program with the file's text.
 fn open(link: &yew::html::Scope<WriteDialog>) -> Callback<Event> {
     let link = link.clone();
     Callback::from(move |event: Event| {

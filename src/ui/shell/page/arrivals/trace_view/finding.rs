@@ -1,4 +1,4 @@
-//! What came of a test: its first mistake, the numbers that show it, and where to look for its cause.
+//! The verdict on a test: its first mistake, the numbers that show it, and where to look for its cause.
 
 use crate::text::traces as words;
 use crate::text::{Sentence, finding};
@@ -11,7 +11,6 @@ use crate::ui::kit::elements::why::comparison;
 use crate::ui::shell::trace::{comparisons, lesson};
 use yew::{Callback, Html, html};
 
-/// What is said of a test, above the button for the same run on the page's own cluster.
 pub fn finding(trace: &Trace, file: &str, test: &Test, judgement: &Judgement, on: &Callback<Msg>) -> Html {
     let found = match judgement.fault().and_then(|(event, fault)| Some((test.events.get(event)?, fault))) {
         Some(wrong) => mistake(trace, file, wrong, old_vote(test, judgement), on),
@@ -25,10 +24,10 @@ fn no_mistake(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
     let why = words::why_failed(trace, test, judgement);
     let is_open = not_judged.is_some() || why.is_some() || !test.hangs.is_empty();
     let class = if is_open { "found is-open" } else { "found" };
-    let said = not_judged.unwrap_or_else(|| words::nothing_wrong(test.events.len(), judgement.unsure));
+    let sentence = not_judged.unwrap_or_else(|| words::nothing_wrong(test.events.len(), judgement.unsure));
     html! {
         <>
-            <p {class}>{ said }</p>
+            <p {class}>{ sentence }</p>
             if let Some(why) = why {
                 <p>{ why }</p>
             }
@@ -55,7 +54,7 @@ fn mistake(
             if let Some(old) = old {
                 <p class="found-cause">
                     { words::old_vote(trace, &old) }{ " " }
-                    { Button::new(words::SHOW_VOTE, TraceMsg::Event(old.event).into()).view(on) }
+                    { Button::new(words::SHOW_VOTE, TraceMsg::SelectEvent(old.event).into()).view(on) }
                 </p>
             }
             <p class="found-at">

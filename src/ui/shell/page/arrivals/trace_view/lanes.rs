@@ -1,37 +1,36 @@
-//! The whole test on a line on which one can go anywhere, and the messages around a moment: both with a lane for each server.
+//! The two pictures with a lane for each server: the timeline of the whole test with its seek bar, and the message diagram.
 
 use crate::text::{self, traces as words};
-use crate::trace::{Judgement, Test, Trace};
+use crate::trace::Trace;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::measure::Measured;
 use crate::ui::kit::elements::message::arrivals::TraceMsg;
 use crate::ui::kit::elements::part::tell_if;
 use crate::ui::panels::diagram::{Sign, keys};
-use crate::ui::shell::trace::{Messages, TestTimeline};
+use crate::ui::shell::trace::{MessageDiagram, TestTimeline};
 use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
 use yew::{
-    AttrValue, Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, Properties,
-    TargetCast as _, html,
+    Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, Properties, TargetCast as _, html,
 };
 
 #[derive(Properties)]
 pub struct Props {
-    pub course: Rc<TestTimeline>,
-    /// The names of its servers.
+    pub timeline: Rc<TestTimeline>,
+    /// The labels of the lanes.
     pub names: Html,
-    /// The chosen moment and the last one, in milliseconds.
+    /// The selected time and the end, in milliseconds.
     pub place: (u64, u64),
     pub on: Callback<Msg>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        Rc::ptr_eq(&self.course, &other.course) && self.place == other.place
+        Rc::ptr_eq(&self.timeline, &other.timeline) && self.place == other.place
     }
 }
 
-/// The line, drawn as wide as there is room.
+/// The timeline, drawn again whenever its width changes.
 pub struct Timeline {
     field: NodeRef,
     measured: Option<Measured>,
@@ -50,13 +49,13 @@ impl Component for Timeline {
     fn update(&mut self, ctx: &Context<Timeline>, width: i32) -> bool {
         let changed = self.width != width;
         self.width = width;
-        self.draw(&ctx.props().course);
+        self.draw(&ctx.props().timeline);
         changed
     }
 
     fn changed(&mut self, ctx: &Context<Timeline>, old: &Props) -> bool {
-        if !Rc::ptr_eq(&ctx.props().course, &old.course) {
-            self.draw(&ctx.props().course);
+        if !Rc::ptr_eq(&ctx.props().timeline, &old.timeline) {
+            self.draw(&ctx.props().timeline);
         }
         true
     }
@@ -73,8 +72,7 @@ impl Component for Timeline {
         let on = on.clone();
         let go = move |event: InputEvent| {
             let chosen = event.target_dyn_into::<HtmlInputElement>().map(|input| input.value_as_number());
-            // Between 0 and the end.
-            on.emit(TraceMsg::Time(chosen.unwrap_or_default() as u64).into());
+            on.emit(TraceMsg::Seek(chosen.unwrap_or_default() as u64).into());
         };
         let x = i64::from(self.width) * (*at as i64) / (*end).max(1) as i64;
         html! {
@@ -92,32 +90,30 @@ impl Component for Timeline {
 }
 
 impl Timeline {
-    fn draw(&mut self, course: &TestTimeline) {
+    fn draw(&mut self, timeline: &TestTimeline) {
         if self.width > 0 {
-            let (inside, height) = course.timeline(self.width);
+            let (inside, height) = timeline.draw(self.width);
             self.picture = picture(&inside, (self.width, height));
         }
     }
 }
 
-/// Lines, classes and numbers: nothing in it comes from the trace as text.
+/// Raw SVG of lines, classes and numbers: it contains no text from the trace.
 fn picture(inside: &str, (width, height): (i32, i32)) -> Html {
-    let svg = format!(
-        "<svg class=\"dg-picture\" width=\"{width}\" height=\"{height}\" aria-hidden=\"true\">{inside}</svg>"
-    );
-    drawn(svg)
+    raw_svg(&format!("width=\"{width}\" height=\"{height}\""), inside)
 }
 
-/// A picture whose text is the page's own.
-fn drawn(svg: String) -> Html {
-    Html::from_html_unchecked(AttrValue::from(svg))
+fn raw_svg(size: &str, inside: &str) -> Html {
+    Html::from_html_unchecked(
+        format!("<svg class=\"dg-picture\" {size} aria-hidden=\"true\">{inside}</svg>").into(),
+    )
 }
 
-/// The names of the lanes, perhaps with one for the tester.
-pub fn names(trace: &Trace, course: &TestTimeline, tester: bool) -> Html {
+/// The labels of the lanes, with one for the tester if `tester` is set.
+pub fn names(trace: &Trace, timeline: &TestTimeline, tester: bool) -> Html {
     html! {
         <ol class="lane-names">
-            { for course.members.iter().map(|server| html! { <li>{ trace.name_of(*server) }</li> }) }
+            { for timeline.members.iter().map(|server| html! { <li>{ trace.name_of(*server) }</li> }) }
             if tester {
                 <li>{ words::TESTER }</li>
             }
@@ -125,26 +121,21 @@ pub fn names(trace: &Trace, course: &TestTimeline, tester: bool) -> Html {
     }
 }
 
-/// The messages around an event, with the event in the middle; nothing where none is understood.
-pub fn messages(
-    course: &TestTimeline,
-    names: Html,
-    test: &Test,
-    judgement: &Judgement,
-    event: usize,
-    on: &Callback<Msg>,
-) -> Html {
-    let messages = course.messages(test, judgement, event);
-    if messages == Messages::default() {
-        return Html::default();
-    }
+/// The message diagram. A click selects the event under the pointer.
+pub fn messages(messages: MessageDiagram, names: Html, on: &Callback<Msg>) -> Html {
     let picture = picture(&messages.svg, messages.size);
+    let onclick = tell_if(on, move |event: MouseEvent| {
+        let field = wasm_bindgen::JsCast::dyn_into::<Element>(event.current_target()?).ok()?;
+        let field = field.get_bounding_client_rect();
+        let pixels = f64::from(event.client_x()) - field.left() - field.width() / 2.0;
+        messages.event_at(pixels).map(TraceMsg::SelectEvent)
+    });
     html! {
         <>
         <h3>{ words::MESSAGES }</h3>
         <div class="lanes">
             { names }
-            <div class="lane-field lane-messages" onclick={chosen(messages, on)}>
+            <div class="lane-field lane-messages" {onclick}>
                 <div class="lane-middle">{ picture }</div>
                 <div class="lane-here"></div>
             </div>
@@ -153,7 +144,7 @@ pub fn messages(
     }
 }
 
-/// What the signs in both pictures mean.
+/// The legend for both pictures.
 pub fn legend() -> Html {
     let sign = |class: &str, shape: &str| format!("<path class=\"{class}\" d=\"{shape}\"/>");
     let cut = sign("lane-cut", "M0-8H32V8H0Z") + &sign("dg-mark cut-off", "M10 0H14M18 0H22M14-5 18 5");
@@ -164,10 +155,7 @@ pub fn legend() -> Html {
     ];
     let own = own.into_iter().map(|(shape, word)| (shape, word.say()));
     let row = |(shape, word): (String, &'static str)| {
-        let svg = format!(
-            "<svg class=\"dg-picture\" width=\"36\" height=\"20\" viewBox=\"-2 -10 36 20\" aria-hidden=\"true\">{shape}</svg>"
-        );
-        html! { <li>{ drawn(svg) }<span>{ word }</span></li> }
+        html! { <li>{ raw_svg("width=\"36\" height=\"20\" viewBox=\"-2 -10 36 20\"", &shape) }<span>{ word }</span></li> }
     };
     html! {
         <details class="lane-legend">
@@ -175,14 +163,4 @@ pub fn legend() -> Html {
             <ul>{ for keys((true, true), |sign| sign != Sign::Durable, true).into_iter().chain(own).map(row) }</ul>
         </details>
     }
-}
-
-/// A click leads to what stands there.
-fn chosen(messages: Messages, on: &Callback<Msg>) -> Callback<MouseEvent> {
-    tell_if(on, move |event: MouseEvent| {
-        let field = wasm_bindgen::JsCast::dyn_into::<Element>(event.current_target()?).ok()?;
-        let field = field.get_bounding_client_rect();
-        let pixels = f64::from(event.client_x()) - field.left() - field.width() / 2.0;
-        messages.event_at(pixels).map(TraceMsg::Event)
-    })
 }

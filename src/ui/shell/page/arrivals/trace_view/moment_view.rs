@@ -1,4 +1,4 @@
-//! The events around a moment of a test, and the servers as they were then.
+//! The selected event of a test: timeline, message diagram, event list, and the ring and logs just before it.
 
 use super::lanes;
 use crate::raft::ServerId;
@@ -12,62 +12,50 @@ use crate::ui::kit::elements::part::{part, tell, tell_if};
 use crate::ui::kit::geometry::{Point, Ring};
 use crate::ui::kit::names::Names;
 use crate::ui::panels::logs::logs_panel::Logs;
-use crate::ui::shell::trace::{Moment, TestTimeline, asked, fields, is_listed, is_wrong};
+use crate::ui::shell::trace::{Moment, TestTimeline, is_listed, message_fields};
 use crate::ui::stage::stage_view::ring::Stage;
 use std::ops::Range;
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef, classes, html};
 
-/// So many events are listed before the moment, and after it.
+/// How many events are listed before the selected one, and after it.
 const ROWS: (usize, usize) = (7, 9);
-/// The servers of so many events before the moment and after it are worked out at once.
-const WORKED_OUT: (usize, usize) = (20, 60);
-/// The ring's size, in its own pixels.
+/// For how many events before it and after it the servers' states are computed at once.
+const CACHED: (usize, usize) = (20, 60);
+/// The size of the ring's `viewBox`.
 const STAGE: (f64, f64) = (520.0, 300.0);
 
-/// A moment that is looked at.
 pub struct MomentView {
     pub event: usize,
-    /// Only events with this server are listed.
-    pub about: Option<ServerId>,
-    /// The events whose servers are worked out, and those.
-    known: Range<usize>,
+    /// Only the events of this server are listed.
+    pub filter: Option<ServerId>,
+    /// The events for which `states` has the servers' states.
+    cached: Range<usize>,
     states: Vec<Vec<ServerState>>,
-    place: NodeRef,
-    pub course: Rc<TestTimeline>,
+    stage: NodeRef,
+    pub timeline: Rc<TestTimeline>,
 }
 
 impl MomentView {
-    /// An event of a test.
     pub fn new(test: &Test, judgement: &Judgement, notes: Vec<Note>, event: usize) -> MomentView {
-        let mut around = MomentView {
-            event,
-            about: None,
-            known: 0..0,
-            states: Vec::new(),
-            place: NodeRef::default(),
-            course: Rc::new(TestTimeline::new(test, judgement, notes)),
-        };
-        around.go(test, event);
-        around
+        let timeline = Rc::new(TestTimeline::new(test, judgement, notes));
+        let stage = NodeRef::default();
+        let mut view = MomentView { event, filter: None, cached: 0..0, states: Vec::new(), stage, timeline };
+        view.select(test, event);
+        view
     }
 
-    pub fn go(&mut self, test: &Test, event: usize) {
+    pub fn select(&mut self, test: &Test, event: usize) {
         self.event = event;
-        if !self.known.contains(&event) {
-            let end = event.saturating_add(WORKED_OUT.1).min(test.events.len());
-            self.known = event.saturating_sub(WORKED_OUT.0)..end;
-            self.states = test.states_before(self.known.clone());
+        if !self.cached.contains(&event) {
+            let end = event.saturating_add(CACHED.1).min(test.events.len());
+            self.cached = event.saturating_sub(CACHED.0)..end;
+            self.states = test.states_before(self.cached.clone());
         }
     }
 
-    /// Lists only events with this server, or all again.
-    pub fn look_at(&mut self, server: ServerId) {
-        self.about = Some(server).filter(|_| self.about != Some(server));
-    }
-
-    /// The event before, or after, that is listed.
-    pub fn beside(&self, test: &Test, later: bool) -> Option<usize> {
+    /// The next listed event, or the previous one.
+    pub fn neighbour(&self, test: &Test, later: bool) -> Option<usize> {
         if later { self.after(test).next() } else { self.before(test).next() }
     }
 
@@ -80,40 +68,40 @@ impl MomentView {
     }
 
     fn lists(&self, test: &Test, number: usize) -> bool {
-        test.events.get(number).is_some_and(|event| is_listed(event, self.about))
+        test.events.get(number).is_some_and(|event| is_listed(event, self.filter))
     }
 
-    /// The list, the ring and the logs.
-    pub fn view(&self, trace: &Rc<Trace>, test: &Test, judgement: &Judgement, on: &Callback<Msg>) -> Html {
+    /// `names` and `trace` must give the servers the same names.
+    pub fn view(
+        &self,
+        trace: &Trace,
+        names: &Names,
+        test: &Test,
+        judgement: &Judgement,
+        on: &Callback<Msg>,
+    ) -> Html {
         let Some(event) = test.events.get(self.event) else { return Html::default() };
+        let labels = |tester| lanes::names(trace, &self.timeline, tester);
+        let place = self.timeline.millis(test, self.event);
+        let notes = self.timeline.notes_at(test, self.event);
         html! {
             <div class="around">
-                { self.lanes(trace, test, judgement, on) }
+                <section class="around-test" aria-label={words::WHOLE_TEST}>
+                    <h3>{ words::WHOLE_TEST }</h3>
+                    <lanes::Timeline timeline={self.timeline.clone()} names={labels(self.timeline.has_notes())} {place} on={on.clone()} />
+                    if !notes.is_empty() {
+                        <p class="hint">{ words::tester_notes(&notes.join("; ")) }</p>
+                    }
+                </section>
+                <section class="around-lanes" aria-label={words::MESSAGES}>
+                    if let Some(diagram) = self.timeline.messages(test, judgement, self.event) {
+                        { lanes::messages(diagram, labels(false), on) }
+                    }
+                    { lanes::legend() }
+                </section>
                 { self.list(trace, test, judgement, on) }
-                { self.servers(trace, test, event, on) }
+                { self.servers(trace, names, test, event, on) }
             </div>
-        }
-    }
-
-    /// The whole test, and the messages around the moment.
-    fn lanes(&self, trace: &Trace, test: &Test, judgement: &Judgement, on: &Callback<Msg>) -> Html {
-        let names = lanes::names(trace, &self.course, false);
-        let place = self.course.millis(test, self.event);
-        let noted = self.course.noted_at(test, self.event);
-        html! {
-            <>
-            <section class="around-test" aria-label={words::WHOLE_TEST}>
-                <h3>{ words::WHOLE_TEST }</h3>
-                <lanes::Timeline course={self.course.clone()} names={lanes::names(trace, &self.course, self.course.has_notes())} {place} on={on.clone()} />
-                if !noted.is_empty() {
-                    <p class="hint">{ words::tester_notes(&noted.join("; ")) }</p>
-                }
-            </section>
-            <section class="around-lanes" aria-label={words::MESSAGES}>
-                { lanes::messages(&self.course, names, test, judgement, self.event, on) }
-                { lanes::legend() }
-            </section>
-            </>
         }
     }
 
@@ -123,7 +111,7 @@ impl MomentView {
         numbers.extend([self.event].into_iter().chain(self.after(test).take(ROWS.1)));
         let step = |word, event: Option<usize>| Button {
             enabled: event.is_some(),
-            ..Button::new(word, TraceMsg::Event(event.unwrap_or(self.event)).into())
+            ..Button::new(word, TraceMsg::SelectEvent(event.unwrap_or(self.event)).into())
         };
         let mut later = judgement.verdicts.iter().enumerate().skip(self.event + 1);
         let next_wrong = later.find(|(_, verdict)| is_wrong(verdict)).map(|(number, _)| number);
@@ -132,8 +120,8 @@ impl MomentView {
             <section class="around-list" aria-label={words::WHAT_HAPPENED}>
                 <h3>{ words::WHAT_HAPPENED }</h3>
                 <div class="around-steps">
-                    { step(words::EARLIER, self.beside(test, false)).view(on) }
-                    { step(words::LATER, self.beside(test, true)).view(on) }
+                    { step(words::EARLIER, self.neighbour(test, false)).view(on) }
+                    { step(words::LATER, self.neighbour(test, true)).view(on) }
                     if judgement.first.is_some() {
                         { step(words::TO_FIRST_WRONG, first).view(on) }
                         { step(words::NEXT_WRONG, next_wrong).view(on) }
@@ -161,17 +149,17 @@ impl MomentView {
         Some(html! {
             <li key={number}>
                 <button type="button" class={classes!(wrong)} aria-current={here.then_some("true")}
-                    onclick={tell(on, TraceMsg::Event(number).into())}>
+                    onclick={tell(on, TraceMsg::SelectEvent(number).into())}>
                     <time>{ text::seconds(since) }</time>
                     <span>
                         { sentence }
                         if let Some(outcome) = outcome {
                             { ": " }<b>{ outcome }</b>
                         }
-                        if let Some(fields) = fields(event).filter(|_| here) {
+                        if let Some(fields) = message_fields(event).filter(|_| here) {
                             <small>{ fields }</small>
                         }
-                        { judged(trace, verdict, here) }
+                        { verdict_label(trace, verdict, here) }
                     </span>
                     <small>{ event.line }</small>
                 </button>
@@ -179,18 +167,17 @@ impl MomentView {
         })
     }
 
-    fn servers(&self, trace: &Rc<Trace>, test: &Test, event: &Event, on: &Callback<Msg>) -> Html {
-        let states = self.event.checked_sub(self.known.start).and_then(|place| self.states.get(place));
+    fn servers(&self, trace: &Trace, names: &Names, test: &Test, event: &Event, on: &Callback<Msg>) -> Html {
+        let states = self.event.checked_sub(self.cached.start).and_then(|place| self.states.get(place));
         let Some(states) = states else { return Html::default() };
         let moment = Moment::before(test, self.event, states);
         let ring = Rc::new(Ring::new(moment.servers.len(), STAGE.0, STAGE.1));
-        let names = Names::new(trace.clone());
         let on = servers_only(on);
         let stage = Stage {
-            place: self.place.clone(),
+            place: self.stage.clone(),
             ring: ring.clone(),
             servers: moment.servers.clone(),
-            selected: self.about,
+            selected: self.filter,
             quorum: None,
             overlay: None,
             corner: Html::default(),
@@ -202,7 +189,7 @@ impl MomentView {
                 <h3>{ words::servers_before(event.line) }</h3>
                 <div class="around-ring">{ part(stage) }{ arrow(&ring, &moment, event) }</div>
                 <Logs logs={moment.logs.clone()} states={Rc::default()} servers={moment.servers.clone()}
-                    selected={self.about} quorum={None} room={None} at={moment.compared} language={text::language()} {names} {on} />
+                    selected={self.filter} quorum={None} room={None} at={moment.compared} language={text::language()} names={names.clone()} {on} />
                 if !moment.may_have_more.is_empty() {
                     <p class="hint">{ words::may_have_more(trace, moment.may_have_more) }</p>
                 }
@@ -211,8 +198,12 @@ impl MomentView {
     }
 }
 
-/// What Figure 2 says to an event, where it has something to say.
-fn judged(trace: &Trace, verdict: &Verdict, here: bool) -> Html {
+fn is_wrong(verdict: &Verdict) -> bool {
+    matches!(verdict, Verdict::Wrong(_) | Verdict::Follows(_))
+}
+
+/// `here` is set for the selected row.
+fn verdict_label(trace: &Trace, verdict: &Verdict, here: bool) -> Html {
     match verdict {
         Verdict::Unsure => html! { <i>{ words::CANNOT_TELL }</i> },
         Verdict::Wrong(_) if !here => html! { <i>{ words::WRONG }</i> },
@@ -225,23 +216,26 @@ fn judged(trace: &Trace, verdict: &Verdict, here: bool) -> Html {
     }
 }
 
-/// Of all that can be done to a cluster, only looking at a server can be done to a trace.
+/// A trace is read-only: selecting a server toggles the filter, and all other messages are dropped.
 fn servers_only(on: &Callback<Msg>) -> Callback<Msg> {
     tell_if(on, |msg| match msg {
         Msg::Select(Selection::Server(server) | Selection::Entry(server, _)) => {
-            Some(TraceMsg::Server(server))
+            Some(TraceMsg::ToggleFilter(server))
         }
         _ => None,
     })
 }
 
-/// Who asks whom at this moment.
+/// The arrow on the ring from the sender of a call to its receiver.
 fn arrow(ring: &Ring, moment: &Moment, event: &Event) -> Html {
     let place = |server: ServerId| {
         let position = moment.servers.iter().position(|view| view.id == server)?;
         ring.servers.get(position).copied()
     };
-    let ends = asked(event).and_then(|(from, to, _)| Some((place(from)?, place(to)?)));
+    let ends = event
+        .call()
+        .and_then(|call| call.parties())
+        .and_then(|(from, to, _)| Some((place(from)?, place(to)?)));
     let Some((from, to)) = ends.filter(|(from, to)| from != to) else { return Html::default() };
     let length = (to.x - from.x).hypot(to.y - from.y);
     let at = |distance: f64| Point {

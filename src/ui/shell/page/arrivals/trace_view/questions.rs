@@ -1,4 +1,4 @@
-//! Questions about the trace: the page asks them as it asks exam questions.
+//! The quiz about a trace, which the page asks like exam questions.
 
 use crate::browser;
 use crate::embed::Speed;
@@ -7,26 +7,32 @@ use crate::text::{exams, traces as words};
 use crate::trace::Trace;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
-use crate::ui::kit::elements::message::arrivals::TraceMsg;
+use crate::ui::kit::elements::message::arrivals::{TraceMode, TraceMsg};
 use crate::ui::kit::elements::script_start::TracedQuestion;
 use crate::ui::learn::page::about_trace;
-use crate::ui::shell::trace::{called_otherwise, members, names_on_page};
+use crate::ui::shell::trace::{first_renamed, members, names_on_page};
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, html};
 
-/// How many there are.
 const QUESTIONS: usize = 5;
 
-/// The button that begins them, and the way back to those that have begun.
-pub fn ask(trace: &Rc<Trace>, begun: bool, on: &Callback<Msg>) -> Html {
-    let back = begun.then(|| Button::new(words::BACK_TO_QUESTIONS, TraceMsg::Asks.into()).main().view(on));
+/// The button that starts a quiz, and the one that returns to a started quiz.
+pub fn buttons(trace: &Rc<Trace>, started: bool, on: &Callback<Msg>) -> Html {
+    let back = started.then(|| {
+        Button::new(words::BACK_TO_QUESTIONS, TraceMsg::Mode(TraceMode::Quiz).into()).main().view(on)
+    });
     let (trace, on) = (trace.clone(), on.clone());
     let begin = move |_: MouseEvent| {
         let seed = browser::random::seed().and_then(|number| Seed::new(number % Seed::LIMIT));
-        match about_trace(drawn(&trace, seed.unwrap_or_default()), Series::default(), None, Speed::START) {
+        match about_trace(
+            random_questions(&trace, seed.unwrap_or_default()),
+            Series::default(),
+            None,
+            Speed::START,
+        ) {
             Some(order) => {
                 on.emit(order.into());
-                on.emit(TraceMsg::Asks.into());
+                on.emit(TraceMsg::Mode(TraceMode::Quiz).into());
             }
             None => on.emit(Msg::Notice(exams::NO_MOMENT.to_string())),
         }
@@ -39,27 +45,27 @@ pub fn ask(trace: &Rc<Trace>, begun: bool, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The questions, with the servers' names on the page.
-fn drawn(trace: &Trace, seed: Seed) -> Rc<[TracedQuestion]> {
+/// Random questions, with the servers' names on the page.
+fn random_questions(trace: &Trace, seed: Seed) -> Rc<[TracedQuestion]> {
     let questions = Traced::draw(trace, seed, QUESTIONS, |test| members(trace, test));
     let posed = questions.into_iter().filter_map(|Traced { question, test, event, .. }| {
         let of = trace.tests.get(test)?;
         let line = exams::at_line(&names_on_page(trace, of), of, of.events.get(event)?);
         let logs = (question.name.kind != Kind::Message).then(|| exams::JUST_BEFORE.to_string());
-        let called = called_otherwise(trace, of).map(|(server, name)| words::called(server, &name));
+        let called = first_renamed(trace, of).map(|(server, name)| words::called(server, &name));
         let about = [Some(line), called, logs].into_iter().flatten().collect::<Vec<_>>().join(" ");
         Some(TracedQuestion { question, about, place: (test, event) })
     });
     posed.collect()
 }
 
-/// What stands above the page meanwhile.
+/// The bar above the page during the quiz.
 pub fn bar(file: &str, on: &Callback<Msg>) -> Html {
     html! {
         <aside class="trace-beside asks" aria-labelledby="trace-title">
             <header>
                 <h2 id="trace-title">{ file.to_owned() }</h2>
-                { Button::new(words::BACK_TO_TRACE, TraceMsg::Whole.into()).view(on) }
+                { Button::new(words::BACK_TO_TRACE, TraceMsg::Mode(TraceMode::Dialog).into()).view(on) }
             </header>
         </aside>
     }

@@ -1,4 +1,4 @@
-//! The trace beside the same run on the page's own cluster.
+//! Side-by-side mode: the trace beside its replay on the page's own cluster.
 
 use crate::raft::ServerId;
 use crate::script::Script;
@@ -7,66 +7,60 @@ use crate::text::traces as words;
 use crate::trace::{Judgement, Test, Trace};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
-use crate::ui::kit::elements::message::arrivals::TraceMsg;
+use crate::ui::kit::elements::message::arrivals::{TraceMode, TraceMsg};
 use crate::ui::kit::elements::script_start::ScriptStart;
 use crate::ui::shell::trace::{Divergence, Retry};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
-/// A run with more events takes too long to repeat.
+/// A test with more events takes too long to replay.
 const LONGEST: usize = 10_000;
-/// So much of the run is watched before the first difference.
+/// Playback starts this long before the first difference.
 const BEFORE: Micros = Micros::from_millis(20);
 
-/// The same run on the page's own cluster, if it shows what is wrong, or that nothing is: where both differ by chance, it says
-/// nothing of the program.
+/// The replay of a test, unless it diverges by chance: that says nothing about the program.
 pub fn retry(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<Retry> {
     let is_short = test.events.len() <= LONGEST && Retry::is_possible(test);
     let retry = is_short.then(|| Retry::new(trace, test, judgement)).flatten()?;
-    (!matches!(retry.parts, Divergence::Chance(_))).then_some(retry)
+    (retry.parts != Divergence::Chance).then_some(retry)
 }
 
-/// The button that begins the run.
-pub fn try_right(retry: Option<&Retry>, on: &Callback<Msg>) -> Html {
+pub fn start_button(retry: Option<&Retry>, on: &Callback<Msg>) -> Html {
     let Some(retry) = retry.cloned() else { return Html::default() };
     let on = on.clone();
-    let begin = move |_: MouseEvent| _ = begin(&retry, &on);
+    let begin = move |_: MouseEvent| {
+        let Ok(script) = Script::parse(&retry.script) else { return };
+        let at = retry.until.since(BEFORE);
+        on.emit(ScriptStart { at, ..ScriptStart::watch(Rc::new(script), None) }.order().into());
+        on.emit(TraceMsg::Mode(TraceMode::SideBySide).into());
+    };
     html! {
         <button type="button" title={words::TRY_RIGHT_EXPLAINED} onclick={begin}>{ words::TRY_RIGHT }</button>
     }
 }
 
-fn begin(retry: &Retry, on: &Callback<Msg>) -> Option<()> {
-    let script = Script::parse(&retry.script).ok()?;
-    let at = Micros(retry.until.0.saturating_sub(BEFORE.0));
-    on.emit(ScriptStart { at, ..ScriptStart::watch(Rc::new(script), None) }.order().into());
-    on.emit(TraceMsg::Beside.into());
-    Some(())
-}
-
-/// What stands beside the cluster: where the two runs differ first, and the trace at that moment.
-pub fn beside(
+/// The sidebar: the first difference between the two runs, and the trace at that moment.
+pub fn view(
     test: AttrValue,
-    wrong: Option<String>,
-    called_otherwise: Option<(ServerId, String)>,
-    around: Html,
+    fault: Option<String>,
+    renamed: Option<(ServerId, String)>,
+    moment: Html,
     on: &Callback<Msg>,
 ) -> Html {
-    let is_wrong = wrong.is_some();
-    let class = if is_wrong { "found at-fault" } else { "found" };
-    let told = wrong.unwrap_or_else(|| words::ALIKE.to_string());
     html! {
         <aside class="trace-beside" aria-labelledby="trace-title">
             <header>
                 <h2 id="trace-title">{ test }</h2>
-                { Button { class: "main", ..Button::new(words::BACK_TO_TRACE, TraceMsg::Whole.into()) }.view(on) }
+                { Button::new(words::BACK_TO_TRACE, TraceMsg::Mode(TraceMode::Dialog).into()).main().view(on) }
             </header>
-            if is_wrong {
+            if let Some(fault) = fault {
                 <p class="hint">{ words::FIRST_DIFFERENCE }</p>
+                <p class="found at-fault">{ fault }</p>
+            } else {
+                <p class="found">{ words::ALIKE }</p>
             }
-            <p {class}>{ told }</p>
-            <p class="hint">{ words::retried(called_otherwise.as_ref().map(|(here, name)| (*here, &**name))) }</p>
-            { around }
+            <p class="hint">{ words::retried(renamed.as_ref().map(|(here, name)| (*here, &**name))) }</p>
+            { moment }
         </aside>
     }
 }

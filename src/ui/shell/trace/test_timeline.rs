@@ -1,6 +1,6 @@
-//! A test of a trace as what happens in a run of the page, so that the page's own timeline and space-time diagram draw it.
+//! Draws a test of a trace as SVG with the page's own timeline and space-time diagram.
 
-use super::happenings::{Happenings, Step, lane, shown_in, steps};
+use super::happenings::{Converter, Step, page_id, step_of, steps};
 use super::moment::is_listed;
 use crate::raft::{ServerId, Term};
 use crate::sim::Micros;
@@ -15,56 +15,53 @@ use crate::ui::timeline::{State, Stretch, Track, Window};
 use std::collections::VecDeque;
 use std::fmt::Write as _;
 
-/// The height of a server's lane, in CSS pixels: of the whole test, and of the messages.
-const LANES: (f64, f64) = (32.0, 48.0);
-/// From one thing to the next in the diagram, in CSS pixels.
+/// The height of a lane in the timeline, in CSS pixels.
+const TIMELINE_LANE: f64 = 32.0;
+/// The same in the message diagram.
+const DIAGRAM_LANE: f64 = 48.0;
+/// The distance between two steps in the diagram, in CSS pixels.
 const STEP: f64 = 14.0;
-/// So many things are drawn before the chosen one, and after it.
-const AROUND: u64 = 60;
-/// So many events may bring them.
-const EVENTS: usize = 40;
-/// So much of the diagram's time is between two things.
+/// The same in the diagram's artificial time, in microseconds.
 const APART: u64 = 1_000;
+/// How many steps are drawn on each side of the selected one.
+const AROUND: u64 = 60;
+/// From how many events on each side these steps are taken.
+const EVENTS: usize = 40;
 
-/// A test from its beginning to its end.
 #[derive(Clone, Debug)]
 pub struct TestTimeline {
-    /// Its servers, in the order of the lanes.
+    /// In the order of the lanes.
     pub members: Vec<ServerId>,
-    /// When its first event was.
+    /// The time of the first event in the trace, in microseconds.
     begins: u64,
-    /// How long it took.
     length: Micros,
     track: Track,
-    /// Who was cut off, from when to when.
+    /// Disconnected servers, from when to when.
     cuts: Vec<(ServerId, Micros, Micros)>,
-    /// What the tester has noted of it.
     notes: Vec<Note>,
 }
 
-/// The messages around an event. The event is in the middle.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Messages {
-    /// The inside of an SVG element.
+/// The space-time diagram of the messages around an event, which is in the middle.
+#[derive(Clone, Debug)]
+pub struct MessageDiagram {
+    /// The children of an `<svg>` element.
     pub svg: String,
-    /// Its width and height.
     pub size: (i32, i32),
-    /// What stands where: the event of each step, from left to right, the chosen one in the middle.
-    steps: Vec<usize>,
-    /// The place of the chosen one.
+    /// The event of each step, from left to right.
+    events: Vec<usize>,
     middle: usize,
 }
 
 impl TestTimeline {
-    /// Goes through a test, with what is wrong in it, and what the tester has noted of it.
+    /// `notes` are the tester's checks and faults for this test.
     #[must_use]
     pub fn new(test: &Test, judgement: &Judgement, notes: Vec<Note>) -> TestTimeline {
         let members: Vec<ServerId> = test.members().iter().collect();
         let steps = steps(test, 0..test.events.len());
-        // Calls that nobody understands are no steps.
+        // Calls that are not understood have no steps.
         let times = || steps.iter().map(|(time, ..)| *time).chain(test.events.iter().map(|event| event.time));
         let (begins, ends) = (times().min().unwrap_or_default(), times().max().unwrap_or_default());
-        let mut course = TestTimeline {
+        let mut timeline = TestTimeline {
             begins,
             length: Micros(ends.saturating_sub(begins)),
             track: Track::default(),
@@ -72,22 +69,30 @@ impl TestTimeline {
             notes,
             members,
         };
-        let mut happenings = Happenings::new(&course.members);
+        let mut converter = Converter::new(&timeline.members);
         for (time, event, step) in steps {
             let at = Micros(time - begins);
-            happenings.tell(test, (event, step), at, &mut |happening| _ = course.track.fold(happening));
-            if let Some(server) =
-                blamed(judgement, event, step).and_then(|server| lane(&course.members, server))
-            {
-                course.track.accuse(crate::sim::Place { at, events: event as u64 + 1 }, server);
+            for happening in converter.convert(test, event, step, at) {
+                timeline.track.fold(&happening);
+            }
+            if let Some(server) = timeline.culprit(judgement, event, step) {
+                timeline.track.accuse(crate::sim::Place { at, events: event as u64 + 1 }, server);
             }
         }
-        course.cuts = course.find_cuts(test);
-        course
+        timeline.cuts = timeline.find_cuts(test);
+        timeline
     }
 
     fn since(&self, time: u64) -> Micros {
         Micros(time.saturating_sub(self.begins))
+    }
+
+    /// The lane of the server whose fault shows in this step.
+    fn culprit(&self, judgement: &Judgement, event: usize, step: Step) -> Option<ServerId> {
+        let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = judgement.verdicts.get(event)? else {
+            return None;
+        };
+        page_id(&self.members, fault.server()).filter(|_| step_of(fault.shown()) == step)
     }
 
     fn find_cuts(&self, test: &Test) -> Vec<(ServerId, Micros, Micros)> {
@@ -99,7 +104,7 @@ impl TestTimeline {
                 EventKind::Connect(server) => (server, false),
                 _ => continue,
             };
-            let Some(lane) = lane(&self.members, server) else { continue };
+            let Some(lane) = page_id(&self.members, server) else { continue };
             let Some(since) = open.get_mut(lane.position()) else { continue };
             if cut {
                 since.get_or_insert(self.since(event.time));
@@ -114,34 +119,30 @@ impl TestTimeline {
         cuts
     }
 
-    /// The whole test, with some room behind its end.
+    /// The whole test, with a margin after its end.
     fn window(&self) -> Window {
-        Window {
-            from: Micros::ZERO,
-            to: Micros(self.length.0.saturating_add(self.length.0 / 32).saturating_add(1_000)),
-        }
+        Window { from: Micros::ZERO, to: self.length.plus(Micros(self.length.0 / 32 + 1_000)) }
     }
 
-    /// The whole test, this wide: the inside of an SVG element, and its height.
+    /// The whole test at this width: the children of an `<svg>` element, and its height.
     #[must_use]
-    pub fn timeline(&self, width: i32) -> (String, i32) {
+    pub fn draw(&self, width: i32) -> (String, i32) {
         let lanes = self.members.len() + usize::from(self.has_notes());
-        let place = DrawingArea::new(self.window(), f64::from(width), height(lanes, LANES.0), lanes);
+        let area = DrawingArea::new(self.window(), f64::from(width), height(lanes, TIMELINE_LANE), lanes);
         let mut svg = String::new();
         for (server, from, to) in &self.cuts {
-            let (x, y) = (place.x(*from), place.y(*server) - place.lane() / 2.0);
-            // Writing to a string never fails.
+            let (x, y) = (area.x(*from), area.y(*server) - area.lane() / 2.0);
             let _ = write!(
                 svg,
                 "<rect class=\"lane-cut\" x=\"{x:.1}\" y=\"{y:.1}\" width=\"{:.1}\" height=\"{:.1}\"/>",
-                place.x(*to) - x,
-                place.lane()
+                area.x(*to) - x,
+                area.lane()
             );
         }
-        self.write_notes(&mut svg, &place);
+        self.write_notes(&mut svg, &area);
         let overview = Overview { track: &self.track, servers: self.members.len(), now: self.length };
-        svg += &DiagramView::Far(overview).draw(&place, false, None).svg;
-        (svg, place.height as i32)
+        svg += &DiagramView::Far(overview).draw(&area, false, None).svg;
+        (svg, area.height as i32)
     }
 
     /// Whether the tester's notes have a lane of their own, below the servers.
@@ -150,20 +151,19 @@ impl TestTimeline {
         !self.notes.is_empty()
     }
 
-    /// Checks, and above them what was done to the servers.
-    fn write_notes(&self, svg: &mut String, place: &DrawingArea) {
-        let half = place.lane() / 2.0;
-        let top = place.bottom() - 2.0 * half;
+    /// The tester's lane: checks in its lower half, what it did to the servers in the upper.
+    fn write_notes(&self, svg: &mut String, area: &DrawingArea) {
+        let half = area.lane() / 2.0;
+        let top = area.bottom() - 2.0 * half;
         for note in &self.notes {
             let Some((from, to)) = note.time else { continue };
-            let (x, to) = (place.x(self.since(from)), place.x(self.since(to)));
+            let (x, to) = (area.x(self.since(from)), area.x(self.since(to)));
             let (class, y) = match note.check {
                 Some(true) => ("lane-check", top + half),
                 Some(false) => ("lane-check has-failed", top + half),
                 None => ("lane-check is-done", top),
             };
             let (width, height) = ((to - x - 1.0).max(2.0), half - 2.0);
-            // Writing to a string never fails.
             let _ = write!(
                 svg,
                 "<rect class=\"{class}\" x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" rx=\"2\"/>"
@@ -171,26 +171,22 @@ impl TestTimeline {
         }
     }
 
-    /// What the tester did when an event happened.
+    /// The tester's notes that span the time of an event.
     #[must_use]
-    pub fn noted_at(&self, test: &Test, event: usize) -> Vec<&str> {
+    pub fn notes_at(&self, test: &Test, event: usize) -> Vec<&str> {
         let Some(event) = test.events.get(event) else { return Vec::new() };
-        let is_then = |(from, to): &(u64, u64)| (*from..=*to).contains(&event.time);
-        self.notes
-            .iter()
-            .filter(|note| note.time.as_ref().is_some_and(is_then))
-            .map(|note| &*note.text)
-            .collect()
+        let spans = |note: &&Note| note.time.is_some_and(|(from, to)| (from..=to).contains(&event.time));
+        self.notes.iter().filter(spans).map(|note| &*note.text).collect()
     }
 
-    /// When an event was, in milliseconds from the beginning; and the last moment that is drawn.
+    /// The time of an event and the end of the timeline, in milliseconds from the test's start.
     #[must_use]
     pub fn millis(&self, test: &Test, event: usize) -> (u64, u64) {
         let at = test.events.get(event).map_or(0, |event| self.since(event.time).0);
         (at.min(self.length.0) / 1_000, self.window().to.0 / 1_000)
     }
 
-    /// The listed event nearest to so many milliseconds after the beginning.
+    /// The listed event nearest to a time in milliseconds from the test's start.
     #[must_use]
     pub fn nearest(&self, test: &Test, millis: u64) -> Option<usize> {
         let wanted = self.begins.saturating_add(millis.saturating_mul(1_000));
@@ -198,73 +194,63 @@ impl TestTimeline {
         listed.min_by_key(|(_, event)| event.time.abs_diff(wanted)).map(|(number, _)| number)
     }
 
-    /// The messages around an event. They stand in their order, one as far from the next as any other: between two heartbeats
-    /// nothing happens for longer than a hundred messages take.
+    /// The diagram around an event; `None` if the event has no step. Steps are evenly spaced, not to scale: the pause between
+    /// two heartbeats is longer than a hundred messages take.
     #[must_use]
-    pub fn messages(&self, test: &Test, judgement: &Judgement, event: usize) -> Messages {
+    pub fn messages(&self, test: &Test, judgement: &Judgement, event: usize) -> Option<MessageDiagram> {
         let listed = |number: &usize| test.events.get(*number).is_some_and(|event| is_listed(event, None));
         let first = (0..event).rev().filter(listed).take(EVENTS).last().unwrap_or(event);
         let last = (event..test.events.len()).filter(listed).take(EVENTS).last().unwrap_or(event);
         let steps = steps(test, first..last + 1);
-        let Some(middle) = middle(&steps, event) else { return Messages::default() };
+        let middle = middle(&steps, event)?;
         let at = |place: usize| Micros((place as u64 + AROUND) * APART);
         let begins = steps.first().map_or(0, |(time, ..)| *time);
-        let mut happenings = Happenings::new(&self.members);
-        let mut gatherer = Gatherer::of(self.lanes(&mut happenings, begins), Micros::ZERO);
+        let mut converter = Converter::new(&self.members);
+        let mut gatherer = Gatherer::of(self.lanes(&mut converter, begins), Micros::ZERO);
         for (place, (_, event, step)) in steps.iter().enumerate() {
-            let mut last = None;
-            happenings.tell(test, (*event, *step), at(place), &mut |happening| {
-                gatherer.fold(happening);
-                last = Some(happening.clone());
-            });
-            let blamed = blamed(judgement, *event, *step).and_then(|server| lane(&self.members, server));
-            if let Some((server, last)) = blamed.zip(last) {
-                gatherer.accuse(server, &last);
+            let converted = converter.convert(test, *event, *step, at(place));
+            converted.iter().for_each(|happening| gatherer.fold(happening));
+            if let Some((server, last)) = self.culprit(judgement, *event, *step).zip(converted.last()) {
+                gatherer.accuse(server, last);
             }
         }
-        let times: Vec<u64> = steps.iter().map(|(time, ..)| *time).collect();
         let clock = |at: Micros| {
             let place = (at.0 / APART).checked_sub(AROUND).and_then(|place| usize::try_from(place).ok());
-            let time = place.and_then(|place| times.get(place));
-            time.map(|time| text::seconds(self.since(*time).0)).unwrap_or_default()
+            let step = place.and_then(|place| steps.get(place));
+            step.map(|(time, ..)| text::seconds(self.since(*time).0)).unwrap_or_default()
         };
         let half = AROUND * APART;
         let window = Window { from: Micros(at(middle).0 - half), to: Micros(at(middle).0 + half) };
         let lanes = self.members.len();
-        let place = DrawingArea::new(window, 2.0 * AROUND as f64 * STEP, height(lanes, LANES.1), lanes);
+        let area = DrawingArea::new(window, 2.0 * AROUND as f64 * STEP, height(lanes, DIAGRAM_LANE), lanes);
         let chart = gatherer.chart();
-        let sight = VisibleItems::new(chart, &place, (window.from, window.to), false);
-        let mut svg = content_with(chart, &place, &sight, None, clock);
-        for mark in sight.marks.iter().map(|drawn| drawn.what) {
-            if let Some(word) = meaning(mark.sign) {
-                let around = outline(chart, &place, &Item::Mark(mark));
-                // Writing to a string never fails.
+        let visible = VisibleItems::new(chart, &area, (window.from, window.to), false);
+        let mut svg = content_with(chart, &area, &visible, None, clock);
+        for mark in visible.marks.iter().map(|drawn| drawn.what) {
+            if let Some(word) = tooltip(mark.sign) {
+                let around = outline(chart, &area, &Item::Mark(mark));
                 let _ = write!(svg, "<path class=\"lane-sign\" d=\"{around}\"><title>{word}</title></path>");
             }
         }
-        Messages {
-            svg,
-            size: (place.width as i32, place.height as i32),
-            steps: steps.into_iter().map(|(_, event, _)| event).collect(),
-            middle,
-        }
+        let events = steps.into_iter().map(|(_, event, _)| event).collect();
+        Some(MessageDiagram { svg, size: (area.width as i32, area.height as i32), events, middle })
     }
 
-    /// What the servers were just before a time, as the beginnings of their lanes.
-    fn lanes(&self, happenings: &mut Happenings<'_>, time: u64) -> Vec<Lane> {
+    /// Starts the lanes, and `converter`, with the roles and terms that the servers had just before `time`.
+    fn lanes(&self, converter: &mut Converter<'_>, time: u64) -> Vec<Lane> {
         let before = Micros(self.since(time).0.saturating_sub(1));
         let unknown = Stretch { from: Micros::ZERO, state: State::Follower, term: Term::ZERO };
         let begin = |server: ServerId| {
             let stretch = self.track.standings().at(server, before).copied().unwrap_or(unknown);
-            happenings.set(server, stretch.state, stretch.term);
+            converter.set(server, stretch.state, stretch.term);
             Lane { server, stretches: VecDeque::from([Stretch { from: Micros::ZERO, ..stretch }]) }
         };
-        self.members.iter().filter_map(|member| lane(&self.members, *member)).map(begin).collect()
+        self.members.iter().filter_map(|member| page_id(&self.members, *member)).map(begin).collect()
     }
 }
 
-/// What a sign means, in a word; `None` for those that no trace has.
-fn meaning(sign: Sign) -> Option<&'static str> {
+/// `None` for the signs that no trace has.
+fn tooltip(sign: Sign) -> Option<&'static str> {
     Some(match sign {
         Sign::Violation => words::WRONG.say(),
         Sign::Crash => key(Key::Crash),
@@ -281,34 +267,23 @@ fn meaning(sign: Sign) -> Option<&'static str> {
     })
 }
 
-/// Who does something wrong in a step.
-fn blamed(judgement: &Judgement, event: usize, step: Step) -> Option<ServerId> {
-    match judgement.verdicts.get(event)? {
-        Verdict::Wrong(fault) | Verdict::Follows(fault) if shown_in(fault.shown()) == step => {
-            Some(fault.server())
-        }
-        _ => None,
-    }
-}
-
-impl Messages {
-    /// The event that stands so many CSS pixels to the right of the middle.
+impl MessageDiagram {
+    /// The event this many CSS pixels to the right of the middle.
     #[must_use]
     pub fn event_at(&self, pixels: f64) -> Option<usize> {
         let place = self.middle as f64 + (pixels / STEP).round();
-        let last = self.steps.len().checked_sub(1)?;
-        // Between 0 and the last one.
-        self.steps.get(place.clamp(0.0, last as f64) as usize).copied()
+        let last = self.events.len().checked_sub(1)?;
+        self.events.get(place.clamp(0.0, last as f64) as usize).copied()
     }
 }
 
-/// The step of an event at which one looks at it: the answer, where it is a call that has one.
+/// The step that stands for an event: its reply if it has one, else its first step.
 fn middle(steps: &[(u64, usize, Step)], event: usize) -> Option<usize> {
     let of = |wanted: Step| steps.iter().position(|(_, number, step)| *number == event && *step == wanted);
-    of(Step::Answers).or_else(|| steps.iter().position(|(_, number, _)| *number == event))
+    of(Step::ReplySent).or_else(|| steps.iter().position(|(_, number, _)| *number == event))
 }
 
-/// The height of so many lanes, with the axis.
+/// The height of a picture, including its axis.
 fn height(lanes: usize, lane: f64) -> f64 {
     lane * lanes as f64 + 8.0 + DrawingArea::AXIS
 }
@@ -333,12 +308,12 @@ mod tests {
         let test = &trace.tests[0];
         let judgement = test.judge();
         let first = judgement.first.expect("a second vote");
-        let course = TestTimeline::new(test, &judgement, Vec::new());
-        let (svg, _) = course.timeline(1_000);
+        let timeline = TestTimeline::new(test, &judgement, Vec::new());
+        let (svg, _) = timeline.draw(1_000);
         for sign in ["lane-cut", "dg-leads term-1", "dg-mark elected", "dg-mark violation"] {
             assert!(svg.contains(sign), "{sign} is not in {svg}");
         }
-        let messages = course.messages(test, &judgement, first);
+        let messages = timeline.messages(test, &judgement, first).expect("a diagram");
         for sign in [
             "data-end=\"lost\"",
             "data-from=\"S3\" data-to=\"S2\"",
@@ -350,7 +325,7 @@ mod tests {
             assert!(messages.svg.contains(sign), "{sign} is not in {}", messages.svg);
         }
         assert_eq!((messages.event_at(0.0), messages.event_at(-9_999.0)), (Some(first), Some(0)));
-        assert_eq!((course.nearest(test, 0), course.nearest(test, 6)), (Some(0), Some(5)));
+        assert_eq!((timeline.nearest(test, 0), timeline.nearest(test, 6)), (Some(0), Some(5)));
     }
 
     #[test]
@@ -361,8 +336,8 @@ mod tests {
         let judgement = test.judge();
         let note =
             |check| Note { line: 1, time: Some((2_000, 3_000)), server: None, text: "<img>".into(), check };
-        let course = TestTimeline::new(test, &judgement, vec![note(Some(false)), note(None)]);
-        let drawn = [course.timeline(1_000).0, course.messages(test, &judgement, 4).svg];
+        let timeline = TestTimeline::new(test, &judgement, vec![note(Some(false)), note(None)]);
+        let drawn = [timeline.draw(1_000).0, timeline.messages(test, &judgement, 4).expect("a diagram").svg];
         assert!(drawn.iter().all(|svg| svg.contains("<path") && !svg.contains("img")), "{drawn:?}");
     }
 }
