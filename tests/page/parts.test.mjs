@@ -93,6 +93,19 @@ test("servers crash, and that is taken back, before a single panel is there", as
   await page.getByRole("button", { name: "Crash S2" }).waitFor();
 });
 
+test("the past of a long paused run opens while no panel is there", async (t) => {
+  const { before, send } = heldBack();
+  const { page } = await openPage(t, { query: "?paused&seed=5&at=60000", before });
+  const clock = page.locator(".clock");
+  await clock.getByText("60.000 s").waitFor();
+  await soon(async () => {
+    await page.keyboard.press("ArrowLeft");
+    return (await clock.innerText()).includes("60.000 s");
+  }, false);
+  send();
+  await pastOpen(page);
+});
+
 test("panels that cannot be fetched say so, and come at the next try", async (t) => {
   const host = brokenHost("split_later");
   const { page, cluster } = await openCluster(t, { query: FAST, troublesExpected: true, respondInstead: host.respondInstead });

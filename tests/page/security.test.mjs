@@ -140,7 +140,7 @@ test("nothing of the site turns text into markup or code, or names another host"
     for (const [sink] of (await readFile(file, "utf8")).matchAll(sinks)) found.push(`${relative(ROOT, file)}: ${sink}`);
   }
   // What they draw is numbers and the names of servers, terms and messages: src/ui/panels/diagram/tests/drawing.rs and
-  // src/ui/shell/trace/course.rs; and the page's own words, escaped: src/ui/panels/rules/chart.rs.
+  // src/ui/shell/trace/test_timeline.rs; and the page's own words, escaped: src/ui/panels/rules/chart.rs.
   assert.deepEqual(found.sort(), [
     "src/ui/panels/diagram/diagram_panel/painting.rs: set_inner_html",
     "src/ui/panels/rules/question.rs: from_html_unchecked",

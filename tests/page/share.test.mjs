@@ -227,7 +227,6 @@ test("where the clipboard is refused the link is selected; a link that is too lo
 
 test("a dialog that is opened again while a long run is prepared keeps its link", async (t) => {
   const { page } = await openCluster(t, { query: "?paused&seed=5&at=200000" });
-  await pastOpen(page);
   await page.getByRole("button", { name: "Share", exact: true }).evaluate((share) => {
     share.click();
     share.click();

@@ -118,10 +118,6 @@ impl Timeline {
                 self.stale |= self.width != *width;
                 self.width = *width;
             }
-            TimelineMsg::Work => {
-                self.work_scheduled = false;
-                self.work(reach);
-            }
             TimelineMsg::Pointer { x, pressed } => self.point(reach, *x, *pressed),
             TimelineMsg::Wheel(notches) => self.wheel(reach, *notches),
             TimelineMsg::Zoom { percent, x } => self.zoom(reach, *percent, *x),

@@ -26,6 +26,8 @@ use tools::{EmbedMsg, FileMsg, FirstMsg, HostMsg, MenuMsg, PaletteMsg, PictureMs
 pub enum Msg {
     /// An animation frame, with the milliseconds since the last one.
     Frame(f64),
+    /// The next slice of the timeline's replay is due, in a paused run.
+    Replay,
     Act(Action),
     ActAll(Rc<[Action]>),
     /// A client's command goes to the chosen target.

@@ -3,8 +3,8 @@
 use super::{Timeline, labels, soon};
 use crate::sim::Place;
 use crate::text::timeline as text;
+use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::context::Reach;
-use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::timeline::{About, Band, Glyph, Kind, Lane, Mark, Track, Window, bands, glyphs, lanes, ticks};
 use std::rc::Rc;
 use yew::AttrValue;
@@ -67,8 +67,15 @@ impl Timeline {
         let wanted = std::mem::take(&mut self.reading) || self.is_at_work();
         if wanted && !reach.playback.playing && !self.work_scheduled {
             self.work_scheduled = true;
-            soon(reach.on, TimelineMsg::Work);
+            soon(reach.on, Msg::Replay);
         }
+    }
+
+    /// Runs the slice that was scheduled.
+    pub fn run_scheduled_work(&mut self, reach: &mut Reach) {
+        self.work_scheduled = false;
+        self.work(reach);
+        self.report_jumps(reach);
     }
 
     /// Whether background work remains.

@@ -10,8 +10,6 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub enum TimelineMsg {
     Resize(f64),
-    /// Runs the next slice of background work.
-    Work,
     /// A press on the strip, or else a drag.
     Pointer {
         x: f64,

@@ -34,6 +34,7 @@ impl OpenRun {
                 return std::mem::replace(&mut self.hovered, hovered) != hovered;
             }
             Msg::StageSize(width, height) => return self.arrange(width, height),
+            Msg::Replay => self.with(|context, _| context.timeline.run_scheduled_work(context.reach)),
             Msg::Act(action) => self.act(action),
             Msg::ActAll(actions) => actions.iter().for_each(|action| self.act(action.clone())),
             Msg::Propose(command) => self.propose(&command),
