@@ -1,4 +1,4 @@
-//! What clients have asked for, and what the services hold: as far as it can be worked out without a browser.
+//! The clients panel's view model: requests, clients' commands, and each server's key-value store.
 
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub(crate) mod clients_panel;
@@ -8,7 +8,7 @@ pub use paths::{Copies, Copy, EntryFate, Path, Stop, WhyAsked};
 
 use crate::kv::{KvStore, RequestTag};
 use crate::raft::ServerId;
-use crate::sim::{ClientMessage, Says, Server, World};
+use crate::sim::{ClientMessage, Request, Says, Server, World};
 use crate::text::{self, CommandState, clients as words};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -16,17 +16,17 @@ use std::rc::Rc;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Column {
     pub id: ServerId,
-    /// How far it has applied its log; `None` for one that does not run.
+    /// `lastApplied`; `None` for a stopped server.
     pub applied: Option<u64>,
 }
 
-/// A key, and what each service holds there.
+/// A row of the table: a key and its value on each server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Pair {
     pub key: String,
-    /// What each of the servers holds, in their order.
+    /// In the order of the columns.
     pub values: Vec<Option<String>>,
-    /// Whether those that run do not all hold the same.
+    /// Whether the running servers disagree.
     pub differs: bool,
 }
 
@@ -34,90 +34,77 @@ pub struct Pair {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientRequest {
     pub number: u64,
-    /// When it was taken.
+    /// When the server accepted it, in microseconds.
     pub at: u64,
-    pub server: ServerId,
-    pub standing: CommandState,
-    /// The same, as a sentence.
+    pub state: CommandState,
     pub sentence: String,
-    /// The entry that was made of it, and whether it counted.
-    pub copy: Copy,
+    pub entry: Copy,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Clients {
     pub columns: Vec<Column>,
-    /// The first keys, in their order.
+    /// The first keys in sorted order.
     pub pairs: Vec<Pair>,
-    /// How many keys there are besides.
+    /// How many keys are left out.
     pub more_pairs: usize,
     /// The last requests, the newest first.
     pub requests: Vec<Rc<ClientRequest>>,
-    /// The last commands of clients that ask until they are answered, the newest first.
+    /// The last commands of clients that retry until they are answered, the newest first.
     pub paths: Vec<Rc<Path>>,
-    /// What is on its way between them and servers.
+    /// The messages in flight between clients and servers.
     pub messages: Vec<String>,
     /// The duplicate table of each server: the newest command of each client, and its answer.
     pub duplicates: Vec<(ServerId, Vec<(RequestTag, String)>)>,
 }
 
 impl Clients {
-    /// How many keys are shown.
-    const PAIRS: usize = 40;
-    /// How many requests are shown, and how many commands of clients.
-    const LINES: usize = 30;
+    const MAX_KEYS: usize = 40;
+    /// The limit for requests, and for clients' commands.
+    const MAX_ROWS: usize = 30;
 
-    /// What there is in a world.
     #[must_use]
     pub fn of(world: &World) -> Clients {
         let (pairs, more_pairs) = pairs(world);
         let copies = Copies::of(world);
-        let asked = |request| Rc::new(asked(request, &copies));
+        let request = |request| Rc::new(client_request(request, &copies));
+        let column =
+            |server: &Server| Column { id: server.id(), applied: server.kv().map(|kv| kv.last_applied().0) };
         Clients {
             columns: world.servers().map(column).collect(),
             pairs,
             more_pairs,
-            requests: world.requests().iter().rev().take(Clients::LINES).map(asked).collect(),
+            requests: world.requests().iter().rev().take(Clients::MAX_ROWS).map(request).collect(),
             paths: world
                 .journeys()
                 .rev()
-                .take(Clients::LINES)
+                .take(Clients::MAX_ROWS)
                 .map(|journey| Rc::new(copies.path(journey)))
                 .collect(),
             messages: world.client_messages().iter().map(message).collect(),
             duplicates: world
                 .servers()
-                .filter_map(|server| Some((server.id(), newest(server.kv()?))))
+                .filter_map(|server| Some((server.id(), duplicate_table(server.kv()?))))
                 .collect(),
         }
     }
 
     /// Whether all servers that run have applied equally many entries.
     #[must_use]
-    pub fn applied_alike(&self) -> bool {
+    pub fn all_applied_equally(&self) -> bool {
         let mut applied = self.columns.iter().filter_map(|column| column.applied);
         let first = applied.next();
         applied.all(|index| Some(index) == first)
     }
-
-    /// Whether there is a client that asks until it is answered.
-    #[must_use]
-    pub fn has_callers(&self) -> bool {
-        !self.paths.is_empty()
-    }
-}
-
-fn column(server: &Server) -> Column {
-    Column { id: server.id(), applied: server.kv().map(|kv| kv.last_applied().0) }
 }
 
 fn pairs(world: &World) -> (Vec<Pair>, usize) {
     let mut keys: BTreeMap<&str, ()> = BTreeMap::new();
     for kv in world.servers().filter_map(Server::kv) {
-        keys.extend(kv.pairs().take(Clients::PAIRS + 1).map(|(key, _)| (key, ())));
+        keys.extend(kv.pairs().take(Clients::MAX_KEYS + 1).map(|(key, _)| (key, ())));
     }
     let most = world.servers().filter_map(Server::kv).map(|kv| kv.pairs().len()).max().unwrap_or(0);
-    let shown: Vec<Pair> = keys.keys().take(Clients::PAIRS).map(|key| pair(world, key)).collect();
+    let shown: Vec<Pair> = keys.keys().take(Clients::MAX_KEYS).map(|key| pair(world, key)).collect();
     let more = most.max(keys.len()).saturating_sub(shown.len());
     (shown, more)
 }
@@ -132,22 +119,21 @@ fn pair(world: &World, key: &str) -> Pair {
     }
 }
 
-fn asked(request: &crate::sim::Request, copies: &Copies) -> ClientRequest {
-    let (standing, sentence) = text::request(request);
-    let copy = copies.of_request(request);
-    ClientRequest { number: request.id.0, at: request.at.0, server: request.server, standing, sentence, copy }
+fn client_request(request: &Request, copies: &Copies) -> ClientRequest {
+    let (state, sentence) = text::request(request);
+    let entry = copies.of_request(request);
+    ClientRequest { number: request.id.0, at: request.at.0, state, sentence, entry }
 }
 
-fn message(message: &ClientMessage) -> String {
-    let ClientMessage { tag, server, .. } = message;
-    match &message.says {
+fn message(ClientMessage { tag, server, says, .. }: &ClientMessage) -> String {
+    match says {
         Says::Ask { command } => words::asks(*tag, *server, command),
         Says::NotLeader { leader } => words::sent_elsewhere(*tag, *server, *leader),
         Says::Answer(answer) => words::answers(*tag, *server, answer),
     }
 }
 
-fn newest(kv: &KvStore) -> Vec<(RequestTag, String)> {
+fn duplicate_table(kv: &KvStore) -> Vec<(RequestTag, String)> {
     kv.newest().map(|(tag, answer)| (tag, words::answer(answer))).collect()
 }
 
@@ -158,7 +144,7 @@ mod tests {
     use crate::sim::{Action, Micros, Setup};
     use crate::ui::kit::views;
 
-    fn led() -> (World, ServerId) {
+    fn world_with_leader() -> (World, ServerId) {
         let mut world = World::new(Setup::new(7, 5)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
         let (leader, _) = views::leader(&world).expect("a leader");
@@ -167,27 +153,27 @@ mod tests {
 
     #[test]
     fn services_differ_until_all_have_applied() {
-        let (mut world, server) = led();
+        let (mut world, server) = world_with_leader();
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
-        assert_eq!(Clients::of(&world).requests[0].standing, CommandState::Waiting);
+        assert_eq!(Clients::of(&world).requests[0].state, CommandState::Waiting);
         while Clients::of(&world).pairs.is_empty() {
             world.step();
         }
         let early = Clients::of(&world);
         assert!(early.pairs[0].differs, "the leader applies first: {early:?}");
-        assert!(!early.applied_alike());
+        assert!(!early.all_applied_equally());
         assert_eq!(early.pairs[0].values.iter().flatten().count(), 1);
         world.advance_to(world.now().plus(Micros::from_millis(200)));
         let late = Clients::of(&world);
         assert!(!late.pairs[0].differs);
         assert_eq!(late.pairs[0].values, vec![Some("5".to_string()); 5]);
-        assert_eq!(late.requests[0].standing, CommandState::Done);
-        assert!(late.applied_alike());
+        assert_eq!(late.requests[0].state, CommandState::Done);
+        assert!(late.all_applied_equally());
     }
 
     #[test]
     fn a_stopped_server_holds_nothing_and_differs_from_nobody() {
-        let (mut world, server) = led();
+        let (mut world, server) = world_with_leader();
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
         world.advance_to(Micros::from_millis(1_300));
         let other = world.members().iter().find(|id| *id != server).expect("another");
@@ -200,7 +186,7 @@ mod tests {
 
     #[test]
     fn a_client_that_asks_the_wrong_server_is_sent_elsewhere_and_remembered() {
-        let (mut world, _) = led();
+        let (mut world, _) = world_with_leader();
         let client = ClientId(1);
         let mut sent_elsewhere = 0;
         for round in 0..6 {
@@ -214,8 +200,8 @@ mod tests {
             }
         }
         let clients = Clients::of(&world);
-        assert!(clients.has_callers());
-        let sent_on = |path: &Rc<Path>| path.stops.iter().any(|stop| stop.way == WhyAsked::SentOn);
+        assert!(!clients.paths.is_empty());
+        let sent_on = |path: &Rc<Path>| path.deliveries.iter().any(|one| one.reason == WhyAsked::SentOn);
         assert!(clients.paths.iter().any(sent_on), "and goes where it is sent");
         assert!(sent_elsewhere > 0, "it begins with any server");
         let (_, table) = &clients.duplicates[0];

@@ -1,9 +1,9 @@
-//! The inside of what was chosen: a server, a message, a link, an entry. With nothing chosen, what the signs mean.
+//! The details panel: the inspector of the selected server, message, link or entry, recent events, and the legend.
 
 pub mod details_panel;
 mod entry;
 pub mod faults;
 pub mod inspector;
-pub mod legend;
+mod legend;
 pub mod link;
 mod server;

@@ -1,4 +1,4 @@
-//! The panel of what always holds, and of what has broken it.
+//! The panel of safety properties (invariants) and their violations.
 
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub(crate) mod invariants_panel;

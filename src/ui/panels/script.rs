@@ -4,7 +4,7 @@ pub mod editing;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub(crate) mod script_panel;
 
-/// The lines of a record or a script.
+/// The geometry of the listing of a record or a script.
 pub mod listing {
     pub use crate::ui::kit::rows::Rows as Lines;
 

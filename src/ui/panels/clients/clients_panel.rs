@@ -1,4 +1,4 @@
-//! What clients have asked for, and what the services hold.
+//! The clients panel: the key-value stores side by side, clients' commands, and requests.
 
 mod paths;
 
@@ -7,8 +7,7 @@ use crate::raft::ServerId;
 use crate::text::clients as text;
 use crate::text::{self as words, Label};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{Part, keyed_part, part, tell};
+use crate::ui::kit::elements::part::{Part, keyed_part, part};
 use crate::ui::panels::panel::{Context, PanelState};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
@@ -39,22 +38,25 @@ struct View {
 impl Part for View {
     fn view(&self) -> Html {
         let View { clients, on } = self;
+        let row = |request: &Rc<ClientRequest>| {
+            keyed_part(request.number, RequestRow { request: request.clone(), on: on.clone() })
+        };
         html! {
             <div class="clients">
                 <section class="panel">
                     <h2>{ text::STATE_MACHINES }</h2>
-                    { services(clients, on) }
+                    { key_value_table(clients, on) }
                 </section>
-                if clients.has_callers() {
-                    { callers(clients, on) }
+                if !clients.paths.is_empty() {
+                    { commands_section(clients, on) }
                 }
-                if !clients.requests.is_empty() || !clients.has_callers() {
+                if !clients.requests.is_empty() || clients.paths.is_empty() {
                     <section class="panel">
                         <h2>{ text::REQUESTS }</h2>
                         if clients.requests.is_empty() {
                             <p class="hint">{ text::NO_REQUESTS }</p>
                         } else {
-                            <ol class="requests">{ for clients.requests.iter().map(|asked| request(asked, on)) }</ol>
+                            <ol class="requests">{ for clients.requests.iter().map(row) }</ol>
                         }
                     </section>
                 }
@@ -63,28 +65,21 @@ impl Part for View {
     }
 }
 
-fn services(clients: &Clients, on: &Callback<Msg>) -> Html {
+fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
     if clients.pairs.is_empty() {
         return html! { <p class="hint">{ text::NO_PAIRS }</p> };
     }
-    let name = |column: &Column| {
-        let server = column.id;
-        html! {
-            <th scope="col">
-                <button type="button" class="quiet" onclick={tell(on, Msg::Select(Selection::Server(server)))}>{ server.to_string() }</button>
-            </th>
-        }
-    };
+    let name = |column: &Column| html! { <th scope="col">{ paths::server_button(column.id, on) }</th> };
     let applied = |column: &Column| {
         let applied = column.applied.map_or_else(|| words::STOPPED.to_string(), |index| index.to_string());
         html! { <td>{ applied }</td> }
     };
-    let differs = if clients.applied_alike() { text::DIFFERS_FOR_GOOD } else { text::DIFFERS };
+    let differs = if clients.all_applied_equally() { text::DIFFERS_FOR_GOOD } else { text::DIFFERS };
     html! {
         <div class="services" tabindex="0" role="group" aria-label={text::STATE_MACHINES}>
             <table>
                 <thead><tr><th scope="col">{ text::KEY }</th>{ for clients.columns.iter().map(name) }</tr></thead>
-                <tbody>{ for clients.pairs.iter().map(|one| pair(one, differs)) }</tbody>
+                <tbody>{ for clients.pairs.iter().map(|pair| key_row(pair, differs)) }</tbody>
                 <tfoot><tr><th scope="row">{ text::APPLIED }</th>{ for clients.columns.iter().map(applied) }</tr></tfoot>
             </table>
             if clients.pairs.iter().any(|pair| pair.differs) {
@@ -97,8 +92,8 @@ fn services(clients: &Clients, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn pair(pair: &Pair, differs: Label) -> Html {
-    // A long value is cut here, and whole in the inspector of its server.
+fn key_row(pair: &Pair, differs: Label) -> Html {
+    // A long value is truncated here; its server's inspector shows all of it.
     let value = |value: &Option<String>| html! { <td title={value.clone()}>{ value.clone().unwrap_or_else(|| "—".to_string()) }</td> };
     html! {
         <tr class={classes!(pair.differs.then_some("differs"))} title={pair.differs.then(|| differs.say())}>
@@ -113,30 +108,26 @@ fn pair(pair: &Pair, differs: Label) -> Html {
     }
 }
 
-fn request(asked: &Rc<ClientRequest>, on: &Callback<Msg>) -> Html {
-    keyed_part(asked.number, Request { asked: asked.clone(), on: on.clone() })
-}
-
 #[derive(PartialEq)]
-struct Request {
-    asked: Rc<ClientRequest>,
+struct RequestRow {
+    request: Rc<ClientRequest>,
     on: Callback<Msg>,
 }
 
-impl Part for Request {
+impl Part for RequestRow {
     fn view(&self) -> Html {
-        let Request { asked, on } = self;
+        let RequestRow { request, on } = self;
         html! {
-            <li class={paths::standing(asked.standing)}>
-                <time>{ words::seconds(asked.at) }</time>
-                <span>{ &asked.sentence }</span>
-                { paths::copy(asked.copy, on) }
+            <li class={paths::state_class(request.state)}>
+                <time>{ words::seconds(request.at) }</time>
+                <span>{ &request.sentence }</span>
+                { paths::entry_badge(request.entry, on) }
             </li>
         }
     }
 }
 
-fn callers(clients: &Clients, on: &Callback<Msg>) -> Html {
+fn commands_section(clients: &Clients, on: &Callback<Msg>) -> Html {
     let line = |line: &String| html! { <li>{ line }</li> };
     let table = |(server, rows): &(ServerId, Vec<(crate::kv::RequestTag, String)>)| {
         let rows = rows.iter().map(|(tag, answer)| format!("{tag} {answer}"));
@@ -145,7 +136,8 @@ fn callers(clients: &Clients, on: &Callback<Msg>) -> Html {
     html! {
         <section class="panel">
             <h2>{ text::CALLERS }</h2>
-            { paths::view(&clients.paths, on) }
+            <p class="hint">{ text::SIGNS }</p>
+            <ol class="commands">{ for clients.paths.iter().map(|path| paths::row(path, on)) }</ol>
             if !clients.messages.is_empty() {
                 <h3>{ text::ON_THE_WAY }</h3>
                 <ul class="lines">{ for clients.messages.iter().map(line) }</ul>

@@ -1,4 +1,4 @@
-//! The ways of clients' commands: whom they were brought to, which entries were made of them, which of those counted.
+//! The path of a client's command: the servers that it was sent to, its log entries, and which of them were executed.
 
 use crate::kv::{Proposal, RequestTag};
 use crate::raft::{EntryId, Log, ServerId};
@@ -6,83 +6,74 @@ use crate::sim::{Fate, Journey, JourneyEnd, Request, Server, World};
 use crate::text::{CommandState, clients as words};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What became of an entry that was made of a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EntryFate {
-    /// It is in a log, and not committed.
+    /// In a log, not committed yet.
     Waits,
-    /// It is committed, and was the first of its number: the command was done.
+    /// Committed as the first entry with its serial number, and executed.
     Done,
-    /// It is committed, and was not done: the duplicate table knew its number, or a later one of its client (§8).
+    /// Committed but not executed: the duplicate table has its serial number, or a later one of its client (§8).
     Suppressed,
-    /// It is committed, and the command was done once more: there is no duplicate table.
+    /// Committed and executed a second time, because there is no duplicate table.
     Again,
     /// No log has it, or another entry was committed in its place.
     Gone,
 }
 
-/// An entry that was made of a command.
+/// A log entry with a client's command. Retries can put one command into several entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Copy {
-    pub entry: EntryId,
-    /// What became of it.
-    pub counted: EntryFate,
-    /// In whose log it can be seen; `None` if in none.
+    pub id: EntryId,
+    pub fate: EntryFate,
+    /// A server whose log has the entry.
     pub holder: Option<ServerId>,
 }
 
-/// A server that was asked.
+/// One delivery of a command to a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stop {
     pub server: ServerId,
-    /// How the client came to ask it.
-    pub way: WhyAsked,
+    pub reason: WhyAsked,
     pub fate: Fate,
-    /// Whether what it said got to the client; `None` as long as that is open.
-    pub heard: Option<bool>,
-    /// The entry that it made.
-    pub copy: Option<Copy>,
+    /// Whether the client received the reply; `None` while it still can.
+    pub reply_received: Option<bool>,
+    pub entry: Option<Copy>,
 }
 
-/// How a client came to ask a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WhyAsked {
-    /// It took it for the leader from the first.
+    /// The client's first guess at the leader.
     First,
-    /// Another server sent it there.
+    /// A redirect by another server.
     SentOn,
-    /// It had heard nothing for too long.
+    /// A retry after a timeout.
     Again,
 }
 
-/// A command and its way.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Path {
-    /// Its client and its number.
     pub tag: RequestTag,
     pub command: String,
-    /// When the client was given it.
+    /// When the client got the command, in microseconds.
     pub at: u64,
-    /// How many servers were asked before those that are remembered.
+    /// How many earlier deliveries the simulator has dropped from its history.
     pub omitted: u32,
-    /// The servers that were asked, in their order.
-    pub stops: Vec<Stop>,
-    pub standing: CommandState,
-    /// The same in words: the answer, or that there is none.
+    pub deliveries: Vec<Stop>,
+    pub state: CommandState,
+    /// The answer, or why there is none.
     pub outcome: String,
-    /// How often it was asked for and is in the log, if more than once.
+    /// A sentence on how often it was sent and is in the log, if more than once.
     pub repeated: Option<String>,
 }
 
-/// Which entries were made of each command with a number, and which of them counted.
+/// Works out which of a command's entries were executed.
 pub struct Copies<'a> {
     world: &'a World,
-    /// Those that are committed, in the order of the log.
+    /// The committed entries of each command, in log order.
     committed: BTreeMap<RequestTag, BTreeSet<EntryId>>,
 }
 
 impl<'a> Copies<'a> {
-    /// Of all commands that the world remembers.
     pub fn of(world: &'a World) -> Copies<'a> {
         let asked = world.journeys().flat_map(|journey| journey.entries().map(|entry| (journey.tag, entry)));
         let by_hand =
@@ -94,47 +85,45 @@ impl<'a> Copies<'a> {
         Copies { world, committed }
     }
 
-    /// What became of an entry that a server has made of a command.
-    fn copy(&self, tag: Option<RequestTag>, entry: EntryId, server: ServerId) -> Copy {
+    fn entry(&self, tag: Option<RequestTag>, entry: EntryId, server: ServerId) -> Copy {
         let holds = |server: &&Server| log_of(server).contains(entry);
         let own = self.world.server(server).filter(holds);
         let holder = own.or_else(|| self.world.servers().find(holds)).map(Server::id);
-        let counted = if is_committed(self.world, entry) {
-            self.counted(tag, entry)
+        let fate = if is_committed(self.world, entry) {
+            self.committed_fate(tag, entry)
         } else if holder.is_none() || entry.index <= self.world.committed_upto() {
             EntryFate::Gone
         } else {
             EntryFate::Waits
         };
-        Copy { entry, counted, holder }
+        Copy { id: entry, fate, holder }
     }
 
-    /// What became of a committed entry.
-    fn counted(&self, tag: Option<RequestTag>, entry: EntryId) -> EntryFate {
+    fn committed_fate(&self, tag: Option<RequestTag>, entry: EntryId) -> EntryFate {
         let Some(tag) = tag else { return EntryFate::Done };
         let before = |tag: RequestTag| {
             let entries = self.committed.get(&tag).into_iter().flatten();
             entries.map(|one| one.index).any(|index| index < entry.index)
         };
         let of_client = RequestTag { serial: u64::MAX, ..tag };
-        // What comes after a later number of its client is stale.
-        let known = self.committed.range(tag..=of_client).any(|(tag, _)| before(*tag));
-        match (known, self.world.setup().clients.duplicate_table) {
+        // An entry that follows a later serial number of its client is stale.
+        let is_duplicate = self.committed.range(tag..=of_client).any(|(tag, _)| before(*tag));
+        match (is_duplicate, self.world.setup().clients.duplicate_table) {
             (true, true) => EntryFate::Suppressed,
             (true, false) if before(tag) => EntryFate::Again,
             _ => EntryFate::Done,
         }
     }
 
-    /// The entry of a request that was made by hand.
+    /// The entry of a request that the user proposed directly.
     pub fn of_request(&self, request: &Request) -> Copy {
-        self.copy(tag(&request.command), request.entry, request.server)
+        self.entry(tag(&request.command), request.entry, request.server)
     }
 
-    /// The way of a command.
     pub fn path(&self, journey: &Journey) -> Path {
-        let stops = (0..journey.legs.len()).filter_map(|number| self.stop(journey, number)).collect();
-        let (standing, outcome) = match &journey.end {
+        let deliveries =
+            (0..journey.legs.len()).filter_map(|number| self.delivery(journey, number)).collect();
+        let (state, outcome) = match &journey.end {
             None => (CommandState::Waiting, words::WAITS.to_string()),
             Some((at, JourneyEnd::Answered(answer))) => {
                 (CommandState::Done, words::answered(answer, at.since(journey.since).0))
@@ -146,29 +135,29 @@ impl<'a> Copies<'a> {
             command: journey.command.clone(),
             at: journey.since.0,
             omitted: journey.omitted,
-            stops,
-            standing,
+            deliveries,
+            state,
             outcome,
             repeated: self.repeated(journey),
         }
     }
 
-    fn stop(&self, journey: &Journey, number: usize) -> Option<Stop> {
+    fn delivery(&self, journey: &Journey, number: usize) -> Option<Stop> {
         let leg = journey.legs.get(number)?;
         let before = number.checked_sub(1).and_then(|before| journey.legs.get(before));
-        let way = match before {
+        let reason = match before {
             None if leg.attempt == 1 && journey.omitted == 0 => WhyAsked::First,
             Some(before) if before.attempt == leg.attempt => WhyAsked::SentOn,
             _ => WhyAsked::Again,
         };
-        // Who has gone on, or waits no longer, hears nothing more that counts.
+        // A client ignores replies once it has asked the next server or has stopped waiting.
         let over = journey.end.is_some() || number + 1 < journey.legs.len();
         Some(Stop {
             server: leg.server,
-            way,
+            reason,
             fate: leg.fate,
-            heard: (leg.heard || over).then_some(leg.heard),
-            copy: leg.fate.entry().map(|entry| self.copy(Some(journey.tag), entry, leg.server)),
+            reply_received: (leg.heard || over).then_some(leg.heard),
+            entry: leg.fate.entry().map(|entry| self.entry(Some(journey.tag), entry, leg.server)),
         })
     }
 
@@ -179,13 +168,13 @@ impl<'a> Copies<'a> {
     }
 }
 
-/// Whose command it is, if that stands in front of it.
+/// The client and serial number in front of a command, as in `c7#1 incr x`.
 fn tag(command: &str) -> Option<RequestTag> {
-    // No need to read what has no number.
+    // Saves parsing most commands.
     command.contains('#').then(|| command.parse().ok()).flatten().and_then(|proposal: Proposal| proposal.tag)
 }
 
-/// The log in a server's memory; of one that is stopped what its disk holds.
+/// The log in memory, or on disk if the server is stopped.
 fn log_of(server: &Server) -> &Log {
     server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
 }

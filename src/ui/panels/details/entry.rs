@@ -1,4 +1,4 @@
-//! The inspector of a log entry: what it holds, and who has it.
+//! The inspector of a log entry: its command, when it was committed, and which servers store it.
 
 use crate::raft::{Index, ServerId};
 use crate::sim::Milestone;
@@ -6,87 +6,75 @@ use crate::text::{self, Label};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{close_button, picture_button};
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::tell;
 use crate::ui::kit::quorum::Holds;
 use crate::ui::kit::views::{EntryDetail, term_colour};
 use yew::{Callback, Html, classes, html};
 
-/// An arrow to the left.
-const BEFORE: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
-/// An arrow to the right.
-const NEXT: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
+const LEFT_ARROW: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
+const RIGHT_ARROW: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
 
-/// The inside of an entry.
-#[derive(PartialEq)]
-pub struct EntryInside {
-    pub detail: EntryDetail,
-    pub on: Callback<Msg>,
-}
-
-impl Part for EntryInside {
-    fn view(&self) -> Html {
-        let EntryInside { detail, on } = self;
-        let quorum = &detail.quorum;
-        let (server, index) = (quorum.server, quorum.entry.index);
-        let on_disk = quorum.holders(Holds::OnDisk);
-        let committed = detail.is_committed();
-        let to = |index: Index| Msg::Select(Selection::Entry(server, index));
-        html! {
-            <>
-                <header>
-                    <h2>{ text::entry_heading(index) }</h2>
-                    <p class={format!("badge leader term-{}", term_colour(quorum.entry.term))}>
-                        { text::term_badge(quorum.entry.term) }
-                    </p>
-                    { close_button(on, Msg::Select(Selection::Nothing)) }
-                </header>
-                <p class="entry-whole"><code>{ &detail.command }</code></p>
-                <div class="entry-steps">
-                    if index > Index(1) {
-                        { picture_button("quiet bare", text::ENTRY_BEFORE, BEFORE, None, on, to(index.previous())) }
-                    }
-                    <span>{ text::entry_of(server) }</span>
-                    if index < detail.last {
-                        { picture_button("quiet bare", text::NEXT_ENTRY, NEXT, None, on, to(index.next())) }
-                    }
-                </div>
-                <p class={classes!("entry-quorum", committed.then_some("committed"))} role="status">
-                    { text::quorum(on_disk, quorum.holds.len(), quorum.majority, committed) }
+pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
+    let quorum = &detail.quorum;
+    let (server, index) = (quorum.server, quorum.entry.index);
+    let on_disk = quorum.holders(Holds::OnDisk);
+    let committed = detail.is_committed();
+    let to = |index: Index| Msg::Select(Selection::Entry(server, index));
+    html! {
+        <>
+            <header>
+                <h2>{ text::entry_heading(index) }</h2>
+                <p class={format!("badge leader term-{}", term_colour(quorum.entry.term))}>
+                    { text::term_badge(quorum.entry.term) }
                 </p>
-                if detail.is_forgotten() {
-                    <p class="hint">{ text::FORGOTTEN }</p>
+                { close_button(on, Msg::Select(Selection::Nothing)) }
+            </header>
+            <p class="entry-whole"><code>{ &detail.command }</code></p>
+            <div class="entry-steps">
+                if index > Index(1) {
+                    { picture_button("quiet bare", text::ENTRY_BEFORE, LEFT_ARROW, None, on, to(index.previous())) }
                 }
-                <dl class="entry-milestones">
-                    { milestone(text::PROPOSED, detail.proposed, text::NOT_PROPOSED, None, on) }
-                    { milestone(text::FIRST_COMMITTED, detail.committed, text::NOT_COMMITTED, detail.proposed, on) }
-                </dl>
-                if detail.conflicts {
-                    <p class="entry-conflicts">{ text::CONFLICTS }</p>
+                <span>{ text::entry_of(server) }</span>
+                if index < detail.last {
+                    { picture_button("quiet bare", text::NEXT_ENTRY, RIGHT_ARROW, None, on, to(index.next())) }
                 }
-                if let Some(request) = &detail.request {
-                    <p class="entry-request">{ request }</p>
-                }
-                <h3>{ text::ENTRY_HOLDERS }</h3>
-                <ul class="entry-holders">
-                    { for detail.rows().map(|(server, holds, knows)| holder(server, holds, knows, on)) }
-                </ul>
-            </>
-        }
+            </div>
+            <p class={classes!("entry-quorum", committed.then_some("committed"))} role="status">
+                { text::quorum(on_disk, quorum.holds.len(), quorum.majority, committed) }
+            </p>
+            if detail.is_forgotten() {
+                <p class="hint">{ text::FORGOTTEN }</p>
+            }
+            <dl class="entry-milestones">
+                { milestone(text::PROPOSED, detail.proposed, text::NOT_PROPOSED, None, on) }
+                { milestone(text::FIRST_COMMITTED, detail.committed, text::NOT_COMMITTED, detail.proposed, on) }
+            </dl>
+            if detail.conflicts {
+                <p class="entry-conflicts">{ text::CONFLICTS }</p>
+            }
+            if let Some(request) = &detail.request {
+                <p class="entry-request">{ request }</p>
+            }
+            <h3>{ text::ENTRY_HOLDERS }</h3>
+            <ul class="entry-holders">
+                { for detail.rows().map(|(server, holds, knows)| replica_row(server, holds, knows, on)) }
+            </ul>
+        </>
     }
 }
 
-/// Who has done something with it, and when; perhaps how long after something else.
+/// Which server proposed or committed the entry, when, and how long after `since`.
 fn milestone(
     name: Label,
     done: Option<Milestone>,
-    if_not: Label,
+    placeholder: Label,
     since: Option<Milestone>,
     on: &Callback<Msg>,
 ) -> Html {
-    let told = |Milestone { at, by }: Milestone| {
+    let describe = |Milestone { at, by }: Milestone| {
         html! {
             <>
-                <button type="button" class="quiet" onclick={tell(on, Msg::Select(Selection::Server(by)))}>{ by.to_string() }</button>
+                { server_button(by, on) }
                 <span>{ text::at_moment(at.0) }</span>
                 if let Some(since) = since {
                     <span class="took">{ text::took(at.since(since.at).0) }</span>
@@ -97,12 +85,12 @@ fn milestone(
     html! {
         <div>
             <dt>{ name }</dt>
-            <dd>{ done.map_or_else(|| html! { if_not.say() }, told) }</dd>
+            <dd>{ done.map_or_else(|| html! { placeholder.say() }, describe) }</dd>
         </div>
     }
 }
 
-fn holder(server: ServerId, holds: Holds, knows: bool, on: &Callback<Msg>) -> Html {
+fn replica_row(server: ServerId, holds: Holds, knows: bool, on: &Callback<Msg>) -> Html {
     let (class, words) = match holds {
         Holds::OnDisk => ("on-disk", text::LEGEND_ON_DISK),
         Holds::InMemory => ("in-memory", text::IN_MEMORY),
@@ -111,11 +99,16 @@ fn holder(server: ServerId, holds: Holds, knows: bool, on: &Callback<Msg>) -> Ht
     };
     html! {
         <li class={class}>
-            <button type="button" class="quiet" onclick={tell(on, Msg::Select(Selection::Server(server)))}>{ server.to_string() }</button>
+            { server_button(server, on) }
             <span>{ words }</span>
             if knows {
                 <span class="knows">{ text::KNOWS_COMMITTED }</span>
             }
         </li>
     }
+}
+
+fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
+    let select = tell(on, Msg::Select(Selection::Server(server)));
+    html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }
 }

@@ -1,4 +1,4 @@
-//! The buttons that crash, pause or disconnect a server, or make its disk fail.
+//! The inspector's controls for a server: crash, pause, disconnect, disk faults, timer, leadership transfer, read.
 
 use crate::raft::ServerId;
 use crate::sim::{Action, Micros};
@@ -15,19 +15,18 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast as _, html};
 
-/// When a timer that is set runs out, where nothing is typed, in milliseconds.
-const SOON: &str = "20";
+/// The timer field's placeholder and default, in milliseconds.
+const DEFAULT_TIMEOUT: &str = "20";
 
-/// What is read where nothing is typed.
-const KEY: &str = "x";
+/// The key field's placeholder and default.
+const DEFAULT_KEY: &str = "x";
 
-/// The buttons of these groups.
 pub fn buttons(server: ServerId, all: &[ActionButton], groups: &[Group]) -> Vec<Button> {
-    let wanted = all.iter().filter(|(_, row)| groups.contains(&row.group));
-    wanted.map(|button| Button::of_action(button, button.1.text.name(server))).collect()
+    let in_groups = all.iter().filter(|(_, row)| groups.contains(&row.group));
+    in_groups.map(|button| Button::of_action(button, button.1.text.name(server))).collect()
 }
 
-/// The main buttons, after the one that leads to the command line.
+/// The main buttons, after one that moves the focus to the command line.
 pub fn main_buttons(server: ServerId, runs: bool, all: &[ActionButton]) -> Vec<Button> {
     let send = Button {
         name: actions::PROPOSE.name(server).into(),
@@ -38,42 +37,31 @@ pub fn main_buttons(server: ServerId, runs: bool, all: &[ActionButton]) -> Vec<B
     [send].into_iter().chain(buttons(server, all, &[Group::Main])).collect()
 }
 
-/// The buttons of a group in a row.
 pub fn row(detail: &ServerDetail, group: Group, on: &Callback<Msg>) -> Html {
     button_row("action-row", buttons(detail.view.id, &detail.buttons, &[group]), on)
 }
 
-/// Pauses, timers, leadership, reads: behind one word.
-pub fn more(detail: &ServerDetail, on: &Callback<Msg>) -> Html {
+/// The collapsed section with pauses, the timer, leadership transfer and reads.
+pub fn more_actions(detail: &ServerDetail, on: &Callback<Msg>) -> Html {
     let (server, runs) = (detail.view.id, detail.running());
-    let awake = runs && !detail.view.paused;
+    let leads = runs && !detail.view.paused && detail.leads();
     html! {
         <details class="more">
             <summary>{ text::MORE }</summary>
             { row(detail, Group::More, on) }
             { set_timer(server, runs, on) }
-            { transfer(detail, awake, on) }
-            { read(detail, awake, on) }
-        </details>
-    }
-}
-
-/// What can go wrong with its disk: behind a word.
-pub fn disk_faults(detail: &ServerDetail, on: &Callback<Msg>) -> Html {
-    html! {
-        <details class="more">
-            <summary>{ text::DISK_FAULTS }</summary>
-            { row(detail, Group::DiskFault, on) }
+            { transfer(detail, leads, on) }
+            { read(detail, leads, on) }
         </details>
     }
 }
 
 fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
     let on = on.clone();
-    let act = Callback::from(move |event: MouseEvent| {
-        let Some(field) = beside::<HtmlInputElement>(&event) else { return };
-        let after = typed(&field, SOON);
-        // Measured as latencies are.
+    let onclick = Callback::from(move |event: MouseEvent| {
+        let Some(field) = sibling_field::<HtmlInputElement>(&event) else { return };
+        let after = value_or(&field, DEFAULT_TIMEOUT);
+        // The same units and limits as a latency.
         match Knob::Latency.typed(&after, Knob::Latency.most()) {
             Ok(after) => on.emit(Msg::Act(Action::SetTimer { server, after: Micros(after) })),
             Err(why) => {
@@ -82,25 +70,24 @@ fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
             }
         }
     });
-    // Until something else is typed.
-    let better = Callback::from(|event: InputEvent| {
+    let clear_error = Callback::from(|event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
             field.set_custom_validity("");
         }
     });
     html! {
         <div class="action-line">
-            <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={SOON}
-                onkeydown={enter()} oninput={better} aria-label={text::timer_field(server)} />{ text::MS }</label>
-            { line_button(actions::SET_TIMER, server, enabled, act) }
+            <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={DEFAULT_TIMEOUT}
+                onkeydown={click_on_enter()} oninput={clear_error} aria-label={text::timer_field(server)} />{ text::MS }</label>
+            { line_button(actions::SET_TIMER, server, enabled, onclick) }
         </div>
     }
 }
 
-fn transfer(detail: &ServerDetail, awake: bool, on: &Callback<Msg>) -> Html {
+fn transfer(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
-    let act = tell_if(on, move |event: MouseEvent| {
-        let to = ServerId::new(beside::<HtmlSelectElement>(&event)?.value().parse().ok()?)?;
+    let onclick = tell_if(on, move |event: MouseEvent| {
+        let to = ServerId::new(sibling_field::<HtmlSelectElement>(&event)?.value().parse().ok()?)?;
         Some(Msg::Act(Action::Transfer { server, to }))
     });
     html! {
@@ -110,23 +97,23 @@ fn transfer(detail: &ServerDetail, awake: bool, on: &Callback<Msg>) -> Html {
                     <option value={other.number().to_string()}>{ other.to_string() }</option>
                 }) }
             </select></label>
-            { line_button(actions::TRANSFER, server, awake && detail.leads(), act) }
+            { line_button(actions::TRANSFER, server, enabled, onclick) }
         </div>
     }
 }
 
-fn read(detail: &ServerDetail, awake: bool, on: &Callback<Msg>) -> Html {
+fn read(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
-    let act = tell_if(on, move |event: MouseEvent| {
-        let key = typed(&beside::<HtmlInputElement>(&event)?, KEY);
+    let onclick = tell_if(on, move |event: MouseEvent| {
+        let key = value_or(&sibling_field::<HtmlInputElement>(&event)?, DEFAULT_KEY);
         Some(Msg::Act(Action::Read { server, key }))
     });
     html! {
         <>
             <div class="action-line">
-                <label>{ text::READ_KEY }<input type="text" placeholder={KEY} maxlength="40" spellcheck="false"
-                    autocapitalize="off" autocorrect="off" onkeydown={enter()} autocomplete="off" aria-label={text::read_field(server)} /></label>
-                { line_button(actions::READ, server, awake && detail.leads(), act) }
+                <label>{ text::READ_KEY }<input type="text" placeholder={DEFAULT_KEY} maxlength="40" spellcheck="false"
+                    autocapitalize="off" autocorrect="off" onkeydown={click_on_enter()} autocomplete="off" aria-label={text::read_field(server)} /></label>
+                { line_button(actions::READ, server, enabled, onclick) }
             </div>
             if let Some(answer) = &detail.read {
                 <p class="hint" role="status">{ answer }</p>
@@ -135,15 +122,15 @@ fn read(detail: &ServerDetail, awake: bool, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn line_button(text: ActionText, server: ServerId, enabled: bool, act: Callback<MouseEvent>) -> Html {
+fn line_button(text: ActionText, server: ServerId, enabled: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" aria-label={text.name(server)} title={text.tooltip}
-            disabled={!enabled} onclick={act}>{ text.label }</button>
+            disabled={!enabled} {onclick}>{ text.label }</button>
     }
 }
 
-/// Enter in a line's field presses the line's button.
-fn enter() -> Callback<KeyboardEvent> {
+/// Enter in a line's field clicks the line's button.
+fn click_on_enter() -> Callback<KeyboardEvent> {
     Callback::from(|event: KeyboardEvent| {
         let enter = KeyPress::plain(&event).filter(|press| press.key == "Enter" && !press.repeat);
         let line = enter.and_then(|_| event.target_dyn_into::<Element>()?.closest(".action-line").ok()?);
@@ -154,14 +141,14 @@ fn enter() -> Callback<KeyboardEvent> {
     })
 }
 
-/// What is typed in a field, or what it suggests. Its text is the user's alone: the inspector is drawn anew all the time.
-fn typed(field: &HtmlInputElement, suggested: &str) -> String {
+/// The field is uncontrolled, because the inspector renders several times a second.
+fn value_or(field: &HtmlInputElement, default: &str) -> String {
     let typed = field.value();
-    if typed.trim().is_empty() { suggested.to_owned() } else { typed.trim().to_owned() }
+    if typed.trim().is_empty() { default.to_owned() } else { typed.trim().to_owned() }
 }
 
-/// The field in the line of the button that was pressed.
-fn beside<T: wasm_bindgen::JsCast>(event: &MouseEvent) -> Option<T> {
+/// The field in the same line as the button that was clicked.
+fn sibling_field<T: wasm_bindgen::JsCast>(event: &MouseEvent) -> Option<T> {
     let line = event.target_dyn_into::<Element>()?.closest(".action-line").ok()??;
     line.query_selector("input, select").ok()??.dyn_into().ok()
 }

@@ -1,136 +1,84 @@
-//! The inspector of a server or a message.
+//! The inspector: its view model for each kind of selection, and the view of a message.
 
-use super::entry::EntryInside;
-use super::link::LinkInside;
-use super::server;
-use crate::raft::ServerId;
-use crate::sim::{MessageId, World};
+use super::{entry, link, server};
+use crate::sim::World;
 use crate::text::{self, Sentence};
 use crate::ui::kit::actions::{self, ActionButton};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, button_row, close_button};
 use crate::ui::kit::elements::cited::cited;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{AnyPart, Part};
+use crate::ui::kit::elements::part::Part;
 use crate::ui::kit::elements::table::{Row, table};
 use crate::ui::kit::views::{
-    Changes, EntryDetail, KvView, LinkView, LogView, MessageDetail, ServerDetail, ServerView,
+    self, Changes, EntryDetail, KvView, LinkView, LogView, MessageDetail, ServerDetail,
 };
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// What the inspector shows.
-#[derive(Clone, Default)]
+#[derive(Clone, PartialEq, Default)]
 pub enum InspectorContent {
     #[default]
     Nothing,
-    /// The inside of what was chosen.
-    Inside(Rc<dyn AnyPart>),
+    Server(Rc<ServerDetail>, Rc<Changes>),
+    Message(Rc<MessageDetail>),
+    Entry(Rc<EntryDetail>),
+    Link(LinkView),
 }
 
-impl PartialEq for InspectorContent {
-    fn eq(&self, other: &InspectorContent) -> bool {
-        match (self, other) {
-            (InspectorContent::Inside(one), InspectorContent::Inside(other)) => one.same(&**other),
-            (InspectorContent::Nothing, InspectorContent::Nothing) => true,
-            _ => false,
-        }
+impl InspectorContent {
+    /// The content that replaces this one; `None` if the selection is not in the world. `cache` keeps a server's
+    /// key-value state between calls.
+    pub fn next(&self, world: &World, selection: Selection, cache: &mut Option<KvView>) -> Option<Self> {
+        Some(match selection {
+            Selection::Nothing => Self::Nothing,
+            Selection::Server(id) => {
+                let server = world.server(id)?;
+                cache.take_if(|cached| !cached.is_of(server.incarnation(), server.kv()));
+                let key_values = cache.get_or_insert_with(|| KvView::new(server.incarnation(), server.kv()));
+                let view = views::on_the_ring(world).nth(id.position())?;
+                let detail = ServerDetail::new(server, world, view, key_values.clone());
+                let changes = match self {
+                    Self::Server(old, changes) if old.view.id == id => changes.followed(old, &detail, world),
+                    _ => Changes::new(world),
+                };
+                Self::Server(Rc::new(detail), Rc::new(changes))
+            }
+            Selection::Message(id) => Self::Message(Rc::new(match self {
+                // A message stays in the inspector after it was delivered or lost.
+                Self::Message(old) if old.id == id => old.followed(world),
+                _ => MessageDetail::new(world.in_flight().find(|flight| flight.id == id)?, world),
+            })),
+            Selection::Entry(server, index) => {
+                let leader = views::leader(world).map(|(leader, _)| leader);
+                let logs: Vec<_> =
+                    world.servers().map(|server| LogView::new(server, world, leader)).collect();
+                Self::Entry(Rc::new(EntryDetail::new(world, &logs, server, index)?))
+            }
+            Selection::Link(one, other) => Self::Link(LinkView::between(world, one, other)),
+        })
     }
 }
 
 #[derive(PartialEq)]
 pub struct Inspector {
-    pub inspected: InspectorContent,
+    pub content: InspectorContent,
+    pub on: Callback<Msg>,
 }
 
 impl Part for Inspector {
     fn view(&self) -> Html {
-        let inside = match &self.inspected {
+        let content = match &self.content {
             InspectorContent::Nothing => html! { <p class="hint">{ text::NOTHING_CHOSEN }</p> },
-            InspectorContent::Inside(inside) => inside.view(),
+            InspectorContent::Server(detail, changes) => server::view(detail, changes, &self.on),
+            InspectorContent::Message(detail) => message(detail, &self.on),
+            InspectorContent::Entry(detail) => entry::view(detail, &self.on),
+            InspectorContent::Link(link) => link::view(link, &self.on),
         };
-        html! { <section class="panel inspector" aria-label={text::INSPECTOR}>{ inside }</section> }
+        html! { <section class="panel inspector" aria-label={text::INSPECTOR}>{ content }</section> }
     }
 }
 
-/// What a look inside begins with.
-pub struct InspectorInput<'a> {
-    pub world: &'a World,
-    pub selection: Selection,
-    /// If a server was chosen: what the other parts of the page show of it.
-    pub server: Option<(&'a ServerView, &'a KvView)>,
-    /// The logs, as the page shows them.
-    pub logs: &'a [LogView],
-    /// What was found by the look before.
-    pub before: Option<&'a dyn AnyPart>,
-    pub on: &'a Callback<Msg>,
-}
-
-/// The inside of what was chosen; `None` if it is not there.
-pub fn look(look: &InspectorInput) -> Option<Rc<dyn AnyPart>> {
-    let on = look.on.clone();
-    match look.selection {
-        Selection::Nothing => None,
-        Selection::Server(id) => Some(Rc::new(server_inside(look, id)?)),
-        Selection::Message(id) => Some(Rc::new(MessageInside { detail: message_detail(look, id)?, on })),
-        Selection::Entry(server, index) => {
-            let detail = EntryDetail::new(look.world, look.logs, server, index)?;
-            Some(Rc::new(EntryInside { detail, on }))
-        }
-        Selection::Link(one, other) => {
-            Some(Rc::new(LinkInside { view: LinkView::between(look.world, one, other), on }))
-        }
-    }
-}
-
-fn server_inside(look: &InspectorInput, id: ServerId) -> Option<ServerInside> {
-    let (view, state) = look.server?;
-    let detail = ServerDetail::new(look.world.server(id)?, look.world, *view, state.clone());
-    let before = look.before.and_then(|before| before.as_any().downcast_ref::<ServerInside>());
-    let before = before.filter(|before| before.detail.view.id == id);
-    let changes = match before {
-        Some(before) => before.changes.followed(&before.detail, &detail, look.world),
-        None => Changes::new(look.world),
-    };
-    Some(ServerInside { detail, changes, on: look.on.clone() })
-}
-
-/// A message that has ended stays in the inspector.
-fn message_detail(look: &InspectorInput, id: MessageId) -> Option<MessageDetail> {
-    let before = look.before.and_then(|before| before.as_any().downcast_ref::<MessageInside>());
-    if let Some(before) = before.filter(|before| before.detail.id == id) {
-        return Some(before.detail.followed(look.world));
-    }
-    let flight = look.world.in_flight().find(|flight| flight.id == id)?;
-    Some(MessageDetail::new(flight, look.world))
-}
-
-#[derive(PartialEq)]
-struct ServerInside {
-    detail: ServerDetail,
-    changes: Changes,
-    on: Callback<Msg>,
-}
-
-impl Part for ServerInside {
-    fn view(&self) -> Html {
-        server::inside(&self.detail, &self.changes, &self.on)
-    }
-}
-
-#[derive(PartialEq)]
-struct MessageInside {
-    detail: MessageDetail,
-    on: Callback<Msg>,
-}
-
-impl Part for MessageInside {
-    fn view(&self) -> Html {
-        message(&self.detail, &self.on)
-    }
-}
-
-/// What can be done to a message.
 pub fn message_buttons(detail: &MessageDetail) -> Vec<Button> {
     let (from, to) = &detail.ends;
     let button = |button: &ActionButton| Button {
@@ -140,7 +88,6 @@ pub fn message_buttons(detail: &MessageDetail) -> Vec<Button> {
     actions::message_buttons(detail.id, detail.held).iter().map(button).collect()
 }
 
-/// A message: its fields, and what can be done to it.
 fn message(detail: &MessageDetail, on: &Callback<Msg>) -> Html {
     let (from, to) = &detail.ends;
     let fields = detail.fields.iter().map(|(name, value)| Row::new(*name, value.clone()));
@@ -155,15 +102,15 @@ fn message(detail: &MessageDetail, on: &Callback<Msg>) -> Html {
             <p class="journey">{ &detail.journey }</p>
             { button_row("action-row", message_buttons(detail), on) }
             { table("fields", text::FIELDS, &[], rows) }
-            { expected(detail) }
+            { delivery_preview(detail) }
         </>
     }
 }
 
-/// What the receiver would do with a message.
-fn expected(detail: &MessageDetail) -> Html {
+/// A preview of the receiver's decisions and replies if the message arrived now.
+fn delivery_preview(detail: &MessageDetail) -> Html {
     let Some(expected) = &detail.expected else { return Html::default() };
-    let told = |told: &Sentence| html! { <li>{ &told.sentence }{" "}{ cited(told.section) }</li> };
+    let decision = |line: &Sentence| html! { <li>{ &line.sentence }{" "}{ cited(line.section) }</li> };
     let answer = |(title, fields): &(&'static str, Vec<(&'static str, String)>)| {
         let rows = fields.iter().map(|(name, value)| Row::new(*name, value.clone())).collect();
         html! { <><p class="expected-answer">{ *title }</p>{ table("fields", text::FIELDS, &[], rows) }</> }
@@ -172,7 +119,7 @@ fn expected(detail: &MessageDetail) -> Html {
         <section class="expected" aria-label={text::IF_IT_ARRIVED}>
             <h3>{ text::IF_IT_ARRIVED }</h3>
             <ul class="lines">
-                { for expected.decisions.iter().map(told) }
+                { for expected.decisions.iter().map(decision) }
                 if let Some(noted) = &expected.noted {
                     <li>{ noted }</li>
                 }

@@ -1,4 +1,4 @@
-//! The legend: what the signs mean.
+//! The legend: the symbols for roles, messages, log entries and log marks.
 
 use crate::text::{self, Label};
 use crate::ui::kit::elements::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT};
@@ -7,7 +7,6 @@ use crate::ui::kit::glyph::Glyph;
 use crate::ui::stage::server_shape::{LIES, UNPLUGGED};
 use yew::{Html, html};
 
-/// The legend: roles, messages, entries, marks.
 #[derive(PartialEq)]
 pub struct Legend;
 
@@ -47,17 +46,17 @@ impl Part for Legend {
 }
 
 fn list(title: Label, rows: Vec<(Html, Label)>) -> Html {
-    let row = |(picture, name): (Html, Label)| html! { <li>{ picture }<span>{ name }</span></li> };
+    let row = |(symbol, name): (Html, Label)| html! { <li>{ symbol }<span>{ name }</span></li> };
     html! { <><h3>{ title }</h3><ul>{ for rows.into_iter().map(row) }</ul></> }
 }
 
-fn picture(content: Html) -> Html {
+fn symbol(content: Html) -> Html {
     html! { <svg class="sign" width="28" height="24" viewBox="0 0 28 24" aria-hidden="true">{ content }</svg> }
 }
 
 fn role(role: &'static str) -> Html {
     let class = format!("server term-1 {role}");
-    picture(html! {
+    symbol(html! {
         <g {class} transform="translate(14 13)">
             <circle class="disc" r="8" />
             if role == "leader" {
@@ -71,13 +70,13 @@ fn role(role: &'static str) -> Html {
 }
 
 fn badge(class: &'static str, path: &'static str) -> Html {
-    picture(html! {
+    symbol(html! {
         <g {class} transform="translate(14 12)"><circle r="9" /><path d={path} /></g>
     })
 }
 
 fn timer() -> Html {
-    picture(html! {
+    symbol(html! {
         <g class="server follower term-1" transform="translate(14 12)">
             <circle class="timer-track" r="8" />
             <circle class="timer" r="8" pathLength="1000" stroke-dasharray="1000" stroke-dashoffset="350" transform="rotate(-90)" />
@@ -86,7 +85,7 @@ fn timer() -> Html {
 }
 
 fn term() -> Html {
-    picture(html! {
+    symbol(html! {
         <>
             <rect class="term-sign term-1" x="2" y="6" width="11" height="12" rx="3" />
             <rect class="term-sign term-2" x="15" y="6" width="11" height="12" rx="3" />
@@ -95,7 +94,7 @@ fn term() -> Html {
 }
 
 fn message(glyph: Glyph) -> Html {
-    picture(html! {
+    symbol(html! {
         <g class={glyph.class()} transform="translate(14 12) scale(0.85)">
             <path class="outline" d={glyph.outline()} />
             <path class="mark" d={glyph.mark()} />
@@ -104,7 +103,7 @@ fn message(glyph: Glyph) -> Html {
 }
 
 fn entry(state: &'static str) -> Html {
-    picture(html! {
+    symbol(html! {
         <g class={format!("entry term-1 {state}")} transform="translate(2 4)">
             <rect x="0.5" y="0.5" width="23" height="15" rx="3" />
         </g>
@@ -112,7 +111,7 @@ fn entry(state: &'static str) -> Html {
 }
 
 fn conflict() -> Html {
-    picture(html! {
+    symbol(html! {
         <g class="entry term-1 on-disk conflicts" transform="translate(2 4)">
             <rect x="0.5" y="0.5" width="23" height="15" rx="3" />
             <path class="conflict-mark" d="M3 15H21" />

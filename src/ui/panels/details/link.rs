@@ -1,4 +1,4 @@
-//! The inspector of a link: its two directions, and what can be done to each.
+//! The inspector of a link: the state of its two directions, and their buttons.
 
 use crate::raft::ServerId;
 use crate::sim::Action;
@@ -6,76 +6,51 @@ use crate::text::{self, Label, ways};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, button_row, close_button};
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::Part;
 use crate::ui::kit::views::{LinkState, LinkView};
 use yew::{Callback, Html, html};
 
-#[derive(PartialEq)]
-pub struct LinkInside {
-    pub view: LinkView,
-    pub on: Callback<Msg>,
-}
-
-/// A action: its word, its accessible name, what it does; it can be done if that is something.
-type LinkAction = (Label, String, Vec<Action>);
-
-fn buttons(actions: [LinkAction; 3]) -> Vec<Button> {
-    let button = |(word, name, actions): LinkAction| {
-        let enabled = !actions.is_empty();
-        Button { name: name.into(), enabled, ..Button::new(word, Msg::ActAll(actions.into())) }
-    };
-    actions.into_iter().map(button).collect()
-}
-
-/// What can be done to one direction of a link.
-pub fn direction_buttons(from: ServerId, to: ServerId, way: LinkState) -> Vec<Button> {
-    let name = |word: Label| text::link_direction_button(word, from, to);
-    buttons([
-        (ways::CUT, name(ways::CUT), way.cut(from, to)),
-        (ways::SLOW, name(ways::SLOW), way.slowed(from, to)),
-        (ways::HEAL, name(ways::HEAL), way.healed(from, to)),
-    ])
-}
-
-/// What can be done to both directions of a link at once.
-pub fn link_buttons(view: &LinkView) -> Vec<Button> {
-    let LinkView { one, other, there, back } = *view;
-    let name = |word: Label| text::link_button(word, one, other);
-    let each = |action: fn(LinkState, ServerId, ServerId) -> Vec<Action>| {
-        [action(there, one, other), action(back, other, one)].concat()
-    };
-    buttons([
-        (ways::CUT, name(ways::CUT), each(LinkState::cut)),
-        (ways::SLOW, name(ways::SLOW), each(LinkState::slowed)),
-        (ways::HEAL, name(ways::HEAL), each(LinkState::healed)),
-    ])
-}
-
-impl Part for LinkInside {
-    fn view(&self) -> Html {
-        let LinkView { one, other, there, back } = self.view;
+pub fn view(link: &LinkView, on: &Callback<Msg>) -> Html {
+    let direction = |from, to, state: LinkState| {
         html! {
             <>
-                <header>
-                    <h2>{ text::link_title(one, other) }</h2>
-                    { close_button(&self.on, Msg::Select(Selection::Nothing)) }
-                </header>
-                { self.direction(one, other, there) }
-                { self.direction(other, one, back) }
-                <h3>{ ways::BOTH }</h3>
-                { button_row("action-row", link_buttons(&self.view), &self.on) }
+                <p class={format!("direction {}", state.class())}>{ state.told(from, to) }</p>
+                { button_row("action-row", direction_buttons(from, to, state), on) }
             </>
         }
+    };
+    html! {
+        <>
+            <header>
+                <h2>{ text::link_title(link.one, link.other) }</h2>
+                { close_button(on, Msg::Select(Selection::Nothing)) }
+            </header>
+            { direction(link.one, link.other, link.there) }
+            { direction(link.other, link.one, link.back) }
+            <h3>{ ways::BOTH }</h3>
+            { button_row("action-row", link_buttons(link), on) }
+        </>
     }
 }
 
-impl LinkInside {
-    fn direction(&self, from: ServerId, to: ServerId, way: LinkState) -> Html {
-        html! {
-            <>
-                <p class={format!("direction {}", way.class())}>{ way.told(from, to) }</p>
-                { button_row("action-row", direction_buttons(from, to, way), &self.on) }
-            </>
-        }
-    }
+type LinkAction = fn(LinkState, ServerId, ServerId) -> Vec<Action>;
+
+const ACTIONS: [(Label, LinkAction); 3] =
+    [(ways::CUT, LinkState::cut), (ways::SLOW, LinkState::slowed), (ways::HEAL, LinkState::healed)];
+
+/// The buttons that cut, slow and heal one direction of a link.
+pub fn direction_buttons(from: ServerId, to: ServerId, state: LinkState) -> Vec<Button> {
+    let name = |label| text::link_direction_button(label, from, to);
+    ACTIONS.iter().map(|&(label, action)| button(label, name(label), action(state, from, to))).collect()
+}
+
+/// The buttons that cut, slow and heal both directions at once.
+pub fn link_buttons(&LinkView { one, other, there, back }: &LinkView) -> Vec<Button> {
+    let name = |label| text::link_button(label, one, other);
+    let both = |action: LinkAction| [action(there, one, other), action(back, other, one)].concat();
+    ACTIONS.iter().map(|&(label, action)| button(label, name(label), both(action))).collect()
+}
+
+fn button(label: Label, name: String, actions: Vec<Action>) -> Button {
+    let enabled = !actions.is_empty();
+    Button { name: name.into(), enabled, ..Button::new(label, Msg::ActAll(actions.into())) }
 }

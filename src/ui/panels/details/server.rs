@@ -1,4 +1,4 @@
-//! The inspector of a server: its memory beside its disk, and what can be done to it.
+//! The inspector of a server: its state in memory and on disk, its followers, and its key-value store.
 
 use super::faults;
 use crate::raft::Replication;
@@ -11,7 +11,7 @@ use crate::ui::kit::elements::table::{Row, table};
 use crate::ui::kit::views::{Cell, Changes, FollowerLine, KvView, MemoryAndDisk, ServerDetail, term_colour};
 use yew::{AttrValue, Callback, Html, html};
 
-pub fn inside(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Html {
+pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Html {
     let view = &detail.view;
     html! {
         <>
@@ -27,8 +27,8 @@ pub fn inside(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> H
             }
             { button_row("action-row", faults::main_buttons(view.id, detail.running(), &detail.buttons), on) }
             { faults::row(detail, Group::DiskRepair, on) }
-            { faults::more(detail, on) }
-            { comparison(&detail.lines, changes) }
+            { faults::more_actions(detail, on) }
+            { state_table(&detail.lines, changes) }
             if let Some(timer) = &detail.timer {
                 <p class="timer-line">{ timer }</p>
             }
@@ -36,14 +36,17 @@ pub fn inside(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> H
             { list(text::WAITING, &detail.waiting) }
             { followers(&detail.followers, changes) }
             { key_values(&detail.state) }
-            { cells(detail) }
-            { faults::disk_faults(detail, on) }
+            { disk_cells(detail) }
+            <details class="more">
+                <summary>{ text::DISK_FAULTS }</summary>
+                { faults::row(detail, Group::DiskFault, on) }
+            </details>
         </>
     }
 }
 
-/// The disk's bytes, as they stand in the browser's storage.
-fn cells(detail: &ServerDetail) -> Html {
+/// The disk's bytes, as the browser's storage holds them.
+fn disk_cells(detail: &ServerDetail) -> Html {
     let cell = |cell: &Cell| html! { <><h4>{ &cell.key }</h4><pre tabindex="0">{ &*cell.text }</pre></> };
     html! {
         <details class="cells">
@@ -53,7 +56,7 @@ fn cells(detail: &ServerDetail) -> Html {
     }
 }
 
-fn comparison(lines: &[MemoryAndDisk], changes: &Changes) -> Html {
+fn state_table(lines: &[MemoryAndDisk], changes: &Changes) -> Html {
     let cell = |value: &Option<String>, was: Option<&str>| match (value, was) {
         (None, _) => text::NOT_STORED.into(),
         (Some(value), None) => AttrValue::from(value.clone()),

@@ -1,8 +1,8 @@
 //! Raft's safety properties, and whether they hold. A violation stops the run.
 
-mod pointing;
+mod highlight;
 
-use super::promises::{Broken, Pointer, Promises as Kept};
+use super::promises::{Broken, Pointer, Promises as Status};
 use crate::embed::Panel;
 use crate::sim::{Invariant, Setup, Violation, World};
 use crate::text::{self, promises as words};
@@ -15,72 +15,53 @@ use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::part::{Part, part};
 use crate::ui::kit::elements::safety_stop::SafetyStop;
 use crate::ui::panels::panel::{Context, PanelState};
-use pointing::Pointing;
 use yew::{AttrValue, Callback, Html, html};
 
 pub struct Promises {
-    kept: Kept,
-    /// Whether anything is looked for.
+    status: Status,
+    /// Whether the simulator checks the properties.
     checks: bool,
-    /// What has stopped the run, until it goes on.
-    stopped: Option<Violation>,
-    pointing: Pointing,
-    /// The rules that are off.
+    /// The violation that has stopped the run, until the run continues.
+    stopped_by: Option<Violation>,
+    /// Whether the last frame set a highlight.
+    highlighted: bool,
+    /// The warning that names the rules that are switched off.
     modified: Option<AttrValue>,
 }
 
 impl Promises {
-    /// The panel of a run that has just been opened.
     pub fn new(world: &World) -> Promises {
-        Promises {
-            kept: Kept::default(),
-            checks: world.checks_invariants(),
-            stopped: None,
-            pointing: Pointing::default(),
-            modified: modified(world.setup()),
-        }
+        let (checks, modified) = (world.checks_invariants(), modified(world.setup()));
+        Promises { status: Status::default(), checks, stopped_by: None, highlighted: false, modified }
     }
-}
 
-/// What is said at the top of the page while a violation stops the run.
-pub fn banner(safety: &SafetyStop, on: &Callback<Msg>) -> Html {
-    let banner = |violation: &Violation| part(Banner { violation: *violation, on: on.clone() });
-    safety.violation().map(banner).unwrap_or_default()
-}
-
-impl Promises {
-    /// Reacts to what was done to it.
-    pub fn react(&mut self, context: &mut Context, msg: &InvariantsMsg) {
-        match msg {
-            InvariantsMsg::GoOn => {
-                context.safety.before_time(context.reach);
-                context.reach.playback.playing = true;
-            }
-        }
+    pub fn react(&mut self, context: &mut Context, InvariantsMsg::Continue: &InvariantsMsg) {
+        context.safety.before_time(context.reach);
+        context.reach.playback.playing = true;
     }
 }
 
 impl PanelState for Promises {
     fn look(&mut self, context: &mut Context, in_sight: bool) {
-        self.stopped = context.safety.violation().copied();
+        self.stopped_by = context.safety.violation().copied();
         if in_sight {
             let world = context.reach.session.world();
             self.checks = world.checks_invariants();
-            self.kept.refresh(world);
+            self.status.refresh(world);
         }
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        part(List {
-            on: on.clone(),
-            kept: self.kept.clone(),
-            checks: self.checks,
-            modified: self.modified.clone(),
-        })
+        let (status, modified) = (self.status.clone(), self.modified.clone());
+        part(List { status, checks: self.checks, modified, on: on.clone() })
     }
 
     fn paint(&mut self, _: &mut Context) {
-        self.pointing.at(self.stopped.as_ref().and_then(|stopped| Pointer::at(&[*stopped])));
+        // In every frame: the elements may have been rendered again.
+        if self.highlighted || self.stopped_by.is_some() {
+            highlight::set(self.stopped_by.and_then(|violation| Pointer::at(&[violation])));
+        }
+        self.highlighted = self.stopped_by.is_some();
     }
 
     fn retell(&mut self, context: &mut Context) {
@@ -92,7 +73,11 @@ fn modified(setup: &Setup) -> Option<AttrValue> {
     setup.rules.modified().then(|| words::not_raft(setup).into())
 }
 
-/// Why the run is stopped.
+/// The banner at the top of the page while a violation stops the run.
+pub fn banner(safety: &SafetyStop, on: &Callback<Msg>) -> Html {
+    safety.violation().map(|&violation| part(Banner { violation, on: on.clone() })).unwrap_or_default()
+}
+
 #[derive(PartialEq)]
 struct Banner {
     violation: Violation,
@@ -102,15 +87,15 @@ struct Banner {
 impl Part for Banner {
     fn view(&self) -> Html {
         let Banner { violation, on } = self;
-        let told = text::violation(violation);
+        let explanation = text::violation(violation);
         html! {
             <section class="run-stopped" role="alert" aria-label={words::STOPPED}>
                 <h2>{ words::stopped_by(violation) }</h2>
-                <p>{ told.sentence }{" "}{ cited(told.section) }</p>
+                <p>{ explanation.sentence }{" "}{ cited(explanation.section) }</p>
                 <div class="bar">
                     { Button::new(words::WHY, Msg::Show(Panel::Promises)).view(on) }
                     { Button::new(words::SHARE_IT, Msg::Dialog(Some(Dialog::Share))).view(on) }
-                    { Button::new(words::GO_ON_ANYWAY, InvariantsMsg::GoOn.into()).view(on) }
+                    { Button::new(words::GO_ON_ANYWAY, InvariantsMsg::Continue.into()).view(on) }
                 </div>
             </section>
         }
@@ -119,7 +104,7 @@ impl Part for Banner {
 
 #[derive(PartialEq)]
 struct List {
-    kept: Kept,
+    status: Status,
     checks: bool,
     modified: Option<AttrValue>,
     on: Callback<Msg>,
@@ -127,7 +112,7 @@ struct List {
 
 impl Part for List {
     fn view(&self) -> Html {
-        let (broken, all) = (self.kept.broken.len(), Invariant::ALL.len());
+        let (broken, all) = (self.status.broken.len(), Invariant::ALL.len());
         html! {
             <section class="panel promises" aria-label={words::PROMISES_TITLE}>
                 <h2>{ words::PROMISES_TITLE }</h2>
@@ -145,7 +130,7 @@ impl Part for List {
                 }
                 if broken > 0 {
                     <h3>{ words::BROKEN }</h3>
-                    <ul>{ for self.kept.broken.iter().map(|broken| evidence(broken, &self.on)) }</ul>
+                    <ul>{ for self.status.broken.iter().map(|broken| violation_row(broken, &self.on)) }</ul>
                 }
                 { for words::FAMILIES.iter().map(|family| self.family(family)) }
             </section>
@@ -158,41 +143,41 @@ impl List {
         html! {
             <>
                 <h3>{ family.title }</h3>
-                <ul>{ for family.promises.iter().map(|promise| item(*promise, self.kept.of(*promise), self.checks)) }</ul>
+                <ul>{ for family.promises.iter().map(|invariant| property_row(*invariant, self.status.of(*invariant), self.checks)) }</ul>
             </>
         }
     }
 }
 
-fn item(promise: Invariant, broken: Option<&Broken>, checks: bool) -> Html {
-    let (sentence, section) = words::promise(promise);
-    let (class, sign, state): (_, _, Html) = match broken {
+fn property_row(invariant: Invariant, broken: Option<&Broken>, checks: bool) -> Html {
+    let (sentence, section) = words::promise(invariant);
+    let (class, sign, state) = match broken {
         Some(Broken { first, times }) => {
             ("broken", "✕", html! { <span class="state">{ words::broken_at(first, *times) }</span> })
         }
-        // The sign says it to those who see it.
+        // Only screen readers need the word.
         None if checks => ("holds", "✓", html! { <span class="unseen">{ words::HOLDS }</span> }),
         None => ("unchecked", "–", Html::default()),
     };
     html! {
-        <li {class} data-invariant={promise.name()}>
+        <li {class} data-invariant={invariant.name()}>
             <span class="sign" aria-hidden="true">{ sign }</span>
-            <p><b>{ text::invariant_name(promise) }</b>{" "}{ state }</p>
+            <p><b>{ text::invariant_name(invariant) }</b>{" "}{ state }</p>
             <p class="sentence">{ sentence }{" "}{ cited(section) }</p>
         </li>
     }
 }
 
-/// How a promise was seen to be broken first.
-fn evidence(broken: &Broken, on: &Callback<Msg>) -> Html {
-    let told = text::violation(&broken.first);
-    let there = TimelineMsg::Event(broken.first.event);
+/// A property's first violation, with a button that seeks to it.
+fn violation_row(broken: &Broken, on: &Callback<Msg>) -> Html {
+    let explanation = text::violation(&broken.first);
+    let seek = TimelineMsg::Event(broken.first.event);
     html! {
         <li class="broken">
             <span class="sign" aria-hidden="true">{ "✕" }</span>
-            <p>{ told.sentence }{" "}{ cited(told.section) }</p>
+            <p>{ explanation.sentence }{" "}{ cited(explanation.section) }</p>
             <p class="state">{ words::broken_at(&broken.first, broken.times) }</p>
-            { Button::new(words::TO_THE_EVENT, there.into()).view(on) }
+            { Button::new(words::TO_THE_EVENT, seek.into()).view(on) }
         </li>
     }
 }

@@ -4,26 +4,23 @@ use crate::raft::{Index, ServerId, ServerSet};
 use crate::sim::{Invariant, Violation, World};
 use std::rc::Rc;
 
-/// The promises of a run.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Promises {
-    /// Those that are broken, in the order in which that was seen.
+    /// The violated properties, in the order of their first violations.
     pub broken: Rc<[Broken]>,
-    /// All that was seen.
-    pub violations: Rc<[Violation]>,
+    /// The violations that `broken` was made from.
+    violations: Rc<[Violation]>,
 }
 
-/// A promise that does not hold.
+/// A violated property: its first violation, and how many there are.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Broken {
-    /// How that was seen first.
     pub first: Violation,
-    /// How often it was seen.
     pub times: usize,
 }
 
 impl Promises {
-    /// Looks at a world again; `true` if there is news.
+    /// Reads the world's violations again; `true` if they changed.
     pub fn refresh(&mut self, world: &World) -> bool {
         let violations = world.violations();
         if *self.violations == *violations {
@@ -40,44 +37,34 @@ impl Promises {
         true
     }
 
-    /// How a promise is broken; `None` if it holds.
+    /// `None` if the property holds.
     #[must_use]
     pub fn of(&self, invariant: Invariant) -> Option<&Broken> {
         self.broken.iter().find(|broken| broken.first.invariant == invariant)
     }
 }
 
-/// Whom a violation is about, for pointing at them.
+/// The servers and the log entry to highlight for a violation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pointer {
-    /// The server that was seen doing it.
+    /// The server that violated the property.
     pub server: ServerId,
-    /// Those with whom it does not go together.
+    /// The servers that it conflicts with.
     pub others: ServerSet,
     /// The entry in their logs; 0 for none.
     pub index: Index,
 }
 
 impl Pointer {
-    /// To whom and what of these to point: what is broken most gravely, Figure 3 first, of those that came last.
+    /// For the gravest violation of the last event; those of Figure 3 come first.
     #[must_use]
     pub fn at(violations: &[Violation]) -> Option<Pointer> {
-        Pointer::gravest(violations).map(|violation| Pointer {
-            server: violation.server,
-            others: violation.others,
-            index: violation.index,
-        })
+        let &Violation { server, others, index, .. } = Violation::gravest(violations)?;
+        Some(Pointer { server, others, index })
     }
 
-    /// The gravest of the violations that the newest event has brought.
     #[must_use]
-    pub fn gravest(violations: &[Violation]) -> Option<&Violation> {
-        Violation::gravest(violations)
-    }
-
-    /// Whether a server is meant.
-    #[must_use]
-    pub fn means(&self, server: ServerId) -> bool {
+    pub fn includes(&self, server: ServerId) -> bool {
         self.server == server || self.others.contains(server)
     }
 }
@@ -117,10 +104,10 @@ mod tests {
         while world.violations().is_empty() {
             assert!(performance.run(1, &mut world));
         }
-        let pointer = Pointer::at(world.violations()).unwrap();
+        let highlight = Pointer::at(world.violations()).unwrap();
         let (s1, s5) = (ServerId::new(1).unwrap(), ServerId::new(5).unwrap());
-        assert_eq!((pointer.server, pointer.index), (s1, Index(1)));
-        assert!(pointer.means(s1) && !pointer.means(s5));
+        assert_eq!((highlight.server, highlight.index), (s1, Index(1)));
+        assert!(highlight.includes(s1) && !highlight.includes(s5));
         assert_eq!(Pointer::at(&[]), None);
     }
 }

@@ -1,15 +1,15 @@
-//! Faults: of links, messages, servers and disks; dials; chaos.
+//! The network panel's state: partitions, link faults, dials and random faults (chaos).
 
 mod chaos;
-mod cover;
 mod dials;
+mod groups;
 mod links;
 mod matrix;
-mod sides;
+mod overlay;
 
 use super::partition::{Groups, Stroke};
 use crate::browser::random;
-use crate::raft::{ServerId, ServerSet};
+use crate::raft::ServerSet;
 use crate::sim::chaos::{Unrest, healing};
 use crate::sim::{Action, Dials, Micros, World};
 use crate::ui::kit::elements::Msg;
@@ -26,38 +26,38 @@ use crate::ui::stage::stage_view::ring::Overlay;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
+/// Seeds of chaos are short enough to say aloud.
+const SEEDS: u64 = 1_000_000;
+
 pub struct Network {
-    /// What of the world it shows.
-    shown: Rc<NetworkView>,
-    /// Whether lines can be drawn on the stage.
-    mode: bool,
+    model: Rc<NetworkView>,
+    /// Whether a drag on the stage draws a partition.
+    draw_mode: bool,
     stroke: Option<Stroke>,
-    /// The servers that the plan moves to the group B.
+    /// The servers that the planned partition moves to group B.
     plan: ServerSet,
-    /// A dial that is being turned.
-    turning: Option<(Knob, u64)>,
-    /// Why the last that was typed for a dial has changed nothing.
-    not_taken: Option<(Knob, AttrValue)>,
-    unrest: Option<Unrest>,
-    /// Where the next chaos begins.
-    seed: u64,
-    /// The latest time that was seen while there was chaos.
-    seen: Micros,
+    /// The slider that is being dragged, and its value.
+    preview: Option<(Knob, u64)>,
+    /// Why the text last typed into a dial's field was rejected.
+    input_error: Option<(Knob, AttrValue)>,
+    chaos: Option<Unrest>,
+    chaos_seed: u64,
+    /// The world's time at the last update, to detect a seek backwards.
+    last_time: Micros,
 }
 
-/// What of the world is shown.
-#[derive(Clone, PartialEq)]
+/// The panel's view model.
+#[derive(PartialEq)]
 struct NetworkView {
     members: ServerSet,
     links: Rc<[LinkView]>,
     groups: Groups,
-    /// Those that are cut off from all others.
+    /// The servers that are cut off from all others.
     cut_off: ServerSet,
-    leader: Option<ServerId>,
+    has_leader: bool,
     dials: Dials,
-    began: Dials,
-    /// Whether there is something to heal.
-    ill: bool,
+    initial_dials: Dials,
+    can_heal: bool,
 }
 
 impl NetworkView {
@@ -67,222 +67,185 @@ impl NetworkView {
             links: LinkView::all(world).into(),
             groups: Groups::of(world),
             cut_off: views::cut_off(world),
-            leader: views::leader(world).map(|(leader, _)| leader),
+            has_leader: views::leader(world).is_some(),
             dials: world.dials().clone(),
-            began: world.setup().dials.clone(),
-            ill: !healing(world).is_empty(),
+            initial_dials: world.setup().dials.clone(),
+            can_heal: !healing(world).is_empty(),
         }
     }
 
-    fn troubled(&self) -> bool {
+    fn has_faulty_link(&self) -> bool {
         self.links.iter().any(|link| link.there != LinkState::Whole || link.back != LinkState::Whole)
     }
 }
 
 impl Network {
-    /// The tool for a run that has just been opened.
     pub fn new(world: &World) -> Network {
         Network {
-            shown: Rc::new(NetworkView::of(world)),
-            mode: false,
+            model: Rc::new(NetworkView::of(world)),
+            draw_mode: false,
             stroke: None,
             plan: ServerSet::EMPTY,
-            turning: None,
-            not_taken: None,
-            unrest: None,
-            seed: random::seed().unwrap_or_default() % SEEDS,
-            seen: world.now(),
+            preview: None,
+            input_error: None,
+            chaos: None,
+            chaos_seed: random::seed().unwrap_or_default() % SEEDS,
+            last_time: world.now(),
         }
     }
 
-    /// Lets the time of a frame pass with trouble; `false` if there is to be none.
+    /// Advances the run by a frame's time with random faults; `false` if chaos is off.
     pub fn advance(&mut self, reach: &mut Reach, passed: f64) -> bool {
-        let Some(unrest) = &mut self.unrest else { return false };
-        reach.session.advance_with(unrest, passed, reach.playback.speed.millionths());
+        let Some(chaos) = &mut self.chaos else { return false };
+        reach.session.advance_with(chaos, passed, reach.playback.speed.millionths());
         true
     }
 
-    /// On to the next event or trouble; `false` if there is to be none.
+    /// Steps to the next event or random fault; `false` if chaos is off.
     pub fn step(&mut self, reach: &mut Reach) -> bool {
-        let Some(unrest) = &mut self.unrest else { return false };
-        reach.session.step_with(unrest);
+        let Some(chaos) = &mut self.chaos else { return false };
+        reach.session.step_with(chaos);
         true
     }
 
-    /// A dial is turned, if it does not stand there already.
-    fn turned(&mut self, dials: &Dials, knob: Knob, value: u64) -> Vec<Action> {
-        self.turning = None;
-        let turn = Action::Turn { dial: knob.turned(dials, value) };
-        (value != knob.value(dials)).then_some(turn).into_iter().collect()
-    }
-
-    /// What changes nothing but the tool itself.
-    fn set(&mut self, msg: &NetworkMsg, now: Micros) {
-        match msg {
-            NetworkMsg::Mode(on) => (self.mode, self.stroke) = (*on, None),
-            NetworkMsg::Tap(server) => {
-                let was_there = self.plan.remove(*server);
-                if !was_there {
-                    self.plan.insert(*server);
+    pub fn react(&mut self, context: &mut Context, msg: &NetworkMsg) {
+        let (reach, world) = (&*context.reach, context.reach.session.world());
+        let whole = Groups::whole(world.members());
+        self.input_error = None;
+        match *msg {
+            NetworkMsg::Mode(on) => (self.draw_mode, self.stroke) = (on, None),
+            NetworkMsg::ToggleGroup(server) => {
+                if !self.plan.remove(server) {
+                    self.plan.insert(server);
                 }
             }
-            NetworkMsg::Preview(knob, value) => self.turning = Some((*knob, *value)),
-            NetworkMsg::Chaos(dose) => {
-                self.unrest = dose.map(|dose| Unrest::new(self.seed, dose, now));
-                self.seen = now;
+            NetworkMsg::Split => {
+                partition(reach, &whole.split(std::mem::replace(&mut self.plan, ServerSet::EMPTY)));
             }
-            NetworkMsg::Seed(seed) => {
-                self.seed = *seed;
-                self.unrest = self.unrest.as_ref().map(|unrest| Unrest::new(*seed, unrest.dose(), now));
+            NetworkMsg::IsolateLeader => {
+                if let Some((leader, _)) = views::leader(world) {
+                    partition(reach, &whole.moved(leader, None));
+                }
             }
-            // The others do something to the world.
-            _ => {}
+            NetworkMsg::CycleLink(from, to) => act(reach, LinkState::of(world, from, to).next(from, to)),
+            NetworkMsg::PreviewDial(knob, value) => self.preview = Some((knob, value)),
+            NetworkMsg::SetDial(knob, value) => self.set_dial(reach, knob, value),
+            NetworkMsg::TypeDial(knob, ref text) => match knob.typed(text, knob.most_beside(world.dials())) {
+                Ok(value) => self.set_dial(reach, knob, value),
+                Err(why) => self.input_error = Some((knob, why.said(knob, text).into())),
+            },
+            NetworkMsg::ResetDials => {
+                let dials = knobs::as_it_began(world.dials(), &world.setup().dials);
+                act(reach, dials.into_iter().map(|dial| Action::Turn { dial }).collect());
+            }
+            NetworkMsg::Chaos(level) => {
+                self.chaos = level.map(|level| Unrest::new(self.chaos_seed, level, world.now()));
+                self.last_time = world.now();
+            }
+            NetworkMsg::ChaosSeed(seed) => {
+                self.chaos_seed = seed;
+                self.chaos = self.chaos.as_ref().map(|chaos| Unrest::new(seed, chaos.dose(), world.now()));
+            }
+            NetworkMsg::HealEverything => act(reach, healing(world)),
         }
     }
 
-    /// Lines cannot be drawn any more, and no plan is left; `false` if it was so already.
+    fn set_dial(&mut self, reach: &Reach, knob: Knob, value: u64) {
+        let dials = reach.session.world().dials();
+        self.preview = None;
+        if value != knob.value(dials) {
+            act(reach, vec![Action::Turn { dial: knob.turned(dials, value) }]);
+        }
+    }
+
+    /// Leaves draw mode and drops the planned partition; `false` if there was nothing to cancel.
     pub fn leave_mode(&mut self) -> bool {
-        let was = self.mode || self.stroke.is_some() || !self.plan.is_empty();
-        (self.mode, self.stroke, self.plan) = (false, None, ServerSet::EMPTY);
+        let was = self.draw_mode || self.stroke.is_some() || !self.plan.is_empty();
+        (self.draw_mode, self.stroke, self.plan) = (false, None, ServerSet::EMPTY);
         was
     }
 
-    /// The pointer does something on the stage.
+    /// Handles a pointer gesture on the stage.
     pub fn draw(&mut self, reach: &Reach, gesture: &Gesture) {
         match gesture {
             Gesture::Begin(ring, at, drags) => self.stroke = Some(Stroke::new(ring.clone(), *at, *drags)),
             Gesture::Go(at) => {
                 if let Some(stroke) = &mut self.stroke {
-                    stroke.go(*at);
+                    stroke.move_to(*at);
                 }
             }
-            Gesture::End => act(reach, self.drawn(reach.session.world())),
+            Gesture::End => {
+                let Some(stroke) = self.stroke.take() else { return };
+                // After a partition is drawn, clicks select servers again.
+                self.draw_mode &= !stroke.divides();
+                if let Some(groups) = stroke.groups(&self.model.groups) {
+                    partition(reach, &groups);
+                }
+            }
             Gesture::Cancel => self.stroke = None,
         }
     }
 
-    /// What the movement that has just ended does. With a line that parts servers, what they are clicked for is back.
-    fn drawn(&mut self, world: &World) -> Vec<Action> {
-        let Some(stroke) = self.stroke.take() else { return Vec::new() };
-        self.mode &= !stroke.divides();
-        let groups = stroke.groups(&self.shown.groups);
-        groups.map_or_else(Vec::new, |groups| parting(&groups, world))
-    }
-
-    /// What it draws on the stage.
+    /// The links and partitions that this panel draws on the stage.
     pub fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
-        let shown = &self.shown;
+        let model = &self.model;
         let planned = match &self.stroke {
-            Some(stroke) => stroke.groups(&shown.groups),
-            None => (!self.plan.is_empty()).then(|| Groups::whole(shown.members).split(self.plan)),
+            Some(stroke) => stroke.groups(&model.groups),
+            None => (!self.plan.is_empty()).then(|| Groups::whole(model.members).split(self.plan)),
         };
         Overlay {
             links: Rc::new(links::Links {
                 ring: ring.clone(),
-                links: shown.links.clone(),
-                groups: shown.groups.drawn(shown.cut_off),
-                cut_off: shown.cut_off,
+                links: model.links.clone(),
+                groups: model.groups.drawn(model.cut_off),
+                cut_off: model.cut_off,
                 selected: match selection {
                     Selection::Link(one, other) => Some((one, other)),
                     _ => None,
                 },
                 on: on.clone(),
             }),
-            cover: Rc::new(cover::Cover {
+            cover: Rc::new(overlay::PartitionOverlay {
                 ring: ring.clone(),
-                members: shown.members,
-                groups: shown.groups.clone(),
-                cut_off: shown.cut_off,
+                model: model.clone(),
                 stroke: self.stroke.clone(),
-                planned: planned.filter(|planned| !planned.is_whole() || !shown.groups.is_whole()),
-                mode: self.mode,
-                troubled: shown.troubled(),
+                planned: planned.filter(|planned| !planned.is_whole() || !model.groups.is_whole()),
+                draw_mode: self.draw_mode,
                 on: on.clone(),
             }),
-            drags: self.mode,
+            drags: self.draw_mode,
         }
-    }
-}
-
-impl Network {
-    /// Reacts to what was done to it.
-    pub fn react(&mut self, context: &mut Context, msg: &NetworkMsg) {
-        let reach = &mut *context.reach;
-        let world = reach.session.world();
-        self.not_taken = None;
-        let actions = match msg {
-            NetworkMsg::Cycle(from, to) => LinkState::of(world, *from, *to).next(*from, *to),
-            NetworkMsg::Split => {
-                let planned = Groups::whole(world.members()).split(self.plan);
-                self.plan = ServerSet::EMPTY;
-                parting(&planned, world)
-            }
-            NetworkMsg::Isolate => {
-                let leader = views::leader(world).map(|(leader, _)| leader);
-                leader.map_or_else(Vec::new, |leader| {
-                    parting(&Groups::whole(world.members()).moved(leader, None), world)
-                })
-            }
-            NetworkMsg::Turn(knob, value) => self.turned(world.dials(), *knob, *value),
-            NetworkMsg::Type(knob, typed) => match knob.typed(typed, knob.most_beside(world.dials())) {
-                Ok(value) => self.turned(world.dials(), *knob, value),
-                Err(why) => {
-                    self.not_taken = Some((*knob, why.said(*knob, typed).into()));
-                    Vec::new()
-                }
-            },
-            NetworkMsg::AsItBegan => {
-                let dials = knobs::as_it_began(world.dials(), &world.setup().dials);
-                dials.into_iter().map(|dial| Action::Turn { dial }).collect()
-            }
-            NetworkMsg::Heal => healing(world),
-            other => {
-                self.set(other, world.now());
-                Vec::new()
-            }
-        };
-        act(reach, actions);
     }
 }
 
 impl PanelState for Network {
     fn look(&mut self, context: &mut Context, _: bool) {
         let world = context.reach.session.world();
-        // In another time it is another run that chaos would have to begin in.
-        if world.now() < self.seen {
-            self.unrest = None;
+        // A seek backwards turns chaos off: it would start another branch.
+        if world.now() < self.last_time {
+            self.chaos = None;
         }
-        self.seen = world.now();
-        self.shown = Rc::new(NetworkView::of(world));
+        self.last_time = world.now();
+        self.model = Rc::new(NetworkView::of(world));
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        let shown = &self.shown;
+        let (model, level) = (&self.model, self.chaos.as_ref().map(Unrest::dose));
         html! {
             <>
-                { part(sides::Sides { shown: shown.clone(), plan: self.plan, on: on.clone() }) }
-                { part(matrix::Matrix { members: shown.members, links: shown.links.clone(), on: on.clone() }) }
+                { part(groups::GroupsPart { model: model.clone(), plan: self.plan, on: on.clone() }) }
+                { part(matrix::Matrix { model: model.clone(), on: on.clone() }) }
                 { part(dials::DialsPart {
-                    now: shown.dials.clone(),
-                    began: shown.began.clone(),
-                    servers: shown.members.len(),
-                    turning: self.turning,
-                    not_taken: self.not_taken.clone(),
+                    model: model.clone(),
+                    preview: self.preview,
+                    input_error: self.input_error.clone(),
                     on: on.clone(),
                 }) }
-                { part(chaos::ChaosPart {
-                    dose: self.unrest.as_ref().map(Unrest::dose),
-                    seed: self.seed,
-                    ill: shown.ill,
-                    on: on.clone(),
-                }) }
+                { part(chaos::ChaosPart { level, seed: self.chaos_seed, can_heal: model.can_heal, on: on.clone() }) }
             </>
         }
     }
 }
-
-/// Seeds of chaos are short enough to be told.
-const SEEDS: u64 = 1_000_000;
 
 fn act(reach: &Reach, actions: Vec<Action>) {
     if !actions.is_empty() {
@@ -290,7 +253,10 @@ fn act(reach: &Reach, actions: Vec<Action>) {
     }
 }
 
-/// What parts the network so; nothing if it is so already.
-fn parting(groups: &Groups, world: &World) -> Vec<Action> {
-    if Groups::of(world) == *groups { Vec::new() } else { groups.actions(world) }
+/// Partitions the network into these groups, unless it has them already.
+fn partition(reach: &Reach, groups: &Groups) {
+    let world = reach.session.world();
+    if Groups::of(world) != *groups {
+        act(reach, groups.actions(world));
+    }
 }

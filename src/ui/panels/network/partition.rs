@@ -1,4 +1,4 @@
-//! The groups that a network falls into: by a line that was drawn, by a server that was dragged, as a world has them.
+//! Network partitions: the groups of servers in a world, and those that a drawn line or a dragged server makes.
 
 mod boundary;
 mod line;
@@ -10,8 +10,9 @@ pub use stroke::Stroke;
 
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::{Action, World};
+use crate::ui::kit::geometry::Point;
 
-/// Groups of servers that hear each other and nobody else. All servers in one group are a whole network.
+/// Groups of servers that reach only each other. A network without a partition is one group.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Groups {
     /// In order of their first servers; none is empty, and no server is in two.
@@ -24,15 +25,15 @@ impl Groups {
         Groups { groups: vec![members] }
     }
 
-    /// The groups that a world has fallen into: nothing gets from one to another, in neither direction. Within a group
-    /// some links may be cut, too.
+    /// The world's connected components: no message passes between them in either direction. Links within a group
+    /// may be cut, too.
     #[must_use]
     pub fn of(world: &World) -> Groups {
-        let (members, apart) = (world.members(), world.disconnected());
-        let heard = |from: ServerId, to: ServerId| {
-            !world.cut(from, to) && !apart.contains(from) && !apart.contains(to)
+        let (members, disconnected) = (world.members(), world.disconnected());
+        let reaches = |from: ServerId, to: ServerId| {
+            !world.cut(from, to) && !disconnected.contains(from) && !disconnected.contains(to)
         };
-        let linked = |one: ServerId, other: ServerId| heard(one, other) || heard(other, one);
+        let linked = |one: ServerId, other: ServerId| reaches(one, other) || reaches(other, one);
         let mut groups: Vec<ServerSet> = Vec::new();
         for server in members.iter() {
             let (joined, others): (Vec<_>, Vec<_>) =
@@ -44,41 +45,42 @@ impl Groups {
         groups.into_iter().collect()
     }
 
-    /// Whether nothing is between any two.
     #[must_use]
     pub fn is_whole(&self) -> bool {
         self.groups.len() < 2
     }
 
-    /// The groups, in order of their first servers.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = ServerSet> {
         self.groups.iter().copied()
     }
 
-    /// The place of a server's group among them, from 0.
     #[must_use]
-    pub fn place(&self, server: ServerId) -> usize {
+    pub fn as_slice(&self) -> &[ServerSet] {
+        &self.groups
+    }
+
+    #[must_use]
+    pub fn index_of(&self, server: ServerId) -> usize {
         self.groups.iter().position(|group| group.contains(server)).unwrap_or_default()
     }
 
-    /// The groups between which lines are drawn. A server that is cut off from all others needs no line: it stands with the
-    /// next one on the ring.
+    /// The groups to draw boundaries between. A server that is cut off from all others needs no boundary, so it joins the
+    /// next server on the ring.
     #[must_use]
     pub fn drawn(&self, cut_off: ServerSet) -> Groups {
         let members: ServerSet = self.iter().flat_map(ServerSet::iter).collect();
-        let stands_with = |server: ServerId| {
+        let host = |server: ServerId| {
             let mut around = members.iter().chain(members.iter()).skip_while(|other| *other != server);
             around.find(|other| !cut_off.contains(*other))
         };
-        let stand_with = |group: ServerSet| -> ServerSet {
-            let is_there =
-                |server: &ServerId| stands_with(*server).is_some_and(|other| group.contains(other));
+        let with_guests = |group: ServerSet| -> ServerSet {
+            let is_there = |server: &ServerId| host(*server).is_some_and(|other| group.contains(other));
             members.iter().filter(is_there).collect()
         };
-        self.iter().map(stand_with).collect()
+        self.iter().map(with_guests).collect()
     }
 
-    /// Every group is parted once more, into those of `side` and the rest: another line was drawn.
+    /// Splits every group into its members of `side` and the rest.
     #[must_use]
     pub fn split(&self, side: ServerSet) -> Groups {
         let part = |group: ServerSet, within: bool| -> ServerSet {
@@ -87,11 +89,10 @@ impl Groups {
         self.iter().flat_map(|group| [part(group, false), part(group, true)]).collect()
     }
 
-    /// A server joins the group of another, or, with `None`, is one by itself.
+    /// Moves a server into the group of `to`, or into a group of its own.
     #[must_use]
     pub fn moved(&self, server: ServerId, to: Option<ServerId>) -> Groups {
-        let change = |group: ServerSet| {
-            let mut group = group;
+        let change = |mut group: ServerSet| {
             group.remove(server);
             if to.is_some_and(|other| other != server && group.contains(other)) {
                 group.insert(server);
@@ -102,16 +103,24 @@ impl Groups {
         self.iter().map(change).chain(alone).collect()
     }
 
-    /// What makes a world's network fall into these groups: those that were disconnected by themselves and are to be
-    /// heard again are connected first.
+    /// The actions that partition a world into these groups. Disconnected servers that share a group are reconnected
+    /// first.
     #[must_use]
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let together = self.iter().filter(|group| group.len() > 1).flat_map(ServerSet::iter);
-        let apart = world.disconnected();
-        let connected = together.filter(|server| apart.contains(*server));
+        let disconnected = world.disconnected();
+        let connected = together.filter(|server| disconnected.contains(*server));
         let partition = Action::Partition { groups: self.groups.clone() };
         connected.map(|server| Action::Connect { server }).chain([partition]).collect()
     }
+}
+
+fn distance(one: &Point, other: &Point) -> f64 {
+    (one.x - other.x).hypot(one.y - other.y)
+}
+
+pub(crate) fn midpoint(one: &Point, other: &Point) -> Point {
+    Point { x: (one.x + other.x) / 2.0, y: (one.y + other.y) / 2.0 }
 }
 
 impl FromIterator<ServerSet> for Groups {
@@ -147,7 +156,7 @@ mod tests {
         assert_eq!(once, Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]));
         let twice = once.split(set(&[2, 3]));
         assert_eq!(twice, Groups::from_iter([set(&[1]), set(&[2]), set(&[3]), set(&[4, 5])]));
-        assert_eq!(twice.place(id(5)), 3);
+        assert_eq!(twice.index_of(id(5)), 3);
     }
 
     #[test]

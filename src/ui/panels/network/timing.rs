@@ -2,56 +2,56 @@
 
 use crate::sim::{Dials, Micros};
 
-/// Something about the settings that keeps a cluster from having a leader, or from keeping it; the worst first.
+/// A warning that the settings prevent a leader from being elected or from staying; the worst first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Hint {
     /// The network loses everything.
     NothingArrives,
     /// Votes come later than any candidate waits for them.
     NoElection(Compared),
-    /// The most patient follower gives a leader up between two of its heartbeats.
+    /// Even the longest election timeout runs out between two heartbeats.
     NoLeaderLasts(Compared),
     /// Votes may come later than a candidate waits for them.
     ElectionsRepeat(Compared),
-    /// An impatient follower may give a leader up between two of its heartbeats.
+    /// The shortest election timeout may run out between two heartbeats.
     LeadersDeposed(Compared),
     /// All servers time out together, and each votes for itself (§5.2).
     VotesSplit {
         /// By how much election timeouts differ at most.
         range: Micros,
-        /// How long a candidate's request may take until it is on its way and with the others.
+        /// The longest time from a candidate's timeout until its request arrives.
         request: Micros,
     },
-    /// Now and then a follower hears none of the heartbeats that it waits for.
+    /// Now and then a follower loses all heartbeats within its election timeout.
     HeartbeatsLost {
-        /// So many in a row have to be lost for that, at least.
+        /// The fewest heartbeats that must be lost in a row.
         in_a_row: u32,
-        /// How often that happens somewhere, in the mean.
+        /// The mean time until that happens to any follower.
         every: Micros,
     },
 }
 
-/// What takes a time, and the patience that it should stay well below.
+/// A duration, and the election timeout that it should stay well below.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Compared {
-    /// How long it takes at most.
+    /// The worst case.
     pub takes: Micros,
-    /// The election timeout that it goes beyond: the longest, or else the shortest.
-    pub patience: Micros,
+    /// The longest timeout if no leader is possible, else the shortest.
+    pub timeout: Micros,
 }
 
 impl Hint {
-    /// Whether there can be no leader that stays, or only not always.
+    /// Whether a stable leader is impossible, not just unlikely.
     #[must_use]
-    pub fn hopeless(self) -> bool {
+    pub fn is_fatal(self) -> bool {
         matches!(self, Hint::NothingArrives | Hint::NoElection(_) | Hint::NoLeaderLasts(_))
     }
 }
 
-/// A leader lost as often as this because of lost heartbeats is worth a hint: 30 s.
-const OFTEN: f64 = 30_000_000.0;
+/// Lost heartbeats get a warning if they depose a leader more often than this: 30 s, in microseconds.
+const WARN_BELOW: f64 = 30_000_000.0;
 
-/// What is to be said of a cluster's dials; nothing of good ones, and of a server alone.
+/// The warnings for these dials; none for a single server.
 #[must_use]
 pub fn hints(dials: &Dials, servers: usize) -> Vec<Hint> {
     if servers < 2 {
@@ -68,7 +68,7 @@ pub fn hints(dials: &Dials, servers: usize) -> Vec<Hint> {
     hints
 }
 
-/// All messages, in parts of a million.
+/// A loss of 100 %, in parts per million.
 const MILLION: u32 = 1_000_000;
 
 /// From a candidate's timeout to the votes that it has asked for, at most: its term and vote have to be durable, and so
@@ -93,18 +93,18 @@ fn elections(dials: &Dials) -> Option<Hint> {
     let quickest = Micros(2 * (dials.disk.min.0 + dials.latency.min.0));
     let (takes, timeout) = (time_to_elect(dials), dials.election_timeout);
     if quickest >= timeout.max {
-        Some(Hint::NoElection(Compared { takes, patience: timeout.max }))
+        Some(Hint::NoElection(Compared { takes, timeout: timeout.max }))
     } else {
-        (takes >= timeout.min).then_some(Hint::ElectionsRepeat(Compared { takes, patience: timeout.min }))
+        (takes >= timeout.min).then_some(Hint::ElectionsRepeat(Compared { takes, timeout: timeout.min }))
     }
 }
 
 fn heartbeats(dials: &Dials) -> Option<Hint> {
     let (takes, timeout) = (between_heartbeats(dials), dials.election_timeout);
     if dials.heartbeat >= timeout.max {
-        Some(Hint::NoLeaderLasts(Compared { takes, patience: timeout.max }))
+        Some(Hint::NoLeaderLasts(Compared { takes, timeout: timeout.max }))
     } else {
-        (takes >= timeout.min).then_some(Hint::LeadersDeposed(Compared { takes, patience: timeout.min }))
+        (takes >= timeout.min).then_some(Hint::LeadersDeposed(Compared { takes, timeout: timeout.min }))
     }
 }
 
@@ -114,25 +114,24 @@ fn splits(dials: &Dials) -> Option<Hint> {
     (range < request).then_some(Hint::VotesSplit { range, request })
 }
 
-/// A follower gives up that hears none of the heartbeats within its patience. With a loss of p and k of them within, one
-/// heartbeat in 1/((1 − p) pᵏ) is the last that it hears before; k goes by its patience, which is drawn evenly.
+/// A follower starts an election if it loses all k heartbeats within its timeout. With a loss of p, that follows one
+/// heartbeat in 1/((1 − p) pᵏ). k depends on the timeout, which is uniformly distributed.
 fn losses(dials: &Dials, servers: usize) -> Option<Hint> {
     let loss = f64::from(dials.loss_ppm) / f64::from(MILLION);
     let timeout = dials.election_timeout;
-    let within =
-        |patience: u64| u32::try_from(patience / dials.heartbeat.0.max(1)).unwrap_or(u32::MAX).max(1);
-    let patience = |part: u64| timeout.min.0 + timeout.max.since(timeout.min).0 * part / PARTS;
-    let missed: f64 = (0..PARTS).map(|part| loss.powf(f64::from(within(patience(part))))).sum();
-    // At most nine servers, and so many parts.
+    let within = |micros: u64| u32::try_from(micros / dials.heartbeat.0.max(1)).unwrap_or(u32::MAX).max(1);
+    let sample = |part: u64| timeout.min.0 + timeout.max.since(timeout.min).0 * part / SAMPLES;
+    let missed: f64 = (0..SAMPLES).map(|part| loss.powf(f64::from(within(sample(part))))).sum();
+    // At most nine servers: the casts are exact.
     let followers = servers.saturating_sub(1) as f64;
-    let every = dials.heartbeat.0 as f64 * PARTS as f64 / (missed * (1.0 - loss) * followers);
+    let every = dials.heartbeat.0 as f64 * SAMPLES as f64 / (missed * (1.0 - loss) * followers);
     // Below half a minute in microseconds, which is a u64.
     let hint = || Hint::HeartbeatsLost { in_a_row: within(timeout.min.0), every: Micros(every as u64) };
-    (every < OFTEN).then(hint)
+    (every < WARN_BELOW).then(hint)
 }
 
-/// How many values of a follower's patience stand for all.
-const PARTS: u64 = 16;
+/// How many evenly spaced timeouts approximate their distribution.
+const SAMPLES: u64 = 16;
 
 #[cfg(test)]
 mod tests {
@@ -174,9 +173,9 @@ mod tests {
     fn settings_that_cannot_keep_a_leader_say_why_and_lose_it() {
         let worst = |dials: &Dials| hints(dials, 5).first().copied();
         let slow_heart = dials(|dials| dials.heartbeat = Micros::from_millis(400));
-        let compared = |takes, patience| Compared {
+        let compared = |takes, timeout| Compared {
             takes: Micros::from_millis(takes),
-            patience: Micros::from_millis(patience),
+            timeout: Micros::from_millis(timeout),
         };
         assert_eq!(worst(&slow_heart), Some(Hint::NoLeaderLasts(compared(410, 300))));
         assert!(terms(&slow_heart) > 20.0, "{}", terms(&slow_heart));

@@ -1,39 +1,34 @@
-//! The bars of a small chart: how many runs had their answer when.
+//! A histogram, as SVG, of the times at which runs answered a question.
 
 use crate::search::{Answer, Question, Sample};
 use crate::text::rules as words;
 use crate::ui::kit::shape::{escaped, lines_of};
 use std::fmt::Write as _;
 
-/// A bar of the chart, in units of its drawing: the runs with yes stand below those without.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Bar {
+/// A stacked bar, in SVG units: the runs that answered yes are below the others.
+struct Bar {
     /// Where it begins, in milliseconds of virtual time.
-    pub from: u64,
+    from: u64,
     /// How many runs have yes, and how many have not.
-    pub counts: (u64, u64),
-    /// The heights for them.
-    pub heights: (f64, f64),
+    counts: (u64, u64),
+    heights: (f64, f64),
     /// Its left edge.
-    pub x: f64,
+    x: f64,
 }
 
-/// The width and height of the drawing, without its words.
-pub const SIZE: (f64, f64) = (300.0, 80.0);
-/// How wide a bar is.
-pub const WIDTH: f64 = 30.0;
-/// There are no more bars.
-const MOST: u64 = 8;
+/// The width and height of the plot, without labels.
+const SIZE: (f64, f64) = (300.0, 80.0);
+const BAR_WIDTH: f64 = 30.0;
+const MAX_BARS: u64 = 8;
 
 /// Bars that are equally long in time, from the first answer to the last. The highest one fills the drawing.
-#[must_use]
-pub fn bars(samples: &[Sample]) -> Vec<Bar> {
+fn bars(samples: &[Sample]) -> Vec<Bar> {
     let millis = |sample: &Sample| sample.at.0 / 1_000;
     let first = samples.iter().map(millis).min().unwrap_or_default();
     let last = samples.iter().map(millis).max().unwrap_or_default();
-    // 1, 2, 5, 10, 20 and so on, until all have their place.
+    // The smallest of 1, 2, 5, 10, 20 … ms with which all samples fit.
     let steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    let step = steps.into_iter().find(|step| last / step - first / step < MOST).unwrap_or(u64::MAX);
+    let step = steps.into_iter().find(|step| last / step - first / step < MAX_BARS).unwrap_or(u64::MAX);
     let begin = first / step;
     let mut counts = vec![(0, 0); (last / step - begin + 1) as usize];
     for sample in samples {
@@ -48,7 +43,7 @@ pub fn bars(samples: &[Sample]) -> Vec<Bar> {
         from: (begin + place as u64) * step,
         counts,
         heights: (height(counts.0), height(counts.1)),
-        x: SIZE.0 / MOST as f64 * place as f64 + 4.0,
+        x: SIZE.0 / MAX_BARS as f64 * place as f64 + 4.0,
     };
     counts.into_iter().enumerate().map(bar).collect()
 }
@@ -64,13 +59,13 @@ pub fn svg(samples: &[Sample]) -> String {
         escaped(&name)
     );
     for Bar { from, counts, heights: (yes, no), x } in bars {
-        let (middle, top) = (x + WIDTH / 2.0, height - yes - no);
+        let (middle, top) = (x + BAR_WIDTH / 2.0, height - yes - no);
         for (class, y, height) in [("yes", height - yes, yes), ("no", top, no)] {
             if height > 0.0 {
                 // Writing to a string never fails.
                 let _ = write!(
                     svg,
-                    "<rect class=\"{class}\" x=\"{x}\" y=\"{y:.2}\" width=\"{WIDTH}\" height=\"{height:.2}\"/>"
+                    "<rect class=\"{class}\" x=\"{x}\" y=\"{y:.2}\" width=\"{BAR_WIDTH}\" height=\"{height:.2}\"/>"
                 );
             }
         }
@@ -92,38 +87,40 @@ pub fn export(text: &str, question: &Question, samples: &[Sample]) -> String {
     const STYLE: &str = "text{font:11px system-ui,-apple-system,\"Segoe UI\",Roboto,Arial,sans-serif;fill:#191c28;text-anchor:middle}\
                          .said text{font-size:14px;text-anchor:start}.said .title{font-weight:650}\
                          .time,.said .soft{fill:#555b70}.yes{fill:#3346c8}.no{fill:none;stroke:#3346c8}";
-    /// The size of the chart, the room around it, the height of a line of words, and what such a line has room for.
+    /// In pixels, but the last: characters in a line.
     const CHART: (f64, f64) = (600.0, 228.0);
-    const SIDE: f64 = 20.0;
-    const LINE: f64 = 20.0;
-    const ROOM: usize = 140;
+    const MARGIN: f64 = 20.0;
+    const LINE_HEIGHT: f64 = 20.0;
+    const LINE_LENGTH: usize = 140;
     let (title, answered) = (words::in_words(text), words::answered(samples));
-    let lines =
-        |class: &'static str, text: &str| lines_of(text, ROOM).into_iter().map(move |line| (class, line));
+    let lines = |class: &'static str, text: &str| {
+        lines_of(text, LINE_LENGTH).into_iter().map(move |line| (class, line))
+    };
     let above: Vec<_> = lines("title", title)
         .chain(lines("soft", &words::asked_of(question)))
         .chain(lines("", &answered))
         .collect();
     let below: Vec<_> = lines("soft", &words::TIMES).collect();
-    let top = SIDE + LINE * above.len() as f64;
-    let (width, height) = (CHART.0 + 2.0 * SIDE, top + CHART.1 + LINE * below.len() as f64 + SIDE);
-    let mut said = String::new();
-    let first = [SIDE + 12.0, top + CHART.1 + 12.0];
+    let top = MARGIN + LINE_HEIGHT * above.len() as f64;
+    let (width, height) = (CHART.0 + 2.0 * MARGIN, top + CHART.1 + LINE_HEIGHT * below.len() as f64 + MARGIN);
+    let mut captions = String::new();
+    let first = [MARGIN + 12.0, top + CHART.1 + 12.0];
     for (first, lines) in first.into_iter().zip([&above, &below]) {
         for (number, (class, line)) in lines.iter().enumerate() {
-            let y = first + LINE * number as f64;
-            let _ = write!(said, "<text class=\"{class}\" x=\"{SIDE}\" y=\"{y}\">{}</text>", escaped(line));
+            let y = first + LINE_HEIGHT * number as f64;
+            let _ =
+                write!(captions, "<text class=\"{class}\" x=\"{MARGIN}\" y=\"{y}\">{}</text>", escaped(line));
         }
     }
     let chart = svg(samples).replacen(
         "<svg ",
-        &format!("<svg x=\"{SIDE}\" y=\"{top}\" width=\"{}\" height=\"{}\" ", CHART.0, CHART.1),
+        &format!("<svg x=\"{MARGIN}\" y=\"{top}\" width=\"{}\" height=\"{}\" ", CHART.0, CHART.1),
         1,
     );
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">\
          <title>{}</title><style>{STYLE}</style><rect width=\"{width}\" height=\"{height}\" fill=\"#ffffff\"/>\
-         <g class=\"said\">{said}</g>{chart}</svg>\n",
+         <g class=\"said\">{captions}</g>{chart}</svg>\n",
         escaped(title)
     )
 }
@@ -159,7 +156,7 @@ mod tests {
         assert_eq!((bars[0].heights, bars[1].heights), ((40.0, 40.0), (40.0, 0.0)));
         for longest in [0, 7, 8, 12_345, 1 << 43] {
             let bars = super::bars(&[(0, Answer::Yes), (longest, Answer::No)].map(sample));
-            assert!(bars.iter().all(|bar| bar.x + WIDTH <= SIZE.0), "{longest}");
+            assert!(bars.iter().all(|bar| bar.x + BAR_WIDTH <= SIZE.0), "{longest}");
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::sim::Setup;
 use crate::text::promises::rules_off;
 use crate::text::rules::RULES;
 
-/// Figure 2 as somebody has written it.
+/// Figure 2 as the user has filled it in. Rules are indexed as in [`RULES`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Figure {
     /// What was chosen for each rule, as [`Rule::line`](crate::text::rules::Rule::line) counts; `None` for a gap.
@@ -14,60 +14,54 @@ pub struct Figure {
 }
 
 impl Figure {
-    /// With a gap for each rule.
-    pub const GAPS: Figure = Figure { lines: [None; RULES.len()], causes: Vec::new() };
-    /// As the paper has it.
+    pub const EMPTY: Figure = Figure { lines: [None; RULES.len()], causes: Vec::new() };
     pub const PAPER: Figure = Figure { lines: [Some(0); RULES.len()], causes: Vec::new() };
 
-    /// By which the servers of this cluster go.
+    /// The lines that this cluster's servers follow.
     #[must_use]
     pub fn of(setup: &Setup) -> Figure {
         let mut figure = Figure::PAPER;
         for setting in rules_off(setup) {
             let (name, value) = setting.split_once('=').unwrap_or((&setting, ""));
-            let rules = RULES.iter().zip(&mut figure.lines);
-            if let Some((rule, line)) = rules.into_iter().find(|(rule, _)| rule.setting == name) {
+            let mut rules = RULES.iter().zip(&mut figure.lines);
+            if let Some((rule, line)) = rules.find(|(rule, _)| rule.setting == name) {
                 *line = rule.wrong.iter().position(|wrong| wrong.value == value).map(|wrong| wrong + 1);
             }
         }
         figure
     }
 
-    /// Whether a cluster goes by these lines, or by the paper's: it is none that somebody has brought along.
+    /// Whether each rule of a cluster follows these lines or the paper.
     #[must_use]
     pub fn fits(&self, setup: &Setup) -> bool {
         let wrong = self.settings();
         rules_off(setup).iter().all(|setting| wrong.contains(setting))
     }
 
-    /// What was chosen for the rule at this place.
     #[must_use]
-    pub fn line(&self, place: usize) -> Option<usize> {
-        self.lines.get(place).copied().flatten()
+    pub fn line(&self, index: usize) -> Option<usize> {
+        self.lines.get(index).copied().flatten()
     }
 
-    /// This line is chosen for the rule at this place.
-    pub fn choose(&mut self, place: usize, choice: usize) {
-        if let Some(line) = self.lines.get_mut(place) {
+    pub fn choose(&mut self, index: usize, choice: usize) {
+        if let Some(line) = self.lines.get_mut(index) {
             *line = Some(choice);
             self.causes.clear();
         }
     }
 
-    /// The next gap after this place, from the beginning again after the end.
+    /// The next gap after this rule, wrapping around.
     #[must_use]
-    pub fn gap_after(&self, place: usize) -> Option<usize> {
-        let places = (place + 1..RULES.len()).chain(0..=place);
-        places.into_iter().find(|place| self.line(*place).is_none())
+    pub fn gap_after(&self, index: usize) -> Option<usize> {
+        (index + 1..RULES.len()).chain(0..=index).find(|index| self.line(*index).is_none())
     }
 
-    /// How many lines are still to be chosen.
     #[must_use]
     pub fn gaps(&self) -> usize {
         self.lines.iter().filter(|line| line.is_none()).count()
     }
 
-    /// The settings of a script for servers that go by it. A gap is as in the paper.
+    /// The script settings for servers that follow these lines. A gap follows the paper.
     #[must_use]
     pub fn settings(&self) -> Vec<String> {
         let lines = RULES.iter().zip(self.lines);
@@ -75,16 +69,16 @@ impl Figure {
         wrong.map(|(rule, wrong)| format!("{}={}", rule.setting, wrong.value)).collect()
     }
 
-    /// A run was found that breaks: its cluster has only those wrong lines left that it needs for that.
+    /// Blames the wrong lines of the run that a search found: it keeps only those that it needs.
     pub fn broken_by(&mut self, found: &Setup) {
         let needed = Figure::of(found);
-        self.causes = (0..RULES.len()).filter(|place| needed.line(*place) != Some(0)).collect();
+        self.causes = (0..RULES.len()).filter(|index| needed.line(*index) != Some(0)).collect();
     }
 
-    /// Whether it is certain that the line for the rule at this place breaks the run that was found; `None` if it does not.
+    /// `Some` if this rule's line helps to break the run that was found; `true` if it is the only such line.
     #[must_use]
-    pub fn breaks(&self, place: usize) -> Option<bool> {
-        self.causes.contains(&place).then_some(self.causes.len() == 1)
+    pub fn breaks(&self, index: usize) -> Option<bool> {
+        self.causes.contains(&index).then_some(self.causes.len() == 1)
     }
 }
 
@@ -101,10 +95,10 @@ mod tests {
     #[test]
     fn each_line_is_a_setting_of_a_cluster_and_back() {
         assert_eq!(Figure::PAPER.settings(), [""; 0]);
-        for (place, rule) in RULES.iter().enumerate() {
+        for (index, rule) in RULES.iter().enumerate() {
             for choice in 1..=rule.wrong.len() {
                 let mut figure = Figure::PAPER;
-                figure.choose(place, choice);
+                figure.choose(index, choice);
                 let setup = cluster(&figure.settings());
                 assert!(setup.rules.modified(), "{}", rule.line(choice));
                 assert_eq!(Figure::of(&setup), figure);
@@ -115,11 +109,11 @@ mod tests {
 
     #[test]
     fn gaps_are_filled_in_turn_and_go_as_the_paper_says_until_then() {
-        let mut figure = Figure::GAPS;
+        let mut figure = Figure::EMPTY;
         assert_eq!((figure.gaps(), figure.settings().len()), (13, 0));
         figure.choose(12, 1);
         assert_eq!((figure.gaps(), figure.gap_after(12)), (12, Some(0)));
-        (0..12).for_each(|place| figure.choose(place, 0));
+        (0..12).for_each(|index| figure.choose(index, 0));
         assert_eq!((figure.gaps(), figure.gap_after(3)), (0, None));
         assert_eq!(figure.settings(), ["commit-only-current-term=off"]);
     }

@@ -1,28 +1,25 @@
-//! What several searches have told so far.
+//! The combined progress of the workers of one search.
 
 use crate::script::Script;
 use crate::search::SearchProgress;
 
-/// How far a search is that several do side by side.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Progress {
-    /// How many runs each of them has searched, and whether it is over.
-    shares: Vec<(u64, bool)>,
-    /// The run that was found.
+    /// For each worker: how many runs it has searched, and whether it has finished.
+    workers: Vec<(u64, bool)>,
     found: Option<Script>,
 }
 
 impl Progress {
-    /// Of so many searches that have just begun.
     #[must_use]
-    pub fn of(shares: usize) -> Progress {
-        Progress { shares: vec![(0, false); shares], found: None }
+    pub fn new(workers: usize) -> Progress {
+        Progress { workers: vec![(0, false); workers], found: None }
     }
 
-    /// One of them has told something. The first run that is found is the one: each has looked for a short one.
-    pub fn hear(&mut self, share: usize, news: &SearchProgress) {
-        let Some(known) = self.shares.get_mut(share).filter(|_| self.found.is_none()) else { return };
-        *known = match news {
+    /// Takes a worker's report. The first run that is found wins: each worker has already shortened its own.
+    pub fn update(&mut self, worker: usize, report: &SearchProgress) {
+        let Some(state) = self.workers.get_mut(worker).filter(|_| self.found.is_none()) else { return };
+        *state = match report {
             SearchProgress::Searched(runs) => (*runs, false),
             SearchProgress::InVain(runs) => (*runs, true),
             SearchProgress::Found(runs, script) => {
@@ -33,19 +30,16 @@ impl Progress {
         };
     }
 
-    /// How many runs were searched.
     #[must_use]
     pub fn runs(&self) -> u64 {
-        self.shares.iter().map(|(runs, _)| runs).sum()
+        self.workers.iter().map(|(runs, _)| runs).sum()
     }
 
-    /// Whether there is nothing left to wait for.
     #[must_use]
-    pub fn is_over(&self) -> bool {
-        self.found.is_some() || self.shares.iter().all(|(_, over)| *over)
+    pub fn is_finished(&self) -> bool {
+        self.found.is_some() || self.workers.iter().all(|(_, finished)| *finished)
     }
 
-    /// The run that was found.
     #[must_use]
     pub fn found(&self) -> Option<&Script> {
         self.found.as_ref()
@@ -59,22 +53,22 @@ mod tests {
 
     #[test]
     fn the_first_run_that_is_found_ends_the_search_of_all() {
-        let mut progress = Progress::of(2);
-        progress.hear(0, &SearchProgress::Searched(50));
-        progress.hear(1, &SearchProgress::InVain(70));
-        assert_eq!((progress.runs(), progress.is_over()), (120, false));
+        let mut progress = Progress::new(2);
+        progress.update(0, &SearchProgress::Searched(50));
+        progress.update(1, &SearchProgress::InVain(70));
+        assert_eq!((progress.runs(), progress.is_finished()), (120, false));
         let script = Script::parse("elect S1").expect("a script");
-        progress.hear(0, &SearchProgress::Found(80, script.clone()));
-        progress.hear(1, &SearchProgress::Searched(1000));
-        assert_eq!((progress.runs(), progress.is_over(), progress.found()), (150, true, Some(&script)));
+        progress.update(0, &SearchProgress::Found(80, script.clone()));
+        progress.update(1, &SearchProgress::Searched(1000));
+        assert_eq!((progress.runs(), progress.is_finished(), progress.found()), (150, true, Some(&script)));
     }
 
     #[test]
     fn it_is_over_when_all_have_searched_in_vain() {
-        let mut progress = Progress::of(2);
-        progress.hear(0, &SearchProgress::InVain(10));
-        assert!(!progress.is_over());
-        progress.hear(1, &SearchProgress::InVain(10));
-        assert!(progress.is_over() && progress.found().is_none());
+        let mut progress = Progress::new(2);
+        progress.update(0, &SearchProgress::InVain(10));
+        assert!(!progress.is_finished());
+        progress.update(1, &SearchProgress::InVain(10));
+        assert!(progress.is_finished() && progress.found().is_none());
     }
 }

@@ -1,5 +1,6 @@
-//! A question to many runs: its field, and what they say.
+//! The form that asks many runs a question, and their answers.
 
+use super::chart;
 use super::worker::Workers;
 use crate::script::{Script, ScriptError, Surroundings, complete};
 use crate::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
@@ -9,151 +10,137 @@ use crate::text::scripts;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::files::{Content, File};
-use crate::ui::kit::elements::message::panels::{Form, QuestionMsg, RulesMsg};
+use crate::ui::kit::elements::message::panels::{ExportFormat, QuestionMsg, RulesMsg};
 use crate::ui::kit::elements::part::{on_enter, tell_if};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
-use yew::{Callback, Event, Html, InputEvent, TargetCast as _, html};
+use yew::{AttrValue, Callback, Event, Html, InputEvent, TargetCast as _, html};
 
-/// A question, and the last answers.
-#[derive(Clone, PartialEq)]
-pub struct QuestionPart {
+#[derive(Clone, PartialEq, Default)]
+pub struct QuestionForm {
     text: String,
-    /// Texts that could be meant by what was typed.
-    offers: Vec<String>,
+    /// Autocompletions of the text.
+    completions: Vec<String>,
+    /// The shortest and the longest election timeout, in milliseconds.
     timeouts: (u64, u64),
-    mistake: Option<ScriptError>,
-    /// What the runs are asked at the moment.
-    now: Option<QuestionAnswer>,
+    error: Option<ScriptError>,
+    /// The answers so far, while the workers run.
+    running: Option<Survey>,
     /// The last answer, and the one before, to be compared with it.
-    last: Option<Rc<QuestionAnswer>>,
-    before: Option<Rc<QuestionAnswer>>,
+    last: Option<Rc<Survey>>,
+    previous: Option<Rc<Survey>>,
 }
 
-/// What runs have said to a question.
+/// A question and the answers of the runs.
 #[derive(Clone, PartialEq)]
-struct QuestionAnswer {
+struct Survey {
     text: String,
     question: Rc<Question>,
     samples: Vec<Sample>,
 }
 
-impl Default for QuestionPart {
-    fn default() -> QuestionPart {
-        QuestionPart {
-            text: Question::EXAMPLES[0].to_owned(),
-            offers: Vec::new(),
-            timeouts: (150, 300),
-            mistake: None,
-            now: None,
-            last: None,
-            before: None,
-        }
-    }
-}
-
 thread_local! {
-    /// The question whose run is watched: that run has a panel of its own.
-    static WATCHED: RefCell<QuestionPart> = RefCell::default();
+    /// Carries the form over to the panel of the run that is opened to watch an answer.
+    static SAVED_FORM: RefCell<QuestionForm> = RefCell::new(QuestionForm {
+        text: Question::EXAMPLES[0].to_owned(),
+        timeouts: (150, 300),
+        ..QuestionForm::default()
+    });
 }
 
-impl QuestionPart {
-    /// The one that was asked last, with its answers.
-    pub fn kept() -> QuestionPart {
-        WATCHED.with(|watched| watched.borrow().clone())
+impl QuestionForm {
+    pub fn restore() -> QuestionForm {
+        SAVED_FORM.with_borrow(Clone::clone)
     }
 
-    /// A question was typed, for clusters like the one around it.
-    pub fn typed(&mut self, text: &str, around: &Surroundings) {
+    pub fn set_text(&mut self, text: &str, surroundings: &Surroundings) {
         text.clone_into(&mut self.text);
-        (self.mistake, self.now) = (None, None);
-        // The last line is the one that is written.
+        (self.error, self.running) = (None, None);
+        // Only the last statement is completed.
         let start = text.rfind(';').map_or(0, |end| end + 1);
         let (before, line) = text.split_at(start);
-        let offers = complete(line, line.len(), around).into_iter();
-        self.offers =
-            offers.map(|offer| format!("{before}{}{}", &line[..offer.place.start], offer.text)).collect();
+        let completions = complete(line, line.len(), surroundings).into_iter();
+        self.completions = completions
+            .map(|offer| format!("{before}{}{}", &line[..offer.place.start], offer.text))
+            .collect();
     }
 
-    /// See [`QuestionMsg::Timeouts`].
     pub fn set_timeouts(&mut self, from: u64, to: u64) {
-        self.now = None;
+        self.running = None;
         let from = from.clamp(1, 10_000);
         self.timeouts = (from, to.clamp(from, 10_000));
     }
 
-    /// Asks the runs of clusters like this one, on all processors.
+    /// Starts the workers on clusters with this setup.
     pub fn ask(&mut self, mut setup: Setup, workers: &mut Workers, on: &Callback<Msg>) {
         setup.dials.election_timeout = Span::millis(self.timeouts.0, self.timeouts.1);
-        (self.mistake, self.now) = (None, None);
+        (self.error, self.running) = (None, None);
         match Question::parse(&self.text, setup) {
             Ok(question) if question.setup.check().is_ok() => {
                 let on = on.clone();
-                let heard = move |number, _, news| on.emit(tells(QuestionMsg::News(number, news)));
-                workers.begin(&Goal::Answers(question.clone()), Question::USUAL, heard);
-                self.now = Some(QuestionAnswer {
-                    text: self.text.clone(),
-                    question: Rc::new(question),
-                    samples: Vec::new(),
-                });
+                let listener =
+                    move |generation, _, report| on.emit(QuestionMsg::Report(generation, report).into());
+                workers.start(&Goal::Answers(question.clone()), Question::USUAL, listener);
+                let (text, question) = (self.text.clone(), Rc::new(question));
+                self.running = Some(Survey { text, question, samples: Vec::new() });
             }
             Ok(_) => {}
-            Err(errors) => self.mistake = errors.into_iter().next(),
+            Err(errors) => self.error = errors.into_iter().next(),
         }
     }
 
-    /// No more runs are asked: what they have said until now is the answer.
+    /// Makes the answers so far the result.
     pub fn stop(&mut self) {
-        if let Some(told) = self.now.take().filter(|told| !told.samples.is_empty()) {
-            self.before = self.last.replace(Rc::new(told));
+        if let Some(survey) = self.running.take().filter(|survey| !survey.samples.is_empty()) {
+            self.previous = self.last.replace(Rc::new(survey));
         }
     }
 
-    /// Some runs have said something; whether all have now.
-    pub fn hear(&mut self, news: &SearchProgress) -> bool {
-        if let (SearchProgress::Asked(samples) | SearchProgress::AskedAll(samples), Some(told)) =
-            (news, &mut self.now)
+    /// Takes a worker's report; `true` once all runs have answered.
+    pub fn update(&mut self, report: &SearchProgress) -> bool {
+        if let (SearchProgress::Asked(samples) | SearchProgress::AskedAll(samples), Some(survey)) =
+            (report, &mut self.running)
         {
-            told.samples.extend(samples);
-            told.samples.sort_unstable();
-            if told.samples.len() as u64 >= Question::USUAL {
+            survey.samples.extend(samples);
+            survey.samples.sort_unstable();
+            if survey.samples.len() as u64 >= Question::USUAL {
                 self.stop();
             }
         }
-        self.now.is_none()
+        self.running.is_none()
     }
 
-    /// Whether there was no answer before the last one.
-    pub fn is_first(&self) -> bool {
-        self.before.is_none()
+    pub fn is_first_result(&self) -> bool {
+        self.previous.is_none()
     }
 
-    /// The first run with this answer, which is going to be watched.
+    /// The script of the first run with this answer. Saves the form for that run's panel.
     pub fn example(&self, answer: Answer) -> Option<Script> {
-        WATCHED.with(|watched| watched.replace(self.clone()));
-        let told = self.last.as_ref()?;
-        let sample = told.samples.iter().find(|sample| sample.answer == answer)?;
-        Some(told.question.script(sample.seed))
+        SAVED_FORM.set(self.clone());
+        let survey = self.last.as_ref()?;
+        let sample = survey.samples.iter().find(|sample| sample.answer == answer)?;
+        Some(survey.question.script(sample.seed))
     }
 
-    /// The answers of all runs as a file.
-    pub fn file(&self, form: Form) -> Option<File> {
-        let QuestionAnswer { text, question, samples } = &**self.last.as_ref()?;
-        let (ending, content, kind) = match form {
-            Form::Table => ("csv", csv(samples), "text/csv"),
-            Form::Chart => ("svg", super::chart::export(text, question, samples), "image/svg+xml"),
+    pub fn file(&self, format: ExportFormat) -> Option<File> {
+        let Survey { text, question, samples } = &**self.last.as_ref()?;
+        let (extension, content, mime_type) = match format {
+            ExportFormat::Csv => ("csv", csv(samples), "text/csv"),
+            ExportFormat::Svg => ("svg", chart::export(text, question, samples), "image/svg+xml"),
         };
-        Some(File { name: format!("raftglass-runs.{ending}"), content: Content::Text(content.into(), kind) })
+        Some(File {
+            name: format!("raftglass-runs.{extension}"),
+            content: Content::Text(content.into(), mime_type),
+        })
     }
 
-    /// The part of the panel.
     pub fn view(&self, on: &Callback<Msg>) -> Html {
-        let button = if self.now.is_some() {
-            Button::new(scripts::STOP, tells(QuestionMsg::Stop))
+        let (label, msg) = if self.running.is_some() {
+            (scripts::STOP, QuestionMsg::Stop)
         } else {
-            Button::new(words::ASK, tells(QuestionMsg::Ask))
+            (words::ASK, QuestionMsg::Ask)
         };
         html! {
             <section class="rules-questions" aria-label={words::QUESTIONS}>
@@ -161,24 +148,27 @@ impl QuestionPart {
                 <p class="hint">{ words::QUESTIONS_ABOUT }</p>
                 { self.fields(on) }
                 <div class="rules-search">
-                    { self.timeouts(on) }
-                    { button.view(on) }
+                    { self.timeout_fields(on) }
+                    { button(label, msg, on) }
                 </div>
-                <div role="status" id="rules-answer">{ self.said() }</div>
+                <div role="status" id="rules-answer">{ self.status() }</div>
                 if let Some(last) = &self.last {
-                    // It stays where it is until the next answer is there: nothing moves under the pointer.
-                    <div class={if self.now.is_some() { "rules-answers old" } else { "rules-answers" }}>
+                    // The old result stays until the new one is complete, so that nothing moves under the pointer.
+                    <div class={if self.running.is_some() { "rules-answers old" } else { "rules-answers" }}>
                         <p class="hint"><b>{ words::in_words(&last.text) }</b>{" "}{ words::asked_of(&last.question) }</p>
-                        if let Some(before) = &self.before {
-                            <p class="hint">{ words::answered_before(&before.text, &before.question, &before.samples) }</p>
+                        if let Some(previous) = &self.previous {
+                            <p class="hint">{ words::answered_before(&previous.text, &previous.question, &previous.samples) }</p>
                         }
-                        { chart(&last.samples) }
+                        <figure class="rules-chart">
+                            { Html::from_html_unchecked(chart::svg(&last.samples).into()) }
+                            <figcaption class="hint">{ words::TIMES }</figcaption>
+                        </figure>
                         <div class="rules-search">
-                            { for Answer::ALL.iter().map(|(answer, _)| last.watch(*answer, on)) }
+                            { for Answer::ALL.iter().map(|(answer, _)| watch_button(&last.samples, *answer, on)) }
                         </div>
                         <div class="rules-search">
-                            { Button::new(words::SAVE_CSV, tells(QuestionMsg::Save(Form::Table))).view(on) }
-                            { Button::new(words::SAVE_CHART, tells(QuestionMsg::Save(Form::Chart))).view(on) }
+                            { button(words::SAVE_CSV, QuestionMsg::Save(ExportFormat::Csv), on) }
+                            { button(words::SAVE_CHART, QuestionMsg::Save(ExportFormat::Svg), on) }
                         </div>
                     </div>
                 }
@@ -189,16 +179,16 @@ impl QuestionPart {
     fn fields(&self, on: &Callback<Msg>) -> Html {
         let typed = tell_if(on, move |event: InputEvent| {
             let field = event.target_dyn_into::<HtmlInputElement>()?;
-            // It is none of the list any more.
+            // The text is no longer one of the examples.
             if let Some(list) = field.previous_element_sibling()?.dyn_ref::<HtmlSelectElement>() {
                 list.set_value("");
             }
-            Some(tells(QuestionMsg::Typed(field.value())))
+            Some(QuestionMsg::Typed(field.value()))
         });
         let chosen = tell_if(on, move |event: Event| {
-            Some(tells(QuestionMsg::Typed(event.target_dyn_into::<HtmlSelectElement>()?.value())))
+            Some(QuestionMsg::Typed(event.target_dyn_into::<HtmlSelectElement>()?.value()))
         });
-        let pressed = on_enter(&on.reform(|()| tells(QuestionMsg::Ask)));
+        let pressed = on_enter(&on.reform(|()| QuestionMsg::Ask.into()));
         html! {
             <>
                 <select aria-label={words::EXAMPLES} onchange={chosen}>
@@ -208,23 +198,23 @@ impl QuestionPart {
                     }) }
                 </select>
                 <input type="text" aria-label={words::QUESTION} value={self.text.clone()} list="rules-offers"
-                    aria-invalid={self.mistake.is_some().to_string()} aria-describedby="rules-answer"
+                    aria-invalid={self.error.is_some().to_string()} aria-describedby="rules-answer"
                     maxlength="1000" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
                     oninput={typed} onkeydown={pressed} />
                 <datalist id="rules-offers">
-                    { for self.offers.iter().map(|offer| html! { <option value={offer.clone()} /> }) }
+                    { for self.completions.iter().map(|offer| html! { <option value={offer.clone()} /> }) }
                 </datalist>
             </>
         }
     }
 
-    fn timeouts(&self, on: &Callback<Msg>) -> Html {
+    fn timeout_fields(&self, on: &Callback<Msg>) -> Html {
         let (from, to) = self.timeouts;
         let field = |name, value: u64, timeouts: fn(u64, (u64, u64)) -> QuestionMsg| {
             let both = self.timeouts;
             let changed = tell_if(on, move |event: Event| {
                 let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-                Some(tells(timeouts(value, both)))
+                Some(timeouts(value, both))
             });
             html! {
                 <label>
@@ -242,35 +232,30 @@ impl QuestionPart {
         }
     }
 
-    /// What is wrong with the question, how many runs were asked, or what they say.
-    fn said(&self) -> Html {
-        match (&self.mistake, &self.now, &self.last) {
-            (Some(mistake), ..) => html! { <p class="failed">{ scripts::mistake(mistake) }</p> },
-            (None, Some(now), _) => html! { <p>{ words::asked(now.samples.len(), Question::USUAL) }</p> },
+    /// The parse error, the progress, or the result.
+    fn status(&self) -> Html {
+        match (&self.error, &self.running, &self.last) {
+            (Some(error), ..) => html! { <p class="failed">{ scripts::mistake(error) }</p> },
+            (None, Some(running), _) => {
+                html! { <p>{ words::asked(running.samples.len(), Question::USUAL) }</p> }
+            }
             (None, None, Some(last)) => html! { <p>{ words::answered(&last.samples) }</p> },
             (None, None, None) => Html::default(),
         }
     }
 }
 
-impl QuestionAnswer {
-    fn watch(&self, answer: Answer, on: &Callback<Msg>) -> Html {
-        let there_is = self.samples.iter().any(|sample| sample.answer == answer);
-        let button = there_is.then(|| Button::new(words::watch(answer), tells(QuestionMsg::Watch(answer))));
-        button.map(|button| button.view(on)).unwrap_or_default()
+impl From<QuestionMsg> for Msg {
+    fn from(msg: QuestionMsg) -> Msg {
+        RulesMsg::Question(msg).into()
     }
 }
 
-fn tells(asking: QuestionMsg) -> Msg {
-    RulesMsg::Question(asking).into()
+fn button(label: impl Into<AttrValue>, msg: QuestionMsg, on: &Callback<Msg>) -> Html {
+    Button::new(label, msg.into()).view(on)
 }
 
-/// How many runs had their answer when.
-fn chart(samples: &[Sample]) -> Html {
-    html! {
-        <figure class="rules-chart">
-            { Html::from_html_unchecked(super::chart::svg(samples).into()) }
-            <figcaption class="hint">{ words::TIMES }</figcaption>
-        </figure>
-    }
+fn watch_button(samples: &[Sample], answer: Answer, on: &Callback<Msg>) -> Html {
+    let occurs = samples.iter().any(|sample| sample.answer == answer);
+    if occurs { button(words::watch(answer), QuestionMsg::Watch(answer), on) } else { Html::default() }
 }

@@ -1,8 +1,8 @@
-//! The panel: Figure 2 with the lines that were chosen, the search, and a question to many runs.
+//! The rules panel's state and view: Figure 2 with the chosen lines, the search, and the question form.
 
 use super::figure::Figure;
 use super::progress::Progress;
-use super::question::QuestionPart;
+use super::question::QuestionForm;
 use super::worker::Workers;
 use crate::browser::pause;
 use crate::script::{Script, Surroundings};
@@ -20,50 +20,52 @@ use crate::ui::panels::panel::{Context, PanelState};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window};
+use web_sys::{Document, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window};
 use yew::{Callback, Html, classes, html};
 
 pub struct RulesPanel {
-    shown: RulesView,
-    searching: Workers,
-    /// Those that ask the question.
-    asking: Workers,
-    /// A run that is to be watched.
-    script: Option<Script>,
+    model: RulesView,
+    search_workers: Workers,
+    question_workers: Workers,
+    to_watch: Option<Script>,
 }
 
-/// What is shown of it.
+/// The panel's view model.
 #[derive(Clone, PartialEq)]
 struct RulesView {
     figure: Figure,
-    /// The rule whose lines are shown to choose from.
-    open: Option<usize>,
-    /// Whether a search was asked for while there were gaps.
-    lacks_lines: bool,
+    /// The rule whose choices are expanded.
+    expanded: Option<usize>,
+    /// Whether the user tried to search while there were gaps.
+    warns_of_gaps: bool,
     servers: u8,
     progress: Option<Progress>,
-    question: QuestionPart,
+    question: QuestionForm,
 }
 
 impl RulesPanel {
-    /// The panel of a run that has just been opened, with the lines that its servers go by, or those that were written last.
+    /// Restores the last figure if the run fits it, and otherwise shows the rules of the run's servers.
     pub fn new(setup: &Setup) -> RulesPanel {
-        let written = WRITTEN.with(|written| written.borrow().clone());
-        let shown = RulesView {
-            figure: written.filter(|figure| figure.fits(setup)).unwrap_or_else(|| Figure::of(setup)),
-            open: None,
-            lacks_lines: false,
+        let saved = SAVED_FIGURE.with_borrow(Clone::clone);
+        let model = RulesView {
+            figure: saved.filter(|figure| figure.fits(setup)).unwrap_or_else(|| Figure::of(setup)),
+            expanded: None,
+            warns_of_gaps: false,
             servers: setup.servers,
             progress: None,
-            question: QuestionPart::kept(),
+            question: QuestionForm::restore(),
         };
-        let (searching, asking) = (Workers::default(), Workers::default());
-        RulesPanel { shown, searching, asking, script: None }
+        RulesPanel {
+            model,
+            search_workers: Workers::default(),
+            question_workers: Workers::default(),
+            to_watch: None,
+        }
     }
 
-    /// The run that is to be watched in the place of the one that is open, and what it breaks.
+    /// The script that the user wants to watch instead of the open run, and the property that it violates.
     pub fn take_script(&mut self) -> Option<(Script, Option<Invariant>)> {
-        let script = self.script.take()?;
+        let script = self.to_watch.take()?;
         let breach = match Breach::expected_by(&script) {
             Breach::Violated(invariant) => Some(invariant),
             Breach::NoLeader => None,
@@ -71,164 +73,144 @@ impl RulesPanel {
         Some((script, breach))
     }
 
-    /// Clusters with these settings, and the rules off that are off here.
-    fn clusters(&self, settings: &str) -> Option<Setup> {
-        let text = format!("raftglass {settings} {}", self.shown.figure.settings().join(" "));
+    /// A setup with these script settings and the chosen lines.
+    fn setup_with(&self, settings: &str) -> Option<Setup> {
+        let text = format!("raftglass {settings} {}", self.model.figure.settings().join(" "));
         Script::parse(&text).ok().map(|script| script.setup())
     }
 
     fn search(&mut self, on: &Callback<Msg>) {
-        // The search is quickest with three servers, and its runs are the shortest. Without no-ops, what gets lost is a
-        // client's command.
-        self.shown.lacks_lines = self.shown.figure.gaps() > 0;
-        if self.shown.lacks_lines {
+        self.model.warns_of_gaps = self.model.figure.gaps() > 0;
+        if self.model.warns_of_gaps {
             return self.go_to_gap(RULES.len());
         }
-        let Some(setup) = self.clusters("servers=3 noop=off") else { return };
+        // Three servers give the fastest search and the shortest runs. Without no-ops, a lost entry is a client's command.
+        let Some(setup) = self.setup_with("servers=3 noop=off") else { return };
         let on = on.clone();
-        let heard = move |search, share, news| on.emit(RulesMsg::News(search, share, news).into());
-        self.searching.begin(&Goal::Breach(setup), Search::USUAL, heard);
-        self.shown.progress = Some(Progress::of(self.searching.count()));
+        let listener =
+            move |generation, worker, report| on.emit(RulesMsg::Report(generation, worker, report).into());
+        self.search_workers.start(&Goal::Breach(setup), Search::USUAL, listener);
+        self.model.progress = Some(Progress::new(self.search_workers.count()));
     }
 
-    /// Changes the lines. What was found by the ones before is over.
-    fn write(&mut self, change: impl FnOnce(&mut Figure)) {
-        self.searching.stop();
-        (self.shown.progress, self.shown.open, self.shown.lacks_lines) = (None, None, false);
-        change(&mut self.shown.figure);
-        self.shown.keep();
+    /// Changes the figure and discards the search.
+    fn edit_figure(&mut self, change: impl FnOnce(&mut Figure)) {
+        self.search_workers.stop();
+        (self.model.progress, self.model.expanded, self.model.warns_of_gaps) = (None, None, false);
+        change(&mut self.model.figure);
+        SAVED_FIGURE.set(Some(self.model.figure.clone()));
     }
 
-    /// Shows the lines of the next gap to choose from, if there is one after this place.
-    fn go_to_gap(&mut self, place: usize) {
-        self.shown.open = self.shown.figure.gap_after(place);
-        if self.shown.open.is_some() {
+    /// Expands the next gap after this rule, if there is one.
+    fn go_to_gap(&mut self, index: usize) {
+        self.model.expanded = self.model.figure.gap_after(index);
+        if self.model.expanded.is_some() {
             spawn_local(async {
                 pause().await;
-                show(".rules-list .open ul", true);
+                scroll_to(".rules-list .open ul", true);
             });
         }
     }
 
-    fn question(&mut self, context: &Context, asking: &QuestionMsg) {
-        let question = &mut self.shown.question;
-        match asking {
-            QuestionMsg::News(number, news) => {
-                if self.asking.hear(*number) && question.hear(news) {
-                    self.asking.stop();
-                    // A later answer takes the place of the one before: nothing moves under the pointer.
-                    if question.is_first() {
-                        reveal(".rules-answers", false);
-                    }
-                }
-                return;
-            }
-            QuestionMsg::Watch(answer) => {
-                self.script = question.example(*answer);
-                return;
-            }
-            QuestionMsg::Save(form) => {
-                if let Some(file) = question.file(*form) {
-                    files::save(file, context.reach.on);
-                }
-                return;
-            }
-            _ => self.asking.stop(),
+    fn react_to_question(&mut self, context: &Context, msg: &QuestionMsg) {
+        let (question, on) = (&mut self.model.question, context.reach.on);
+        if !matches!(msg, QuestionMsg::Report(..) | QuestionMsg::Watch(_) | QuestionMsg::Save(_)) {
+            self.question_workers.stop();
         }
-        match asking {
+        match msg {
             QuestionMsg::Typed(text) => {
-                question.typed(text, &Surroundings::of(context.reach.session.world()))
+                question.set_text(text, &Surroundings::of(context.reach.session.world()))
             }
             QuestionMsg::Timeouts(from, to) => question.set_timeouts(*from, *to),
             QuestionMsg::Ask => {
-                let Some(setup) = self.clusters(&format!("servers={}", self.shown.servers)) else { return };
-                self.shown.question.ask(setup, &mut self.asking, context.reach.on);
+                let Some(setup) = self.setup_with(&format!("servers={}", self.model.servers)) else { return };
+                self.model.question.ask(setup, &mut self.question_workers, on);
             }
-            _ => question.stop(),
+            QuestionMsg::Stop => question.stop(),
+            QuestionMsg::Report(generation, report) => {
+                if self.question_workers.is_running(*generation) && question.update(report) {
+                    self.question_workers.stop();
+                    // A later result replaces the one before, and nothing should move under the pointer.
+                    if question.is_first_result() {
+                        reveal(".rules-answers", false);
+                    }
+                }
+            }
+            QuestionMsg::Watch(answer) => self.to_watch = question.example(*answer),
+            QuestionMsg::Save(format) => {
+                if let Some(file) = question.file(*format) {
+                    files::save(file, on);
+                }
+            }
         }
     }
-}
 
-impl RulesPanel {
-    /// Reacts to what was done to it.
     pub fn react(&mut self, context: &mut Context, msg: &RulesMsg) {
         match msg {
-            RulesMsg::Open(place) => {
-                self.shown.open = Some(*place).filter(|place| self.shown.open != Some(*place));
+            RulesMsg::Toggle(index) => {
+                self.model.expanded = Some(*index).filter(|index| self.model.expanded != Some(*index));
             }
-            RulesMsg::Choose { place, choice } => {
-                self.write(|figure| figure.choose(*place, *choice));
-                self.go_to_gap(*place);
+            RulesMsg::Choose { index, choice } => {
+                self.edit_figure(|figure| figure.choose(*index, *choice));
+                self.go_to_gap(*index);
             }
-            RulesMsg::Write if self.shown.figure != Figure::PAPER => self.go_to_gap(RULES.len()),
+            RulesMsg::Write if self.model.figure != Figure::PAPER => self.go_to_gap(RULES.len()),
             RulesMsg::Write | RulesMsg::Clear => {
-                self.write(|figure| *figure = Figure::GAPS);
+                self.edit_figure(|figure| *figure = Figure::EMPTY);
                 self.go_to_gap(RULES.len());
             }
-            RulesMsg::Fill => self.write(|figure| *figure = Figure::PAPER),
+            RulesMsg::Fill => self.edit_figure(|figure| *figure = Figure::PAPER),
             RulesMsg::Search => self.search(context.reach.on),
             RulesMsg::Stop => {
-                self.searching.stop();
-                self.shown.progress = None;
+                self.search_workers.stop();
+                self.model.progress = None;
             }
-            RulesMsg::News(search, share, news) if self.searching.hear(*search) => {
-                let Some(progress) = &mut self.shown.progress else { return };
-                progress.hear(*share, news);
-                if progress.is_over() {
+            RulesMsg::Report(generation, worker, report) if self.search_workers.is_running(*generation) => {
+                let Some(progress) = &mut self.model.progress else { return };
+                progress.update(*worker, report);
+                if progress.is_finished() {
                     if let Some(found) = progress.found() {
-                        self.shown.figure.broken_by(&found.setup());
-                        self.shown.keep();
+                        self.model.figure.broken_by(&found.setup());
+                        SAVED_FIGURE.set(Some(self.model.figure.clone()));
                     }
-                    self.searching.stop();
+                    self.search_workers.stop();
                     reveal(".rules-found", true);
                 }
             }
-            RulesMsg::News(..) => {}
+            RulesMsg::Report(..) => {}
             RulesMsg::Watch => {
-                let found = self.shown.progress.as_ref().and_then(Progress::found);
-                self.script = found.map(|script| words::introduced(script, &rules_off(&script.setup())));
+                let found = self.model.progress.as_ref().and_then(Progress::found);
+                self.to_watch = found.map(|script| words::introduced(script, &rules_off(&script.setup())));
             }
-            RulesMsg::Question(asking) => self.question(context, asking),
+            RulesMsg::Question(msg) => self.react_to_question(context, msg),
         }
     }
 }
 
 impl PanelState for RulesPanel {
     fn view(&self, on: &Callback<Msg>) -> Html {
-        part(View { shown: self.shown.clone(), on: on.clone() })
-    }
-}
-
-impl RulesView {
-    /// Keeps the lines for the next run that is opened in this tab.
-    fn keep(&self) {
-        WRITTEN.with(|written| written.replace(Some(self.figure.clone())));
-    }
-
-    fn searches(&self) -> bool {
-        self.progress.as_ref().is_some_and(|progress| !progress.is_over())
+        part(View { model: self.model.clone(), on: on.clone() })
     }
 }
 
 thread_local! {
-    /// The lines that were written last: they are still there after the run that breaks was watched.
-    static WRITTEN: RefCell<Option<Figure>> = const { RefCell::new(None) };
+    /// The last figure, which outlives the run: watching a found run opens a new panel.
+    static SAVED_FIGURE: RefCell<Option<Figure>> = const { RefCell::new(None) };
 }
 
-/// Brings what has come into view once it is drawn. Whoever has just pressed a button of this panel can go on with the one
-/// that is there now.
-fn reveal(place: &'static str, with_focus: bool) {
+/// Scrolls a result into view after it is rendered. The focus follows only if it is on a button of this panel.
+fn reveal(selector: &'static str, with_focus: bool) {
     spawn_local(async move {
         pause().await;
-        let pressed = focused().is_some_and(|active| active.matches(".rules button") == Ok(true));
-        show(place, with_focus && pressed);
+        let focused = document().and_then(|document| document.active_element());
+        let pressed = focused.is_some_and(|active| active.matches(".rules button") == Ok(true));
+        scroll_to(selector, with_focus && pressed);
     });
 }
 
-/// Scrolls to the part of the panel that this selector names; its first button may get the focus.
-fn show(place: &str, with_focus: bool) {
-    let document = window().and_then(|window| window.document());
-    let Some(found) = document.and_then(|document| document.query_selector(place).ok()?) else { return };
+/// Scrolls to an element, and may focus its first button.
+fn scroll_to(selector: &str, with_focus: bool) {
+    let Some(found) = document().and_then(|document| document.query_selector(selector).ok()?) else { return };
     let nearest = ScrollIntoViewOptions::new();
     nearest.set_block(ScrollLogicalPosition::Nearest);
     found.scroll_into_view_with_scroll_into_view_options(&nearest);
@@ -240,47 +222,46 @@ fn show(place: &str, with_focus: bool) {
     }
 }
 
-fn focused() -> Option<Element> {
-    window()?.document()?.active_element()
+fn document() -> Option<Document> {
+    window()?.document()
 }
 
 #[derive(PartialEq)]
 struct View {
-    shown: RulesView,
+    model: RulesView,
     on: Callback<Msg>,
 }
 
 impl Part for View {
     fn view(&self) -> Html {
-        let (search, stop) = (RulesMsg::Search.into(), RulesMsg::Stop.into());
         html! {
             <section class="panel rules" aria-label={words::TITLE}>
                 <h2>{ words::TITLE }</h2>
                 <p class="hint">{ words::ABOUT }</p>
-                <ul class="rules-list">{ for RULES.iter().enumerate().map(|(place, rule)| self.rule(place, rule)) }</ul>
+                <ul class="rules-list">{ for RULES.iter().enumerate().map(|(index, rule)| self.rule(index, rule)) }</ul>
                 <div class="rules-search">
-                    if self.shown.searches() {
-                        { Button::new(words::STOP, stop).view(&self.on) }
+                    if self.model.progress.as_ref().is_some_and(|progress| !progress.is_finished()) {
+                        { Button::new(words::STOP, RulesMsg::Stop.into()).view(&self.on) }
                     } else {
-                        { Button::new(words::SEARCH, search).main().view(&self.on) }
+                        { Button::new(words::SEARCH, RulesMsg::Search.into()).main().view(&self.on) }
                     }
                     { Button::new(words::CLEAR, RulesMsg::Clear.into()).view(&self.on) }
                     { Button::new(words::FILL, RulesMsg::Fill.into()).view(&self.on) }
                     <div role="status" class="rules-found">{ self.progress() }</div>
                 </div>
-                { self.shown.question.view(&self.on) }
+                { self.model.question.view(&self.on) }
             </section>
         }
     }
 }
 
 impl View {
-    /// A rule with the line that was chosen, or those to choose from.
-    fn rule(&self, place: usize, rule: &Rule) -> Html {
-        let line = self.shown.figure.line(place);
-        let is_open = self.shown.open == Some(place);
+    /// A rule with its chosen line, and its choices if it is expanded.
+    fn rule(&self, index: usize, rule: &Rule) -> Html {
+        let line = self.model.figure.line(index);
+        let is_open = self.model.expanded == Some(index);
         let choose = |choice| {
-            let msg = RulesMsg::Choose { place, choice };
+            let msg = RulesMsg::Choose { index, choice };
             html! {
                 <li>
                     <button type="button" aria-pressed={(line == Some(choice)).to_string()} onclick={tell(&self.on, msg.into())}>
@@ -291,15 +272,15 @@ impl View {
         };
         // The right line is not always the first one.
         let choices = rule.wrong.len() + 1;
-        let choices = (0..choices).map(|choice| (choice + place) % choices);
+        let choices = (0..choices).map(|choice| (choice + index) % choices);
         html! {
             <li class={classes!(line.is_none().then_some("gap"), is_open.then_some("open"))}>
-                <button type="button" class="rules-line" aria-expanded={is_open.to_string()} onclick={tell(&self.on, RulesMsg::Open(place).into())}>
+                <button type="button" class="rules-line" aria-expanded={is_open.to_string()} onclick={tell(&self.on, RulesMsg::Toggle(index).into())}>
                     <b>{ rule.topic }</b>
                     <span>{ line.map_or(words::GAP, |line| rule.line(line)) }</span>
                 </button>
                 { cited(rule.section()) }
-                if let Some(certain) = self.shown.figure.breaks(place) {
+                if let Some(certain) = self.model.figure.breaks(index) {
                     <p class="rules-cause">{ if certain { words::CAUSE } else { words::POSSIBLE_CAUSE } }</p>
                 }
                 if is_open {
@@ -309,12 +290,12 @@ impl View {
         }
     }
 
-    /// How far the search is, or what has come of it.
+    /// The search's progress or result.
     fn progress(&self) -> Html {
-        if self.shown.lacks_lines {
-            return html! { <p>{ words::gaps_left(self.shown.figure.gaps()) }</p> };
+        if self.model.warns_of_gaps {
+            return html! { <p>{ words::gaps_left(self.model.figure.gaps()) }</p> };
         }
-        let Some(progress) = &self.shown.progress else { return Html::default() };
+        let Some(progress) = &self.model.progress else { return Html::default() };
         let runs = progress.runs();
         match progress.found() {
             Some(script) => html! {
@@ -326,10 +307,10 @@ impl View {
                     { Button::new(words::WATCH, RulesMsg::Watch.into()).view(&self.on) }
                 </>
             },
-            None if progress.is_over() && self.shown.figure.settings().is_empty() => {
+            None if progress.is_finished() && self.model.figure.settings().is_empty() => {
                 html! { <p>{ words::in_vain(runs) }{" "}{ words::ALL_ON }</p> }
             }
-            None if progress.is_over() => html! { <p>{ words::in_vain(runs) }</p> },
+            None if progress.is_finished() => html! { <p>{ words::in_vain(runs) }</p> },
             None => html! { <p>{ words::searched(runs) }</p> },
         }
     }

@@ -1,4 +1,4 @@
-//! Searches in workers of the browser, one for each processor; and in slices of the page's own time where it has none.
+//! Runs a search in web workers, one for each processor, or in time slices on the main thread if workers fail.
 //!
 //! A worker runs the page's own program, which finds no page there and calls [`serve`]. `www/search.js` loads it. The
 //! worker's name says what to load and what to search.
@@ -13,103 +13,91 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::window;
 
-/// How long a slice of the page's own time is, in milliseconds.
+/// A time slice on the main thread, in milliseconds.
 const SLICE: f64 = 10.0;
 
-/// Who hears the news of a search.
 type Listener = Rc<dyn Fn(SearchProgress)>;
 
-/// A search on all processors, or none.
+/// The worker pool of one search; empty while idle.
 #[derive(Default)]
 pub struct Workers {
-    searching: Vec<Searching>,
-    /// The number of the search: what an earlier one tells is not heard any more.
-    number: u32,
+    jobs: Vec<Job>,
+    /// Counts searches, so that late reports of an earlier one are ignored.
+    generation: u32,
 }
 
 impl Workers {
-    /// Begins with a search in the place of the one before. Each news comes with the search's number, and that of the share,
-    /// from 0 on.
-    pub fn begin(&mut self, goal: &Goal, runs: u64, heard: impl Fn(u32, usize, SearchProgress) + 'static) {
+    /// Replaces the running search. `listener` gets the generation, the worker's index and its report.
+    pub fn start(&mut self, goal: &Goal, runs: u64, listener: impl Fn(u32, usize, SearchProgress) + 'static) {
         self.stop();
-        let (number, of, heard) = (self.number, shares(), Rc::new(heard));
-        let begin = |share| {
-            let heard = heard.clone();
-            // One for each processor.
-            let heard: Listener = Rc::new(move |news| heard(number, share as usize, news));
-            Searching::begin(Order { goal: goal.clone(), share: (share, of), runs }, &heard)
+        let processors = window().map_or(1.0, |window| window.navigator().hardware_concurrency());
+        let (generation, count) = (self.generation, processors.clamp(1.0, 16.0) as u64);
+        let listener = Rc::new(listener);
+        let start = |index| {
+            let listener = listener.clone();
+            let listener: Listener = Rc::new(move |report| listener(generation, index as usize, report));
+            Job::start(Order { goal: goal.clone(), share: (index, count), runs }, &listener)
         };
-        self.searching = (0..of).map(begin).collect();
+        self.jobs = (0..count).map(start).collect();
     }
 
-    /// Whether the search of this number goes on.
-    #[must_use]
-    pub fn hear(&self, number: u32) -> bool {
-        number == self.number && !self.searching.is_empty()
+    pub fn is_running(&self, generation: u32) -> bool {
+        generation == self.generation && !self.jobs.is_empty()
     }
 
-    /// How many shares there are.
-    #[must_use]
     pub fn count(&self) -> usize {
-        self.searching.len()
+        self.jobs.len()
     }
 
     pub fn stop(&mut self) {
-        self.searching.clear();
-        self.number += 1;
+        self.jobs.clear();
+        self.generation += 1;
     }
 }
 
-/// A share of a search, which goes on as long as this lives.
-struct Searching {
+/// One worker's share of a search. Dropping it cancels the work.
+struct Job {
     _worker: Option<Worker>,
-    /// Whether it goes on in the page's own time.
-    here: Rc<Cell<bool>>,
+    /// Whether the fallback on the main thread runs.
+    in_page: Rc<Cell<bool>>,
 }
 
-/// How many searches go on side by side: one for each processor.
-fn shares() -> u64 {
-    let processors = window().map_or(1.0, |window| window.navigator().hardware_concurrency());
-    // A few, and a whole number.
-    processors.clamp(1.0, 16.0) as u64
-}
-
-impl Searching {
-    fn begin(order: Order, heard: &Listener) -> Searching {
-        let here = Rc::new(Cell::new(false));
-        let (tell, instead) = (heard.clone(), (order.clone(), heard.clone(), here.clone()));
-        let news = move |message: JsValue| {
-            if let Some(news) = message.as_string().and_then(|text| SearchProgress::parse(&text)) {
-                tell(news);
+impl Job {
+    fn start(order: Order, listener: &Listener) -> Job {
+        let in_page = Rc::new(Cell::new(false));
+        let (on_report, fallback) = (listener.clone(), (order.clone(), listener.clone(), in_page.clone()));
+        let on_message = move |message: JsValue| {
+            if let Some(report) = message.as_string().and_then(|text| SearchProgress::parse(&text)) {
+                on_report(report);
             }
         };
-        let failed = move || search_here(instead.0, instead.1, instead.2);
-        let worker = Worker::start("search.js", &order.to_string(), news, failed);
+        let on_error = move || search_in_page(fallback.0, fallback.1, fallback.2);
+        let worker = Worker::start("search.js", &order.to_string(), on_message, on_error);
         if worker.is_none() {
-            search_here(order, heard.clone(), here.clone());
+            search_in_page(order, listener.clone(), in_page.clone());
         }
-        Searching { _worker: worker, here }
+        Job { _worker: worker, in_page }
     }
 }
 
-impl Drop for Searching {
+impl Drop for Job {
     fn drop(&mut self) {
-        self.here.set(false);
+        self.in_page.set(false);
     }
 }
 
-/// Searches in slices between which the page does other things, until somebody sets `here` to false.
-fn search_here(order: Order, heard: Listener, here: Rc<Cell<bool>>) {
-    here.set(true);
+/// Searches in time slices on the main thread, until `in_page` is set to false.
+fn search_in_page(order: Order, listener: Listener, in_page: Rc<Cell<bool>>) {
+    in_page.set(true);
     let Ok(mut work) = order.begin() else { return };
     spawn_local(async move {
-        while here.get() {
+        while in_page.get() {
             let end = clock() + SLICE;
             while clock() < end {
-                let Some(news) = work.advance() else { continue };
-                let over = news.are_last();
-                heard(news);
-                if over {
+                let Some(report) = work.advance() else { continue };
+                let finished = report.are_last();
+                listener(report);
+                if finished {
                     return;
                 }
             }
@@ -118,10 +106,10 @@ fn search_here(order: Order, heard: Listener, here: Rc<Cell<bool>>) {
     });
 }
 
-/// What the program does in a worker: it searches, and tells the page.
+/// The entry point in a worker: searches, and posts reports to the page.
 pub fn serve() {
     let order = worker::order().and_then(|order| Order::parse(&order));
     if let Some(work) = order.and_then(|order: Order| order.begin().ok()) {
-        work.finish(|news| worker::tell_page(&news.to_string().into()));
+        work.finish(|report| worker::tell_page(&report.to_string().into()));
     }
 }

@@ -1,19 +1,18 @@
-//! The editor of scripts, as far as it takes no browser: where mistakes stand in a text.
+//! Text geometry for the script editor: where parse errors are, and how wide lines are.
 
 use crate::script::{FoundText, ScriptError};
 use crate::text::scripts as words;
 
-/// The size of a text in a type of one width.
+/// The size of a text in a monospace font.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Size {
-    /// Its lines; an empty text has one.
+    /// An empty text has one line.
     pub lines: usize,
     /// How wide its longest line is, in Latin characters.
     pub columns: usize,
 }
 
 impl Size {
-    /// That of a text.
     #[must_use]
     pub fn of(text: &str) -> Size {
         let columns = text.split('\n').map(columns).max().unwrap_or_default();
@@ -21,26 +20,25 @@ impl Size {
     }
 }
 
-/// A line with a mistake, as it is drawn behind the text: what stands before it is only there to take its room.
+/// A line with a parse error, drawn behind the textarea. The text around the error only takes up space.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Marked {
-    /// The ends of the lines before, and this line up to the mistake.
+    /// The line breaks since the previous mark, and this line up to the error.
     pub before: String,
-    /// What is wrong; a space where something is missing.
+    /// The text to underline; a space where something is missing.
     pub wrong: String,
-    /// The rest of the line.
     pub rest: String,
-    /// What would fit, in a few words.
+    /// A short suggestion, shown after the line.
     pub hint: String,
 }
 
 impl Marked {
-    /// The characters of its line with the hint behind it.
+    /// The width of the line and its hint.
     #[must_use]
     pub fn columns(&self) -> usize {
         let before = self.before.rsplit('\n').next().unwrap_or_default();
         let parts = [before, &self.wrong, &self.rest, &self.hint];
-        parts.iter().map(|part| columns(part)).sum::<usize>() + GAP
+        parts.iter().map(|part| columns(part)).sum::<usize>() + HINT_GAP
     }
 }
 
@@ -54,20 +52,20 @@ fn columns(text: &str) -> usize {
 }
 
 /// The characters between a line and its hint.
-const GAP: usize = 2;
+const HINT_GAP: usize = 2;
 
-/// The lines with mistakes of a text, from the first on; each follows on the one before.
+/// The marks for a text's errors, to be drawn one after the other.
 #[must_use]
 pub fn marked(text: &str, mistakes: &[ScriptError]) -> Vec<Marked> {
     let lines: Vec<&str> = text.split('\n').collect();
     let mut drawn = 1;
-    let mut marked = Vec::new();
+    let mut marks = Vec::new();
     for mistake in mistakes {
         let line = lines.get(mistake.line.saturating_sub(1)).copied().unwrap_or_default();
-        let (at, end) = reach(line, mistake);
+        let (at, end) = byte_range(line, mistake);
         let ends = "\n".repeat(mistake.line.saturating_sub(drawn));
         let wrong = &line[at..end];
-        marked.push(Marked {
+        marks.push(Marked {
             before: ends + &line[..at],
             wrong: if wrong.is_empty() { " ".to_owned() } else { wrong.to_owned() },
             rest: line[end..].to_owned(),
@@ -75,35 +73,35 @@ pub fn marked(text: &str, mistakes: &[ScriptError]) -> Vec<Marked> {
         });
         drawn = mistake.line;
     }
-    marked
+    marks
 }
 
-/// Where in its text a mistake begins and ends, in the units in which browsers count.
+/// An error's range in the text, in UTF-16 code units.
 #[must_use]
 pub fn selection(text: &str, mistake: &ScriptError) -> (usize, usize) {
     let before: usize =
-        text.split('\n').take(mistake.line.saturating_sub(1)).map(|line| units(line) + 1).sum();
+        text.split('\n').take(mistake.line.saturating_sub(1)).map(|line| utf16_len(line) + 1).sum();
     let line = text.split('\n').nth(mistake.line.saturating_sub(1)).unwrap_or_default();
-    let (at, end) = reach(line, mistake);
-    (before + units(&line[..at]), before + units(&line[..end]))
+    let (at, end) = byte_range(line, mistake);
+    (before + utf16_len(&line[..at]), before + utf16_len(&line[..end]))
 }
 
-fn units(text: &str) -> usize {
+fn utf16_len(text: &str) -> usize {
     text.encode_utf16().count()
 }
 
-/// Where in its line a mistake begins and ends, in bytes.
-fn reach(line: &str, mistake: &ScriptError) -> (usize, usize) {
-    let at = byte(line, mistake.error.column.saturating_sub(1));
+/// An error's range in its line, in bytes.
+fn byte_range(line: &str, mistake: &ScriptError) -> (usize, usize) {
+    let at = byte_offset(line, mistake.error.column.saturating_sub(1));
     let length = match &mistake.error.found {
         FoundText::End => 0,
         FoundText::Text(found) => found.chars().count(),
     };
-    (at, at + byte(&line[at..], length))
+    (at, at + byte_offset(&line[at..], length))
 }
 
-/// Where a character begins; the text's length for one past its end.
-fn byte(text: &str, character: usize) -> usize {
+/// The text's length for a character past its end.
+fn byte_offset(text: &str, character: usize) -> usize {
     text.char_indices().nth(character).map_or(text.len(), |(at, _)| at)
 }
 
@@ -122,9 +120,9 @@ mod tests {
     fn what_is_drawn_behind_stands_at_the_same_lines_and_columns() {
         let mistakes = mistakes(TEXT);
         assert_eq!(mistakes.len(), 3);
-        let marked = marked(TEXT, &mistakes);
+        let marks = marked(TEXT, &mistakes);
         let mut drawn = String::new();
-        for (mark, mistake) in marked.iter().zip(&mistakes) {
+        for (mark, mistake) in marks.iter().zip(&mistakes) {
             drawn += &mark.before;
             assert_eq!(drawn.split('\n').count(), mistake.line);
             assert_eq!(drawn.split('\n').next_back().unwrap().chars().count() + 1, mistake.error.column);
@@ -132,16 +130,16 @@ mod tests {
             drawn += &mark.rest;
             assert!(!mark.hint.is_empty());
         }
-        let wrong: Vec<&str> = marked.iter().map(|mark| mark.wrong.as_str()).collect();
+        let wrong: Vec<&str> = marks.iter().map(|mark| mark.wrong.as_str()).collect();
         assert_eq!(wrong, ["crush", "😀", "5x"]);
-        assert_eq!(marked[0].hint, "crash?");
+        assert_eq!(marks[0].hint, "crash?");
         assert_eq!(drawn, "\n\n\ncrush S2\npropose 😀 \"a\"\nwait 5x");
     }
 
     #[test]
     fn a_mistake_at_a_lines_end_is_a_space() {
-        let marked = marked("crash", &mistakes("crash"));
-        assert_eq!((marked[0].before.as_str(), marked[0].wrong.as_str()), ("crash", " "));
+        let marks = marked("crash", &mistakes("crash"));
+        assert_eq!((marks[0].before.as_str(), marks[0].wrong.as_str()), ("crash", " "));
     }
 
     #[test]

@@ -1,88 +1,72 @@
-//! The script of the run: to read, to edit, to run.
+//! The script panel's state and view: a tab for the run's record, and one for the editor or the script that plays.
 
 mod draft;
 mod editor;
 mod examples;
 mod listing;
-mod view;
 
-use crate::script::Script;
+use crate::script::{PerformanceState, Script};
 use crate::sim::{Actions, Micros, Setup};
+use crate::text::{Label, language, scripts as words};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
-use crate::ui::kit::elements::message::panels::{ScriptMsg, ScriptView};
+use crate::ui::kit::elements::buttons::Button;
+use crate::ui::kit::elements::message::learning::TaskMsg;
+use crate::ui::kit::elements::message::panels::{ScriptMsg, ScriptTab};
+use crate::ui::kit::elements::part::tell;
 use crate::ui::kit::elements::script_start::ScriptStart;
 use crate::ui::learn::page::{PlayedScript, Player};
 use crate::ui::panels::panel::{Context, PanelState};
-use draft::Draft;
+use editor::Editor;
+use listing::{Listing, Source};
 use std::rc::Rc;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 pub struct ScriptPanel {
-    shows: ScriptView,
-    draft: Draft,
-    /// The script that plays in the run, or has.
+    active_tab: ScriptTab,
+    /// The script that is playing, or has played.
     played: Option<PlayedScript>,
-    /// Whether the editor is shown in its place.
-    edits: bool,
-    /// The line to show first in the editor, from 1 on.
+    /// Whether the editor replaces the played script.
+    editing: bool,
+    /// The line for the editor's cursor, from 1.
     line: Option<usize>,
     record: Option<(Rc<Setup>, Actions)>,
 }
 
 impl ScriptPanel {
-    /// The panel of a run that has just been opened, with the script that plays in it.
     pub fn new(player: Option<&Player>, now: Micros) -> ScriptPanel {
         let played = player.map(|player| player.view(now));
-        let shows = if played.is_some() { ScriptView::Script } else { ScriptView::Record };
-        ScriptPanel { shows, draft: Draft::of_this_tab(), played, edits: false, line: None, record: None }
+        let active_tab = if played.is_some() { ScriptTab::Script } else { ScriptTab::Record };
+        // Loads the draft now, before another frame in this tab can store its own.
+        draft::text();
+        ScriptPanel { active_tab, played, editing: false, line: None, record: None }
     }
 
-    /// Takes in how the script of the run stands now.
+    /// Updates the progress of the script that plays.
     pub fn follow(&mut self, player: Option<&Player>, now: Micros) {
         self.played = player.map(|player| player.view(now));
     }
 
-    fn look_at_record(&mut self, reach: &Reach) {
-        let world = reach.session.world();
-        let actions = world.record().actions();
-        let recorded = self
-            .record
-            .as_ref()
-            .is_some_and(|(_, known)| known.len() == actions.len() && known.last() == actions.last());
-        if !recorded {
-            let setup = match self.record.take() {
-                Some((setup, _)) => setup,
-                None => Rc::new(world.setup().clone()),
-            };
-            self.record = Some((setup, actions.clone()));
-        }
-    }
-}
-
-impl ScriptPanel {
-    /// Reacts to what was done to it.
     pub fn react(&mut self, context: &mut Context, msg: &ScriptMsg) {
         let reach = &mut *context.reach;
         match msg {
-            ScriptMsg::Show(shows) => {
-                self.shows = *shows;
-                // One that is under way is shown again.
-                self.edits &= self.played.as_ref().is_none_or(PlayedScript::is_over);
+            ScriptMsg::Show(tab) => {
+                self.active_tab = *tab;
+                // A script that is still playing replaces the editor again.
+                self.editing &= self.played.as_ref().is_none_or(PlayedScript::is_over);
             }
             ScriptMsg::EditRecord => {
                 let script = Script::of(reach.session.world().record());
-                self.draft.replace(script.to_string());
-                (self.shows, self.edits, self.line) = (ScriptView::Script, true, None);
+                draft::replace(script.to_string());
+                (self.active_tab, self.editing, self.line) = (ScriptTab::Script, true, None);
             }
             ScriptMsg::Edit => {
-                self.edits = true;
+                self.editing = true;
                 self.line = self.played.as_ref().map(|played| played.line + 1);
             }
-            ScriptMsg::Run { script, way } => {
+            ScriptMsg::Run { script, mode } => {
                 let before = reach.session.run().cloned();
-                let beginning = ScriptStart { way: *way, ..ScriptStart::watch(script.clone(), before) };
-                reach.on.emit(beginning.order().into());
+                let start = ScriptStart { way: *mode, ..ScriptStart::watch(script.clone(), before) };
+                reach.on.emit(start.order().into());
             }
         }
     }
@@ -90,12 +74,104 @@ impl ScriptPanel {
 
 impl PanelState for ScriptPanel {
     fn look(&mut self, context: &mut Context, in_sight: bool) {
-        if in_sight {
-            self.look_at_record(context.reach);
+        if !in_sight {
+            return;
+        }
+        let world = context.reach.session.world();
+        let actions = world.record().actions();
+        match &mut self.record {
+            Some((_, known)) if known.len() == actions.len() && known.last() == actions.last() => {}
+            Some((_, known)) => *known = actions.clone(),
+            None => self.record = Some((Rc::new(world.setup().clone()), actions.clone())),
         }
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        view::panel(self, on)
+        let tab = |label: Label, tab: ScriptTab| {
+            html! {
+                <button type="button" aria-pressed={(tab == self.active_tab).to_string()}
+                    onclick={tell(on, ScriptMsg::Show(tab).into())}>{ label }</button>
+            }
+        };
+        let content = match (self.active_tab, &self.played) {
+            (ScriptTab::Record, _) => record_view(self, on),
+            (ScriptTab::Script, Some(played)) if !self.editing => player_view(played, on),
+            (ScriptTab::Script, _) => {
+                html! { <Editor line={self.line} language={language()} on={on.clone()} /> }
+            }
+        };
+        html! {
+            <section class="panel script">
+                <div class="views" role="group" aria-label={words::SCRIPT_VIEWS}>
+                    { tab(words::RECORD, ScriptTab::Record) }
+                    { tab(words::SCRIPT, ScriptTab::Script) }
+                </div>
+                { content }
+            </section>
+        }
+    }
+}
+
+fn record_view(panel: &ScriptPanel, on: &Callback<Msg>) -> Html {
+    let Some((setup, actions)) = &panel.record else { return Html::default() };
+    let lines = words::lines(actions.len() + 1);
+    html! {
+        <>
+            <div class="bar">
+                <p class="hint">{ lines }</p>
+                { with_tooltip(words::EDIT_RECORD, words::EDIT_RECORD_EXPLAINED, ScriptMsg::EditRecord.into()).view(on) }
+            </div>
+            <p class="hint">{ words::RECORD_ABOUT }</p>
+            <Listing source={Source::Record(setup.clone(), actions.clone())} label={words::RECORD_LINES.say()} />
+        </>
+    }
+}
+
+fn player_view(played: &PlayedScript, on: &Callback<Msg>) -> Html {
+    let PlayedScript { lines, line, standing, met, .. } = played;
+    let (over, failed) = (played.is_over(), matches!(standing, PerformanceState::Failed(_)));
+    let current = (*standing != PerformanceState::Done).then_some(*line);
+    let done = if *standing == PerformanceState::Done { lines.len() } else { *line };
+    // A lesson's later lines would give away the answer.
+    let shown = if played.is_lesson && !over { lines.len().min(line + 1) } else { lines.len() };
+    html! {
+        <>
+            <div class="bar">
+                if over {
+                    { with_tooltip(words::EDIT, words::EDIT_EXPLAINED, ScriptMsg::Edit.into()).view(on) }
+                } else {
+                    { Button::new(words::NEXT_LINE, TaskMsg::NextLine.into()).view(on) }
+                    { with_tooltip(words::STOP, words::STOP_EXPLAINED, TaskMsg::Stop.into()).view(on) }
+                }
+                if played.before {
+                    { with_tooltip(words::RUN_BEFORE, words::RUN_BEFORE_EXPLAINED, TaskMsg::RunBefore.into()).view(on) }
+                }
+            </div>
+            <progress max={lines.len().to_string()} value={done.to_string()}
+                aria-label={words::PROGRESS} />
+            <p class="hint standing">
+                <span>{ words::script_progress(*line, lines.len()) }</span>
+                <span>{ words::met(*met) }</span>
+            </p>
+            <div class="card-place" aria-live="polite">{ result_card(played) }</div>
+            <Listing source={Source::Script(lines.clone(), shown)} label={words::SCRIPT_LINES.say()} {current} {failed} />
+        </>
+    }
+}
+
+fn with_tooltip(label: Label, tooltip: Label, msg: Msg) -> Button {
+    Button { tooltip: tooltip.say(), ..Button::new(label, msg) }
+}
+
+/// The script's result, unless the card above the cluster shows it.
+fn result_card(played: &PlayedScript) -> Html {
+    match played.standing {
+        PerformanceState::Broken if !played.left => {
+            html! { <p class="card bad">{ words::SCRIPT_BROKEN }</p> }
+        }
+        PerformanceState::Done => {
+            html! { <p class="card good">{ words::script_done(played.met, played.end) }</p> }
+        }
+        _ => Html::default(),
     }
 }

@@ -87,111 +87,94 @@ pub enum EventsMsg {
     Why,
 }
 
-/// What is done to the panel of safety properties.
 #[derive(Debug)]
 pub enum InvariantsMsg {
-    /// The run goes on in spite of what is broken.
-    GoOn,
+    /// Continues the run despite the violation.
+    Continue,
 }
 
-/// What is done to the network.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Debug)]
 pub enum NetworkMsg {
-    /// Lines can be drawn on the stage, or not any more.
+    /// Turns the drawing of partitions on the stage on or off.
     Mode(bool),
-    /// A server changes its group in the plan.
-    Tap(ServerId),
-    /// The network is parted as planned.
+    /// Moves a server to the other group of the planned partition.
+    ToggleGroup(ServerId),
+    /// Makes the planned partition.
     Split,
-    /// The leader is parted from all others.
-    Isolate,
-    /// One direction of a link goes to its next state.
-    Cycle(ServerId, ServerId),
-    /// A dial is being turned to this value.
-    Preview(Knob, u64),
-    /// A dial is turned to this value.
-    Turn(Knob, u64),
-    /// This was typed for a dial.
-    Type(Knob, String),
-    /// All dials go back to where they were at the beginning.
-    AsItBegan,
-    /// So much chaos, or none.
+    IsolateLeader,
+    /// Puts one direction of a link into its next state: whole, cut, slow.
+    CycleLink(ServerId, ServerId),
+    /// A slider is being dragged.
+    PreviewDial(Knob, u64),
+    SetDial(Knob, u64),
+    TypeDial(Knob, String),
+    ResetDials,
+    /// Sets the level of random faults; `None` turns them off.
     Chaos(Option<Dose>),
-    /// Where its chance comes from, from now on.
-    Seed(u64),
-    Heal,
+    ChaosSeed(u64),
+    HealEverything,
 }
 
-/// What is done to the panel of rules.
 #[derive(Debug)]
 pub enum RulesMsg {
-    /// The lines for the rule at this place are shown to choose from, or no more.
-    Open(usize),
-    /// A line is chosen for the rule at this place.
+    /// Expands or collapses the choices of the rule with this index.
+    Toggle(usize),
     Choose {
-        place: usize,
+        index: usize,
         choice: usize,
     },
-    /// Somebody wants to write all lines: those of the paper are taken away.
+    /// Starts *Write Figure 2*: clears the paper's lines, but keeps a figure that the user has begun.
     Write,
-    /// All lines are taken away.
     Clear,
-    /// All lines are the paper's.
+    /// Fills in the paper's lines.
     Fill,
     Search,
-    /// It ends before its end.
     Stop,
-    /// One of the searches of this number has told something.
-    News(u32, usize, SearchProgress),
-    /// The run that was found is watched.
+    /// The search's generation, a worker's index, and its report.
+    Report(u32, usize, SearchProgress),
+    /// Opens the run that the search found.
     Watch,
-    /// Something is done to the question.
     Question(QuestionMsg),
 }
 
-/// What is done to the question that many runs are asked.
+/// Messages of the form that asks many runs a question.
 #[derive(Debug)]
 pub enum QuestionMsg {
-    /// This question was typed or chosen.
     Typed(String),
     /// The shortest and the longest election timeout, in milliseconds.
     Timeouts(u64, u64),
-    /// The runs are asked.
     Ask,
-    /// No more of them are.
     Stop,
-    /// Those of this number have said something.
-    News(u32, SearchProgress),
-    /// A run with this answer is watched.
+    /// The workers' generation, and a report.
+    Report(u32, SearchProgress),
+    /// Opens a run with this answer.
     Watch(Answer),
-    /// What the runs have said is saved.
-    Save(Form),
+    Save(ExportFormat),
 }
 
-/// As what answers are saved.
 #[derive(Clone, Copy, Debug)]
-pub enum Form {
-    /// A line for each run.
-    Table,
-    Chart,
+pub enum ExportFormat {
+    Csv,
+    Svg,
 }
 
-/// What is done with the editor and the record. What is done with the script that plays is a
-/// [`TaskMsg`](super::learning::TaskMsg).
+/// Messages of the editor and the record. A playing script gets a [`TaskMsg`](super::learning::TaskMsg).
 #[derive(Debug)]
 pub enum ScriptMsg {
-    /// The record or the script is shown.
-    Show(ScriptView),
-    /// The record is taken into the editor.
+    Show(ScriptTab),
+    /// Copies the record into the editor.
     EditRecord,
-    /// The editor takes the place of the script that has played.
+    /// Replaces the played script with the editor.
     Edit,
-    /// A script is run in a run of its own.
-    Run { script: Rc<Script>, way: PlayMode },
+    /// Plays a script in a new run.
+    Run {
+        script: Rc<Script>,
+        mode: PlayMode,
+    },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ScriptView {
+pub enum ScriptTab {
     Record,
     Script,
 }

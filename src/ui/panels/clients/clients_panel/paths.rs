@@ -1,9 +1,9 @@
-//! The ways of clients' commands: a row each.
+//! A row of the clients panel: one command and the servers that it was sent to.
 
 use crate::raft::ServerId;
 use crate::sim::Fate;
 use crate::text as words;
-use crate::text::{CommandState, Label, clients as text};
+use crate::text::{CommandState, clients as text};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::part::{Part, keyed_part, tell};
@@ -11,24 +11,14 @@ use crate::ui::panels::clients::{Copy, EntryFate, Path, Stop, WhyAsked};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
-/// All that are shown, the newest first.
-pub fn view(paths: &[Rc<Path>], on: &Callback<Msg>) -> Html {
-    let row = |path: &Rc<Path>| {
-        // A client's name and number tell a command from all others; names are small numbers.
-        let key = path.tag.client.0.rotate_left(40) ^ path.tag.serial;
-        keyed_part(key, Row { path: path.clone(), on: on.clone() })
-    };
-    html! {
-        <>
-            <p class="hint">{ text::SIGNS }</p>
-            <ol class="commands">{ for paths.iter().map(row) }</ol>
-        </>
-    }
+pub fn row(path: &Rc<Path>, on: &Callback<Msg>) -> Html {
+    // Client and serial number identify a command, and clients' numbers are small.
+    let key = path.tag.client.0.rotate_left(40) ^ path.tag.serial;
+    keyed_part(key, Row { path: path.clone(), on: on.clone() })
 }
 
-/// The class of how something stands.
-pub fn standing(standing: CommandState) -> &'static str {
-    match standing {
+pub fn state_class(state: CommandState) -> &'static str {
+    match state {
         CommandState::Waiting => "waiting",
         CommandState::Done => "done",
         CommandState::Failed => "failed",
@@ -46,7 +36,7 @@ impl Part for Row {
     fn view(&self) -> Html {
         let Row { path, on } = self;
         html! {
-            <li class={standing(path.standing)}>
+            <li class={state_class(path.state)}>
                 <p class="asked-command">
                     <b>{ path.tag.to_string() }</b>
                     <code>{ &path.command }</code>
@@ -56,7 +46,7 @@ impl Part for Row {
                     if path.omitted > 0 {
                         <li class="omitted">{ text::asked_before(path.omitted) }</li>
                     }
-                    { for path.stops.iter().map(|stop| self::stop(stop, on)) }
+                    { for path.deliveries.iter().map(|one| delivery(one, on)) }
                 </ol>
                 <p class="outcome">{ &path.outcome }</p>
                 if let Some(repeated) = &path.repeated {
@@ -67,71 +57,59 @@ impl Part for Row {
     }
 }
 
-fn stop(stop: &Stop, on: &Callback<Msg>) -> Html {
-    let (sign_of_way, way) = match stop.way {
-        WhyAsked::First => ("", text::ASKED_FIRST),
-        WhyAsked::SentOn => ("↪", text::SENT_ON),
-        WhyAsked::Again => ("↻", text::ASKED_AGAIN),
+/// Why the server was asked, what it did, and whether its reply arrived.
+fn delivery(delivery: &Stop, on: &Callback<Msg>) -> Html {
+    let reason = match delivery.reason {
+        WhyAsked::First => sign("", "", text::ASKED_FIRST.say()),
+        WhyAsked::SentOn => sign("↪", "", text::SENT_ON.say()),
+        WhyAsked::Again => sign("↻", "", text::ASKED_AGAIN.say()),
+    };
+    let (reaction, replied) = match delivery.fate {
+        Fate::Asked => (sign("…", "", words::palette::ON_ITS_WAY.say()), false),
+        Fate::Lost => (sign("✗", "lost", text::NOT_REACHED.say()), false),
+        Fate::Ignored => (sign("–", "", text::IGNORED.say()), false),
+        Fate::Redirected { leader } => (sign("", "", &text::redirects(leader)), true),
+        Fate::Taken { .. } => (Html::default(), false),
+        Fate::Replaced { .. } | Fate::Answered { .. } => (Html::default(), true),
+    };
+    let reply = match delivery.reply_received {
+        Some(false) if replied => sign("↩ ✗", "lost", text::NOT_HEARD.say()),
+        None if replied => sign("↩ …", "", words::palette::ON_ITS_WAY.say()),
+        _ => Html::default(),
     };
     html! {
         <li>
-            { sign(sign_of_way, "", way.say()) }
-            { server(stop.server, on) }
-            { did(stop) }
-            if let Some(copy) = stop.copy {
-                { self::copy(copy, on) }
+            { reason }
+            { server_button(delivery.server, on) }
+            { reaction }
+            if let Some(entry) = delivery.entry {
+                { entry_badge(entry, on) }
             }
-            { got_back(stop) }
+            { reply }
         </li>
     }
 }
 
-/// What the server did, but for the entry that it made.
-fn did(stop: &Stop) -> Html {
-    match stop.fate {
-        Fate::Asked => sign("…", "", words::palette::ON_ITS_WAY.say()),
-        Fate::Lost => sign("✗", "lost", text::NOT_REACHED.say()),
-        Fate::Ignored => sign("–", "", text::IGNORED.say()),
-        Fate::Redirected { leader } => sign("", "", &text::redirects(leader)),
-        Fate::Taken { .. } | Fate::Replaced { .. } | Fate::Answered { .. } => Html::default(),
-    }
-}
-
-/// Whether what the server said got to the client.
-fn got_back(stop: &Stop) -> Html {
-    match (stop.fate, stop.heard) {
-        (Fate::Redirected { .. } | Fate::Replaced { .. } | Fate::Answered { .. }, Some(false)) => {
-            sign("↩ ✗", "lost", text::NOT_HEARD.say())
-        }
-        (Fate::Redirected { .. } | Fate::Replaced { .. } | Fate::Answered { .. }, None) => {
-            sign("↩ …", "", words::palette::ON_ITS_WAY.say())
-        }
-        _ => Html::default(),
-    }
-}
-
-/// A sign for those who see it, words for the others.
-fn sign(sign: &'static str, class: &'static str, says: &str) -> Html {
+/// A symbol with a tooltip, and the same words for screen readers.
+fn sign(sign: &'static str, class: &'static str, label: &str) -> Html {
     html! {
         <>
             if !sign.is_empty() {
-                <span class={classes!("sign", class)} title={says.to_owned()} aria-hidden="true">{ sign }</span>
+                <span class={classes!("sign", class)} title={label.to_owned()} aria-hidden="true">{ sign }</span>
             }
-            <span class="unseen">{ says }{" "}</span>
+            <span class="unseen">{ label }{" "}</span>
         </>
     }
 }
 
-fn server(server: ServerId, on: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" class="quiet" onclick={tell(on, Msg::Select(Selection::Server(server)))}>{ server.to_string() }</button>
-    }
+pub fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
+    let select = tell(on, Msg::Select(Selection::Server(server)));
+    html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }
 }
 
-/// An entry that was made of a command; it can be chosen as long as a log has it.
-pub fn copy(copy: Copy, on: &Callback<Msg>) -> Html {
-    let Copy { entry, counted, holder } = copy;
-    let (class, sign, says): (_, _, Label) = match counted {
+/// A command's log entry; a button that selects it as long as some log has it.
+pub fn entry_badge(Copy { id: entry, fate, holder }: Copy, on: &Callback<Msg>) -> Html {
+    let (class, sign, label) = match fate {
         EntryFate::Waits => ("waits", "…", text::COPY_WAITS),
         EntryFate::Done => ("counts", "✓", text::COPY_DONE),
         EntryFate::Suppressed => ("suppressed", "⊘", text::COPY_SUPPRESSED),
@@ -139,8 +117,8 @@ pub fn copy(copy: Copy, on: &Callback<Msg>) -> Html {
         EntryFate::Gone => ("gone", "✗", text::COPY_GONE),
     };
     let class = classes!("copy", "quiet", class);
-    let title = format!("{}: {says}", words::entry_id(entry));
-    let inside = html! {
+    let title = format!("{}: {label}", words::entry_id(entry));
+    let content = html! {
         <>
             <span class="at">{ format!("#{}", entry.index) }</span>
             <span aria-hidden="true">{ sign }</span>
@@ -149,9 +127,9 @@ pub fn copy(copy: Copy, on: &Callback<Msg>) -> Html {
     };
     match holder {
         Some(holder) => {
-            let chosen = tell(on, Msg::Select(Selection::Entry(holder, entry.index)));
-            html! { <button type="button" {class} {title} onclick={chosen}>{ inside }</button> }
+            let select = tell(on, Msg::Select(Selection::Entry(holder, entry.index)));
+            html! { <button type="button" {class} {title} onclick={select}>{ content }</button> }
         }
-        None => html! { <span {class} {title}>{ inside }</span> },
+        None => html! { <span {class} {title}>{ content }</span> },
     }
 }

@@ -5,30 +5,38 @@ use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
-use crate::ui::kit::elements::part::Part;
+use crate::ui::kit::elements::part::{Part, tell_if};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, TargetCast as _, html};
 
 #[derive(PartialEq)]
 pub struct ChaosPart {
-    /// How much chaos there is.
-    pub dose: Option<Dose>,
-    /// Where its chance comes from.
+    pub level: Option<Dose>,
     pub seed: u64,
-    /// Whether there is something to heal.
-    pub ill: bool,
+    pub can_heal: bool,
     pub on: Callback<Msg>,
 }
 
 impl Part for ChaosPart {
     fn view(&self) -> Html {
-        let ChaosPart { dose, seed, ill, on } = self;
-        let said = text::dose(*dose);
-        let place = dose.map_or(0, |dose| 1 + Dose::ALL.iter().position(|other| *other == dose).unwrap_or(0));
+        let ChaosPart { level, seed, can_heal, ref on } = *self;
+        let level_name = text::dose(level);
+        let position =
+            level.map_or(0, |level| 1 + Dose::ALL.iter().position(|other| *other == level).unwrap_or(0));
+        let set_level = on.reform(|event: InputEvent| {
+            let slider = event.target_dyn_into::<HtmlInputElement>();
+            let index = slider.and_then(|slider| slider.value().parse::<usize>().ok()?.checked_sub(1));
+            NetworkMsg::Chaos(index.and_then(|index| Dose::ALL.get(index)).copied()).into()
+        });
+        let set_seed = tell_if(on, move |event: Event| {
+            let field = event.target_dyn_into::<HtmlInputElement>()?;
+            let typed = field.value().trim().parse().inspect_err(|_| field.set_value(&seed.to_string()));
+            typed.ok().map(NetworkMsg::ChaosSeed)
+        });
         let heal = Button {
             tooltip: text::HEAL_EVERYTHING_ABOUT.say(),
-            enabled: *ill,
-            ..Button::new(text::HEAL_EVERYTHING, NetworkMsg::Heal.into())
+            enabled: can_heal,
+            ..Button::new(text::HEAL_EVERYTHING, NetworkMsg::HealEverything.into())
         };
         html! {
             <section class="panel chaos">
@@ -36,39 +44,17 @@ impl Part for ChaosPart {
                 <p class="hint">{ text::CHAOS_ABOUT }</p>
                 <div class="knob">
                     <span class="knob-name">{ text::CHAOS }</span>
-                    <input type="range" min="0" max={Dose::ALL.len().to_string()} step="1" value={place.to_string()}
-                        aria-label={text::CHAOS} aria-valuetext={said} oninput={self.turned()} />
-                    <output class="dose">{ said }</output>
+                    <input type="range" min="0" max={Dose::ALL.len().to_string()} step="1" value={position.to_string()}
+                        aria-label={text::CHAOS} aria-valuetext={level_name} oninput={set_level} />
+                    <output class="dose">{ level_name }</output>
                 </div>
-                <p role="status">{ text::dose_explained(*dose) }</p>
+                <p role="status">{ text::dose_explained(level) }</p>
                 <label class="knob seed">
                     <span class="knob-name">{ text::CHAOS_SEED }</span>
-                    <input type="text" inputmode="numeric" ~defaultValue={seed.to_string()} onchange={self.seeded()} />
+                    <input type="text" inputmode="numeric" ~defaultValue={seed.to_string()} onchange={set_seed} />
                 </label>
                 <div class="action-row">{ heal.view(on) }</div>
             </section>
         }
-    }
-}
-
-impl ChaosPart {
-    fn turned(&self) -> Callback<InputEvent> {
-        self.on.reform(|event: InputEvent| {
-            let place: Option<usize> =
-                event.target_dyn_into::<HtmlInputElement>().and_then(|dial| dial.value().parse().ok());
-            let dose = place.and_then(|place| Dose::ALL.get(place.checked_sub(1)?));
-            NetworkMsg::Chaos(dose.copied()).into()
-        })
-    }
-
-    fn seeded(&self) -> Callback<Event> {
-        let (on, before) = (self.on.clone(), self.seed);
-        Callback::from(move |event: Event| {
-            let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            match field.value().trim().parse() {
-                Ok(seed) => on.emit(NetworkMsg::Seed(seed).into()),
-                Err(_) => field.set_value(&before.to_string()),
-            }
-        })
     }
 }

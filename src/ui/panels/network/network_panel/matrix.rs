@@ -1,24 +1,24 @@
-//! All links as a table: who sends, who receives.
+//! The link matrix: a row for each sender, a column for each receiver.
 
-use crate::raft::{ServerId, ServerSet};
+use super::NetworkView;
+use crate::raft::ServerId;
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
 use crate::ui::kit::elements::part::{Part, tell};
-use crate::ui::kit::views::{LinkState, LinkView};
+use crate::ui::kit::views::LinkState;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
 #[derive(PartialEq)]
 pub struct Matrix {
-    pub members: ServerSet,
-    pub links: Rc<[LinkView]>,
+    pub model: Rc<NetworkView>,
     pub on: Callback<Msg>,
 }
 
 impl Part for Matrix {
     fn view(&self) -> Html {
-        let members = self.members;
+        let members = self.model.members;
         html! {
             <section class="panel">
                 <h2>{ text::LINKS }</h2>
@@ -43,29 +43,22 @@ impl Part for Matrix {
 }
 
 impl Matrix {
-    fn way(&self, from: ServerId, to: ServerId) -> Option<LinkState> {
-        self.links.iter().find_map(|link| {
-            let there = (link.one, link.other) == (from, to);
-            let back = (link.other, link.one) == (from, to);
-            there.then_some(link.there).or(back.then_some(link.back))
-        })
-    }
-
     fn cell(&self, from: ServerId, to: ServerId) -> Html {
-        let Some(way) = self.way(from, to) else { return Html::default() };
-        let name = way.told(from, to);
+        let ends = (from.min(to), from.max(to));
+        let Some(link) = self.model.links.iter().find(|link| (link.one, link.other) == ends) else {
+            return Html::default();
+        };
+        let state = if from < to { link.there } else { link.back };
+        let name = state.told(from, to);
+        let sign = match state {
+            LinkState::Whole => "→",
+            LinkState::Slow(_) => "≫",
+            LinkState::Cut => "✕",
+            LinkState::Apart => "–",
+        };
         html! {
-            <button type="button" class={way.class()} aria-label={name.clone()} title={name}
-                onclick={tell(&self.on, NetworkMsg::Cycle(from, to).into())}>{ sign(way) }</button>
+            <button type="button" class={state.class()} aria-label={name.clone()} title={name}
+                onclick={tell(&self.on, NetworkMsg::CycleLink(from, to).into())}>{ sign }</button>
         }
-    }
-}
-
-fn sign(way: LinkState) -> &'static str {
-    match way {
-        LinkState::Whole => "→",
-        LinkState::Slow(_) => "≫",
-        LinkState::Cut => "✕",
-        LinkState::Apart => "–",
     }
 }

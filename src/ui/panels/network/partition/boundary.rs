@@ -1,53 +1,51 @@
-//! Where the lines stand that part the groups of a network, drawn on the stage.
+//! The geometry of the boundary lines between a partition's groups.
 
-use super::Groups;
+use super::{Groups, midpoint};
 use crate::raft::ServerId;
 use crate::ui::kit::geometry::{Point, Ring};
 
-/// How far a boundary reaches beyond the ring, in CSS pixels.
-const REACH: f64 = 72.0;
+/// How far a boundary extends beyond the ring, in CSS pixels.
+const OVERHANG: f64 = 72.0;
 
-/// The straight lines that part the groups, as their ends: for each run of neighbours on the ring that are in one
-/// group, one between them and all others. It crosses the links between the two and no others, for the servers stand on
-/// an ellipse.
+/// The end points of the boundaries: one line for each run of neighbours on the ring that share a group. It crosses
+/// only the links between that run and the other servers, because the servers lie on an ellipse.
 #[must_use]
 pub fn boundaries(ring: &Ring, groups: &Groups) -> Vec<(Point, Point)> {
     let count = ring.servers.len();
-    let group = |place: usize| {
-        // Places are below nine.
-        ServerId::new((place % count) as u8 + 1).map_or(0, |server| groups.place(server))
+    let group = |index: usize| {
+        // Positions are below nine.
+        ServerId::new((index % count) as u8 + 1).map_or(0, |server| groups.index_of(server))
     };
     // The gaps between neighbours in different groups; gap n is behind the server at n.
-    let gaps: Vec<usize> = (0..count).filter(|place| group(*place) != group(place + 1)).collect();
-    let next = |place: usize| gaps.get((place + 1) % gaps.len().max(1)).copied().unwrap_or_default();
+    let gaps: Vec<usize> = (0..count).filter(|index| group(*index) != group(index + 1)).collect();
+    let next = |index: usize| gaps.get((index + 1) % gaps.len().max(1)).copied().unwrap_or_default();
     let mut pairs: Vec<(usize, usize)> = gaps
         .iter()
         .enumerate()
-        .map(|(place, gap)| (*gap.min(&next(place)), *gap.max(&next(place))))
+        .map(|(index, gap)| (*gap.min(&next(index)), *gap.max(&next(index))))
         .collect();
     pairs.sort_unstable();
     pairs.dedup();
-    pairs.iter().filter_map(|(one, other)| between(ring, *one, *other)).collect()
+    pairs.iter().filter_map(|(one, other)| line_through(ring, *one, *other)).collect()
 }
 
 /// The line through two gaps of the ring.
-fn between(ring: &Ring, one: usize, other: usize) -> Option<(Point, Point)> {
-    let (start, end) = (middle(ring, one)?, middle(ring, other)?);
+fn line_through(ring: &Ring, one: usize, other: usize) -> Option<(Point, Point)> {
+    let (start, end) = (gap_center(ring, one)?, gap_center(ring, other)?);
     let (dx, dy) = (end.x - start.x, end.y - start.y);
     let length = dx.hypot(dy);
     if length < 1.0 {
         // Two servers have one gap between them: the line stands upright in it.
-        let half = ring.radius + REACH / 2.0;
+        let half = ring.radius + OVERHANG / 2.0;
         return Some((Point { y: start.y - half, ..start }, Point { y: start.y + half, ..start }));
     }
-    let (ux, uy) = (dx / length * REACH, dy / length * REACH);
+    let (ux, uy) = (dx / length * OVERHANG, dy / length * OVERHANG);
     Some((Point { x: start.x - ux, y: start.y - uy }, Point { x: end.x + ux, y: end.y + uy }))
 }
 
-fn middle(ring: &Ring, gap: usize) -> Option<Point> {
+fn gap_center(ring: &Ring, gap: usize) -> Option<Point> {
     let count = ring.servers.len();
-    let (here, there) = (ring.servers.get(gap % count)?, ring.servers.get((gap + 1) % count)?);
-    Some(Point { x: (here.x + there.x) / 2.0, y: (here.y + there.y) / 2.0 })
+    Some(midpoint(ring.servers.get(gap % count)?, ring.servers.get((gap + 1) % count)?))
 }
 
 #[cfg(test)]

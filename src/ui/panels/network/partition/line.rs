@@ -1,53 +1,49 @@
 //! A line drawn on the stage, and the servers on either side of it.
 
+use super::distance;
 use crate::raft::{ServerId, ServerSet};
 use crate::ui::kit::geometry::{Point, Ring};
 
 /// A line shorter than this is a slip of the hand, in CSS pixels.
-const SHORTEST: f64 = 24.0;
+const MIN_LENGTH: f64 = 24.0;
 
-/// How far from its end a line shows where it is going, in CSS pixels: the last few of a hand's movement mislead.
+/// The direction at a line's end is measured over this length, in CSS pixels: the last few pixels of a drag mislead.
 const TAIL: f64 = 24.0;
 
 /// The servers on the other side of a drawn line than S1. `None` if the line is too short, or all stand on one side.
 ///
-/// The line is any polyline. It is thought to go on from both its ends straight ahead, so a stroke through the ring need
+/// The polyline is extended straight ahead at both ends, so a stroke through the ring need
 /// not begin or end outside of it. One whose ends come together again is a loop around some of the servers.
 #[must_use]
 pub fn other_side(ring: &Ring, line: &[Point]) -> Option<ServerSet> {
-    let length: f64 = line.windows(2).map(|ends| apart(&ends[0], &ends[1])).sum();
+    let length: f64 = line.windows(2).map(|ends| distance(&ends[0], &ends[1])).sum();
     let (first, last) = (line.first()?, line.last()?);
-    if length < SHORTEST {
+    if length < MIN_LENGTH {
         return None;
     }
-    let loops = line.len() > 2 && apart(first, last) < length / 5.0;
-    let whole = if loops { closed(line) } else { prolonged(line, ring.width + ring.height) };
+    let loops = line.len() > 2 && distance(first, last) < length / 5.0;
+    let whole = if loops { [line, &[*first]].concat() } else { extended(line, ring.width + ring.height) };
     let (home, others) = ring.servers.split_first()?;
-    let beyond = others.iter().zip(2..).filter(|(server, _)| crossings(&whole, home, server) % 2 == 1);
-    let side: ServerSet = beyond.filter_map(|(_, number)| ServerId::new(number)).collect();
+    let across = others.iter().zip(2..).filter(|(server, _)| crossings(&whole, home, server) % 2 == 1);
+    let side: ServerSet = across.filter_map(|(_, number)| ServerId::new(number)).collect();
     (!side.is_empty()).then_some(side)
 }
 
-fn closed(line: &[Point]) -> Vec<Point> {
-    line.iter().chain(line.first()).copied().collect()
-}
-
-/// The line with both its ends `by` further on.
-fn prolonged(line: &[Point], by: f64) -> Vec<Point> {
-    let start = beyond(line.iter(), by);
-    let end = beyond(line.iter().rev(), by);
+fn extended(line: &[Point], by: f64) -> Vec<Point> {
+    let start = extrapolate(line.iter(), by);
+    let end = extrapolate(line.iter().rev(), by);
     start.into_iter().chain(line.iter().copied()).chain(end).collect()
 }
 
-/// Where a line leads that is walked towards its first point, `by` further on.
-fn beyond<'a>(mut line: impl Iterator<Item = &'a Point> + Clone, by: f64) -> Option<Point> {
+/// The point `by` pixels beyond the line's first point.
+fn extrapolate<'a>(mut line: impl Iterator<Item = &'a Point> + Clone, by: f64) -> Option<Point> {
     let end = *line.next()?;
-    let far = line.clone().find(|point| apart(point, &end) >= TAIL).or_else(|| line.last())?;
-    let length = apart(far, &end).max(1.0);
+    let far = line.clone().find(|point| distance(point, &end) >= TAIL).or_else(|| line.last())?;
+    let length = distance(far, &end).max(1.0);
     Some(Point { x: end.x + (end.x - far.x) / length * by, y: end.y + (end.y - far.y) / length * by })
 }
 
-/// How often a polyline crosses the way from one place to another.
+/// How often a polyline crosses the segment between two points.
 fn crossings(line: &[Point], from: &Point, to: &Point) -> usize {
     let crosses = |one: &Point, other: &Point| {
         left_of(from, to, one) != left_of(from, to, other)
@@ -56,14 +52,10 @@ fn crossings(line: &[Point], from: &Point, to: &Point) -> usize {
     line.windows(2).filter(|ends| crosses(&ends[0], &ends[1])).count()
 }
 
-/// Whether a point lies to the left of the way from one place to another. One on the way itself does not, so that a
+/// Whether a point lies left of the line through `from` and `to`. A point on that line does not, so that a
 /// corner is on one side for both lines that meet there.
 fn left_of(from: &Point, to: &Point, point: &Point) -> bool {
     (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) > 0.0
-}
-
-fn apart(one: &Point, other: &Point) -> f64 {
-    (one.x - other.x).hypot(one.y - other.y)
 }
 
 #[cfg(test)]

@@ -1,80 +1,70 @@
-//! What a pointer does on the stage to part the network: it draws a line, or drags a server to others.
+//! The drag gesture that partitions the network: it draws a line, or drags a server to another group.
 
-use super::{Groups, other_side};
+use super::{Groups, distance, other_side};
 use crate::raft::ServerId;
 use crate::ui::kit::geometry::{Point, Ring};
 use std::rc::Rc;
 
-/// A movement that is under way.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Stroke {
     ring: Rc<Ring>,
     /// The server that is dragged.
     pub server: Option<ServerId>,
-    /// Where the pointer has been, its last place at the end.
+    /// The pointer's positions, the newest last.
     pub line: Vec<Point>,
 }
 
-/// The pointer's movements are kept in steps of this, in CSS pixels.
-const STEP: f64 = 4.0;
-
-/// A line of more steps than these is not drawn on.
-const MOST: usize = 2_000;
+/// Shorter moves are ignored, in CSS pixels.
+const MIN_STEP: f64 = 4.0;
+const MAX_POINTS: usize = 2_000;
 
 impl Stroke {
-    /// A movement that begins here: it drags the server that it begins at, if it may, and else draws a line.
+    /// Drags the server at this point if `drags` allows it, and otherwise draws a line.
     #[must_use]
     pub fn new(ring: Rc<Ring>, at: Point, drags: bool) -> Stroke {
-        let near = |place: &&Point| apart(place, &at) <= ring.radius;
-        let place = ring.servers.iter().position(|server| near(&server)).filter(|_| drags);
+        let place = ring.servers.iter().position(|server| drags && distance(server, &at) <= ring.radius);
         // A ring has at most nine places.
         let server = place.and_then(|place| ServerId::new(place as u8 + 1));
         Stroke { ring, server, line: vec![at] }
     }
 
-    /// It goes on to here; `false` if that is as good as nothing.
-    pub fn go(&mut self, to: Point) -> bool {
-        let moves = self.line.last().is_none_or(|last| apart(last, &to) >= STEP) && self.line.len() < MOST;
-        if moves {
+    pub fn move_to(&mut self, to: Point) {
+        if self.line.last().is_none_or(|last| distance(last, &to) >= MIN_STEP) && self.line.len() < MAX_POINTS
+        {
             self.line.push(to);
         }
-        moves
     }
 
-    /// The groups that it makes of those before; `None` if it changes nothing.
+    /// The groups after the stroke; `None` if it changes nothing.
     #[must_use]
     pub fn groups(&self, before: &Groups) -> Option<Groups> {
         let after = match self.server {
-            Some(server) => before.moved(server, self.joined(server)?),
+            Some(server) => before.moved(server, self.drop_target(server)?),
             None => before.split(other_side(&self.ring, &self.line)?),
         };
         (after != *before).then_some(after)
     }
 
-    /// Whether it has servers on both sides, or has taken one away from its place.
+    /// Whether the line has servers on both sides, or the dragged server has left its place.
     #[must_use]
     pub fn divides(&self) -> bool {
         match self.server {
-            Some(server) => self.joined(server).is_some(),
+            Some(server) => self.drop_target(server).is_some(),
             None => other_side(&self.ring, &self.line).is_some(),
         }
     }
 
-    /// Whom a server joins that is dragged to here: the nearest; nobody, if that is the place that it has left. `None`
-    /// while it is still at its place.
-    fn joined(&self, server: ServerId) -> Option<Option<ServerId>> {
+    /// The server nearest to the pointer; `Some(None)` if that is the dragged server's own place, and `None`
+    /// while the pointer is still inside its disc.
+    fn drop_target(&self, server: ServerId) -> Option<Option<ServerId>> {
         let (home, at) = (self.ring.servers.get(server.position())?, self.line.last()?);
-        if apart(home, at) < self.ring.radius {
+        if distance(home, at) < self.ring.radius {
             return None;
         }
         let others = (1..).filter_map(ServerId::new).zip(&self.ring.servers);
-        let nearest = others.min_by(|(_, one), (_, other)| apart(one, at).total_cmp(&apart(other, at)));
+        let nearest = others.min_by(|(_, one), (_, other)| distance(one, at).total_cmp(&distance(other, at)));
         Some(nearest.map(|(other, _)| other).filter(|other| *other != server))
     }
-}
-
-fn apart(one: &Point, other: &Point) -> f64 {
-    (one.x - other.x).hypot(one.y - other.y)
 }
 
 #[cfg(test)]
@@ -101,13 +91,13 @@ mod tests {
         assert_eq!(stroke.server, Some(id(3)));
         assert_eq!(stroke.groups(&before), None, "it has not moved");
         assert!(!stroke.divides());
-        stroke.go(at(2));
+        stroke.move_to(at(2));
         assert_eq!(stroke.groups(&before), Some(before.moved(id(3), Some(id(2)))));
-        stroke.go(at(4));
+        stroke.move_to(at(4));
         assert_eq!(stroke.groups(&before), None, "they are together already");
         assert!(stroke.divides());
         let out = Point { x: at(3).x + 60.0, y: at(3).y + 40.0 };
-        stroke.go(out);
+        stroke.move_to(out);
         assert_eq!(stroke.groups(&before), Some(before.moved(id(3), None)));
     }
 
@@ -116,9 +106,10 @@ mod tests {
         let whole = Groups::whole(ServerSet::up_to(5));
         let mut stroke = Stroke::new(ring(), at(3), false);
         assert_eq!(stroke.server, None);
-        assert!(!stroke.go(at(3)), "it stays where it is");
+        stroke.move_to(at(3));
+        assert_eq!(stroke.line.len(), 1, "it stays where it is");
         let mut beside = Stroke::new(ring(), Point { x: 10.0, y: 120.0 }, true);
-        beside.go(Point { x: 590.0, y: 120.0 });
+        beside.move_to(Point { x: 590.0, y: 120.0 });
         assert_eq!(beside.groups(&whole), Some(whole.moved(id(1), None)));
     }
 }

@@ -1,6 +1,6 @@
-//! The editor: a text field, its line numbers, and its mistakes at their places.
+//! The script editor: a textarea with line numbers, underlined parse errors, and a list of them.
 
-use super::draft::Draft;
+use super::draft;
 use super::examples::EXAMPLES;
 use crate::script::{self, Script, ScriptError};
 use crate::text::{Language, scripts as words};
@@ -21,75 +21,62 @@ use yew::{
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub draft: Draft,
-    /// The line to show first, from 1 on.
+    /// The line for the cursor, from 1.
     pub line: Option<usize>,
-    /// In which its buttons and mistakes are said.
+    /// Makes the editor render again when the language changes.
     pub language: Language,
     pub on: Callback<Msg>,
 }
 
-/// The editor, and what is wrong in its text.
 pub struct Editor {
     field: NodeRef,
     text: String,
     parsed: Result<Rc<Script>, Vec<ScriptError>>,
-    /// Lengths of time that are perhaps not as long as they were meant.
+    /// Warnings about durations without a unit.
     unitless: Vec<ScriptError>,
 }
 
-pub enum Change {
-    Typed(String),
-    /// Another text was chosen: an example's number, or the text before.
-    Chosen(Option<usize>),
-    /// Where a mistake is, by its number in the list, is to be shown.
-    Show(usize),
+pub enum EditorMsg {
+    Input(String),
+    /// Loads an example by its index, or the previous text.
+    Load(Option<usize>),
+    /// Selects an error or a warning by its index in the list.
+    SelectError(usize),
     Run(PlayMode),
 }
 
 impl Component for Editor {
-    type Message = Change;
+    type Message = EditorMsg;
     type Properties = Props;
 
-    fn create(ctx: &Context<Editor>) -> Editor {
-        let text = ctx.props().draft.text();
+    fn create(_: &Context<Editor>) -> Editor {
+        let text = draft::text();
         Editor { field: NodeRef::default(), parsed: parse(&text), unitless: script::unitless(&text), text }
     }
 
-    fn update(&mut self, ctx: &Context<Editor>, change: Change) -> bool {
-        match change {
-            Change::Typed(text) => self.typed(ctx, text),
-            Change::Chosen(number) => {
+    fn update(&mut self, ctx: &Context<Editor>, msg: EditorMsg) -> bool {
+        let changes_text = matches!(msg, EditorMsg::Input(_) | EditorMsg::Load(_));
+        match msg {
+            EditorMsg::Input(text) => self.set_text(text),
+            EditorMsg::Load(number) => {
                 let example =
-                    number.and_then(|number| EXAMPLES.get(number)).map(|example| example.text.to_owned());
-                let Some(text) = example.or_else(|| ctx.props().draft.before()) else { return false };
-                ctx.props().draft.replace(text.clone());
-                self.put(&text);
-                self.typed(ctx, text);
+                    number.and_then(|number| EXAMPLES.get(number)).map(|&(_, text)| text.to_owned());
+                let Some(text) = example.or_else(draft::previous) else { return false };
+                draft::replace(text.clone());
+                self.insert_undoably(&text);
+                self.set_text(text);
             }
-            Change::Show(number) => {
-                self.show(number);
-                return false;
-            }
-            Change::Run(way) => match &self.parsed {
-                Ok(script) => {
-                    ctx.props().on.emit(ScriptMsg::Run { script: script.clone(), way }.into());
-                    return false;
-                }
-                Err(_) => {
-                    self.show(0);
-                    return false;
-                }
+            EditorMsg::SelectError(number) => self.select_error(number),
+            EditorMsg::Run(mode) => match &self.parsed {
+                Ok(script) => ctx.props().on.emit(ScriptMsg::Run { script: script.clone(), mode }.into()),
+                Err(_) => self.select_error(0),
             },
         }
-        true
+        changes_text
     }
 
     fn rendered(&mut self, ctx: &Context<Editor>, first: bool) {
-        if !first {
-            return;
-        }
-        let Some(field) = self.field() else { return };
+        let Some(field) = self.field().filter(|_| first) else { return };
         field.set_value(&self.text);
         if let Some(line) = ctx.props().line {
             let before = self.text.split('\n').take(line.saturating_sub(1));
@@ -98,13 +85,7 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Editor>) -> Html {
-        html! {
-            <div class="editor">
-                { self.bar(ctx) }
-                { self.sheet(ctx) }
-                { self.mistakes(ctx) }
-            </div>
-        }
+        html! { <div class="editor">{ self.toolbar(ctx) }{ self.text_area(ctx) }{ self.error_list(ctx) }</div> }
     }
 }
 
@@ -113,22 +94,22 @@ impl Editor {
         self.field.cast()
     }
 
-    /// Those that are shown.
+    /// The first errors: as many as are shown.
     fn errors(&self) -> &[ScriptError] {
         let all = self.parsed.as_ref().err().map(Vec::as_slice).unwrap_or_default();
         all.get(..Script::MOST_MISTAKES).unwrap_or(all)
     }
 
-    fn typed(&mut self, ctx: &Context<Editor>, text: String) {
-        let text = self.lines_apart(text);
+    fn set_text(&mut self, text: String) {
+        let text = self.normalize_line_breaks(text);
         self.parsed = parse(&text);
         self.unitless = script::unitless(&text);
-        ctx.props().draft.set(text.clone());
+        draft::set(text.clone());
         self.text = text;
     }
 
-    /// What ends a line in a word processor, and was pasted, ends it in the field, too.
-    fn lines_apart(&self, text: String) -> String {
+    /// Turns line separators pasted from a word processor into newlines, in the field too.
+    fn normalize_line_breaks(&self, text: String) -> String {
         let Cow::Owned(plain) = typed::plain_ends(&text) else { return text };
         if let Some(field) = self.field() {
             let cursor = field.selection_end().ok().flatten().unwrap_or_default();
@@ -138,24 +119,23 @@ impl Editor {
         plain
     }
 
-    /// Puts a text into the field as if it was typed, so that it can be undone there.
-    fn put(&self, text: &str) {
+    /// Replaces the field's text as if it was typed, so that the browser's undo works.
+    fn insert_undoably(&self, text: &str) {
         let Some(field) = self.field() else { return };
         field.focus().ok();
         field.select();
-        let document = web_sys::window().and_then(|window| window.document());
-        let typed =
-            document.and_then(|document| document.dyn_into::<HtmlDocument>().ok()).is_some_and(|document| {
-                document.exec_command_with_show_ui_and_value("insertText", false, text) == Ok(true)
-            });
-        if !typed || field.value() != text {
+        let document =
+            web_sys::window().and_then(|window| window.document()?.dyn_into::<HtmlDocument>().ok());
+        let inserted = document.is_some_and(|document| {
+            document.exec_command_with_show_ui_and_value("insertText", false, text) == Ok(true)
+        });
+        if !inserted || field.value() != text {
             field.set_value(text);
         }
         self.select(0, 0);
     }
 
-    /// Selects a mistake in the field.
-    fn show(&self, number: usize) {
+    fn select_error(&self, number: usize) {
         if let Some(mistake) = self.errors().iter().chain(&self.unitless).nth(number) {
             let (from, to) = editing::selection(&self.text, mistake);
             self.select(from, to - from);
@@ -166,20 +146,20 @@ impl Editor {
         let Some(field) = self.field() else { return };
         // A text of more than four thousand million characters fits into no browser.
         let units = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
-        // A blurred field that is focused is scrolled to where it is typed.
+        // Blur and focus make the browser scroll to the cursor.
         field.blur().ok();
         field.set_selection_range(units(from), units(from + length)).ok();
         field.focus().ok();
     }
 
-    fn bar(&self, ctx: &Context<Editor>) -> Html {
+    fn toolbar(&self, ctx: &Context<Editor>) -> Html {
         let link = ctx.link();
-        let run = |way: PlayMode| link.callback(move |_| Change::Run(way));
+        let run = |mode: PlayMode| link.callback(move |_| EditorMsg::Run(mode));
         let choose = link.batch_callback(|event: Event| {
             let list: HtmlSelectElement = event.target_dyn_into()?;
             let chosen = list.value();
             list.set_value("");
-            (!chosen.is_empty()).then(|| Change::Chosen(chosen.parse().ok()))
+            (!chosen.is_empty()).then(|| EditorMsg::Load(chosen.parse().ok()))
         });
         html! {
             <div class="bar">
@@ -189,42 +169,42 @@ impl Editor {
                 <button type="button" title={words::RUN_EXPLAINED} onclick={run(PlayMode::ToTheEnd)}>{ words::RUN }</button>
                 <select aria-label={words::EXAMPLES} onchange={choose}>
                     <option value="" selected=true>{ words::EXAMPLES }</option>
-                    if ctx.props().draft.before().is_some() {
+                    if draft::previous().is_some() {
                         <option value="before">{ words::TEXT_BEFORE }</option>
                     }
-                    { for EXAMPLES.iter().enumerate().map(|(number, example)| html! {
-                        <option value={number.to_string()}>{ example.title }</option>
+                    { for EXAMPLES.iter().enumerate().map(|(number, (title, _))| html! {
+                        <option value={number.to_string()}>{ *title }</option>
                     }) }
                 </select>
             </div>
         }
     }
 
-    fn sheet(&self, ctx: &Context<Editor>) -> Html {
+    fn text_area(&self, ctx: &Context<Editor>) -> Html {
         let Size { lines, columns } = Size::of(&self.text);
         let marks = editing::marked(&self.text, self.errors());
         // A hint can be scrolled to, too.
         let columns = marks.iter().map(Marked::columns).fold(columns, usize::max);
         let link = ctx.link();
         let typed = link.batch_callback(|event: InputEvent| {
-            event.target_dyn_into::<HtmlTextAreaElement>().map(|field| Change::Typed(field.value()))
+            event.target_dyn_into::<HtmlTextAreaElement>().map(|field| EditorMsg::Input(field.value()))
         });
         let keys = link.batch_callback(|event: KeyboardEvent| {
             let press = KeyPress::of(&event)?;
             (press.key == "Enter" && press.control && !press.repeat).then(|| {
                 event.prevent_default();
-                Change::Run(if press.shift { PlayMode::ToTheEnd } else { PlayMode::Watch })
+                EditorMsg::Run(if press.shift { PlayMode::ToTheEnd } else { PlayMode::Watch })
             })
         });
-        let wrong = !self.errors().is_empty();
+        let invalid = !self.errors().is_empty();
         html! {
             <div class="sheet">
-                { self.numbers(lines) }
+                { self.gutter(lines) }
                 <div class="paper">
-                    <pre class="marks" aria-hidden="true">{ for marks.into_iter().map(behind) }</pre>
+                    <pre class="marks" aria-hidden="true">{ for marks.into_iter().map(error_mark) }</pre>
                     <textarea id="script-text" ref={self.field.clone()} rows={lines.to_string()} cols={(columns + 2).to_string()}
                         aria-label={words::SCRIPT_TEXT} aria-describedby="script-mistakes"
-                        aria-invalid={if wrong { "true" } else { "false" }} placeholder={words::LANGUAGE}
+                        aria-invalid={invalid.to_string()} placeholder={words::LANGUAGE}
                         spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" wrap="off"
                         oninput={typed} onkeydown={keys} />
                 </div>
@@ -232,8 +212,8 @@ impl Editor {
         }
     }
 
-    /// The numbers of the lines; those with mistakes stand out.
-    fn numbers(&self, lines: usize) -> Html {
+    /// The line numbers; bold for lines with errors.
+    fn gutter(&self, lines: usize) -> Html {
         let mut parts: Vec<Html> = Vec::new();
         let mut plain = String::new();
         let mut errors = self.errors().iter().peekable();
@@ -241,34 +221,33 @@ impl Editor {
             if errors.next_if(|mistake| mistake.line == number).is_some() {
                 parts.push(std::mem::take(&mut plain).into());
                 parts.push(html! { <b>{ number }</b> });
-                plain.push('\n');
             } else {
                 plain.push_str(&number.to_string());
-                plain.push('\n');
             }
+            plain.push('\n');
         }
         parts.push(plain.into());
-        // A press on them leads into the text.
+        // A label, so that a click focuses the textarea.
         html! { <label class="numbers" for="script-text" aria-hidden="true">{ for parts }</label> }
     }
 
-    fn mistakes(&self, ctx: &Context<Editor>) -> Html {
+    fn error_list(&self, ctx: &Context<Editor>) -> Html {
         let errors = self.errors();
         let count = self.parsed.as_ref().err().map_or(0, Vec::len);
-        let place = |number: usize, mistake: &ScriptError| {
+        let location = |number: usize, mistake: &ScriptError| {
             html! {
-                <button type="button" class="quiet" onclick={ctx.link().callback(move |_| Change::Show(number))}>
+                <button type="button" class="quiet" onclick={ctx.link().callback(move |_| EditorMsg::SelectError(number))}>
                     { words::mistake_at(mistake) }
                 </button>
             }
         };
         let unit = |(number, length): (usize, &ScriptError)| {
-            html! { <li key={number}>{ place(errors.len() + number, length) }{ words::unitless(length) }</li> }
+            html! { <li key={number}>{ location(errors.len() + number, length) }{ words::unitless(length) }</li> }
         };
         let item = |(number, mistake): (usize, &ScriptError)| {
             html! {
                 <li key={number}>
-                    { place(number, mistake) }
+                    { location(number, mistake) }
                     { words::mistake(mistake) }
                     if let Some(fits) = words::all_that_fits(mistake) {
                         <details><summary>{ words::ALL_THAT_FITS }</summary>{ fits }</details>
@@ -290,8 +269,8 @@ impl Editor {
     }
 }
 
-/// What lies behind the text: the same lines, of which only what is wrong is seen.
-fn behind(mark: Marked) -> Html {
+/// A line of the layer behind the textarea, where only the error's mark and hint are visible.
+fn error_mark(mark: Marked) -> Html {
     html! { <>{ mark.before }<mark>{ mark.wrong }</mark>{ mark.rest }<i>{ mark.hint }</i></> }
 }
 

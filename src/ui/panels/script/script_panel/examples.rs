@@ -1,11 +1,6 @@
-//! Scripts to begin with.
+//! The editor's example scripts, with their titles.
 
 use crate::text::{Label, scripts as words};
-
-pub struct Example {
-    pub title: Label,
-    pub text: &'static str,
-}
 
 macro_rules! script {
     ($name:literal) => {
@@ -13,17 +8,17 @@ macro_rules! script {
     };
 }
 
-pub const EXAMPLES: &[Example] = &[
-    Example { title: words::FIRST_ELECTION, text: script!("first_election") },
-    Example { title: words::SPLIT_VOTE, text: script!("split_vote") },
-    Example { title: words::LOG_COMPARISON, text: script!("longer_log_is_not_newer") },
-    Example { title: words::FIGURE_7, text: script!("figure_7") },
-    Example { title: words::FIGURE_8, text: script!("figure_8") },
-    Example { title: words::FIGURE_8_BROKEN, text: script!("figure_8_rule_switched_off") },
-    Example { title: words::MINORITY, text: script!("minority_leader_cannot_commit") },
-    Example { title: words::DISRUPTION, text: script!("disruptive_server") },
-    Example { title: words::OLD_READ, text: script!("read_of_an_old_leader") },
-    Example { title: words::COUNTED_TWICE, text: script!("retried_command_counts_twice") },
-    Example { title: words::FORGOTTEN_VOTE, text: script!("wiped_disk_votes_twice") },
-    Example { title: words::LYING_DISK, text: script!("lying_disk_loses_an_acknowledged_entry") },
+pub const EXAMPLES: &[(Label, &str)] = &[
+    (words::FIRST_ELECTION, script!("first_election")),
+    (words::SPLIT_VOTE, script!("split_vote")),
+    (words::LOG_COMPARISON, script!("longer_log_is_not_newer")),
+    (words::FIGURE_7, script!("figure_7")),
+    (words::FIGURE_8, script!("figure_8")),
+    (words::FIGURE_8_BROKEN, script!("figure_8_rule_switched_off")),
+    (words::MINORITY, script!("minority_leader_cannot_commit")),
+    (words::DISRUPTION, script!("disruptive_server")),
+    (words::OLD_READ, script!("read_of_an_old_leader")),
+    (words::COUNTED_TWICE, script!("retried_command_counts_twice")),
+    (words::FORGOTTEN_VOTE, script!("wiped_disk_votes_twice")),
+    (words::LYING_DISK, script!("lying_disk_loses_an_acknowledged_entry")),
 ];

@@ -1,4 +1,4 @@
-//! The listing of a record or a script, with virtual scrolling: only the lines in sight are made.
+//! The listing of a record or a script, with virtual scrolling: only the lines in the viewport are rendered.
 
 use crate::script::{self, Line, Step};
 use crate::sim::{Actions, Setup};
@@ -12,9 +12,9 @@ use yew::{Component, Context, Html, NodeRef, Properties, classes, html};
 
 #[derive(Clone, Debug)]
 pub enum Source {
-    /// A run: what it was made from, and what was done.
+    /// A run's setup and actions.
     Record(Rc<Setup>, Actions),
-    /// A script, of which so many lines are shown.
+    /// A script, and how many of its lines are shown.
     Script(Arc<[Line]>, usize),
 }
 
@@ -44,14 +44,11 @@ impl Source {
     fn row(&self, number: usize) -> Row {
         match self {
             Source::Record(setup, actions) => {
-                match number.checked_sub(1).and_then(|done| actions.get(done)) {
-                    None => Row { class: "setup", place: String::new(), text: script::print_setup(setup) },
-                    Some(placed) => Row {
-                        class: "act",
-                        place: placed.place().to_string(),
-                        text: script::print_action(&placed.action),
-                    },
-                }
+                let Some(placed) = number.checked_sub(1).and_then(|index| actions.get(index)) else {
+                    return Row { class: "setup", place: String::new(), text: script::print_setup(setup) };
+                };
+                let text = script::print_action(&placed.action);
+                Row { class: "act", place: placed.place().to_string(), text }
             }
             Source::Script(lines, _) => lines.get(number).map_or_else(Row::default, Row::of),
         }
@@ -79,7 +76,7 @@ impl Row {
         };
         let text = match line {
             Line::Step { step, .. } => step.to_string(),
-            // Which of them is right is for those who have answered.
+            // Does not give away which answer is right.
             Line::Answer { text, .. } | Line::Guess { text, .. } => format!("· {text}"),
             line => line.to_string(),
         };
@@ -91,34 +88,39 @@ impl Row {
 pub struct Props {
     pub source: Source,
     pub label: &'static str,
-    /// The line that is being done.
+    /// The line that is being executed.
     #[prop_or_default]
     pub current: Option<usize>,
     #[prop_or_default]
     pub failed: bool,
 }
 
-/// The list, and how it is scrolled. A record is followed to its end, a script to the line that is being done, until
-/// somebody scrolls elsewhere.
+/// Scrolls along with a record's end or a script's current line, until the user scrolls elsewhere.
 pub struct Listing {
-    place: NodeRef,
-    measured: Option<Measured>,
-    scrolled: f64,
+    viewport: NodeRef,
+    size_observer: Option<Measured>,
+    scroll_top: f64,
     height: f64,
     follows: bool,
 }
 
-pub enum Change {
+pub enum ListingMsg {
     Height(f64),
     Scrolled,
 }
 
 impl Component for Listing {
-    type Message = Change;
+    type Message = ListingMsg;
     type Properties = Props;
 
     fn create(_: &Context<Listing>) -> Listing {
-        Listing { place: NodeRef::default(), measured: None, scrolled: 0.0, height: 400.0, follows: true }
+        Listing {
+            viewport: NodeRef::default(),
+            size_observer: None,
+            scroll_top: 0.0,
+            height: 400.0,
+            follows: true,
+        }
     }
 
     fn changed(&mut self, ctx: &Context<Listing>, before: &Props) -> bool {
@@ -126,26 +128,27 @@ impl Component for Listing {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Listing>, change: Change) -> bool {
-        let before = self.sight(ctx);
-        match change {
-            Change::Height(height) => self.height = height,
-            Change::Scrolled => {
-                let Some(place) = self.place.cast::<Element>() else { return false };
-                self.scrolled = f64::from(place.scroll_top());
-                let left =
-                    f64::from(place.scroll_height()) - self.scrolled - f64::from(place.client_height());
+    fn update(&mut self, ctx: &Context<Listing>, msg: ListingMsg) -> bool {
+        let before = self.visible_rows(ctx);
+        match msg {
+            ListingMsg::Height(height) => self.height = height,
+            ListingMsg::Scrolled => {
+                let Some(viewport) = self.viewport.cast::<Element>() else { return false };
+                self.scroll_top = f64::from(viewport.scroll_top());
+                let left = f64::from(viewport.scroll_height())
+                    - self.scroll_top
+                    - f64::from(viewport.client_height());
                 self.follows = ctx.props().current.is_none() && left < LINE;
             }
         }
-        self.sight(ctx) != before
+        self.visible_rows(ctx) != before
     }
 
     fn rendered(&mut self, ctx: &Context<Listing>, first: bool) {
-        let Some(place) = self.place.cast::<Element>() else { return };
+        let Some(viewport) = self.viewport.cast::<Element>() else { return };
         if first {
-            let tell = ctx.link().callback(|(_, height)| Change::Height(height));
-            self.measured = Measured::new(&place, tell);
+            let on_resize = ctx.link().callback(|(_, height)| ListingMsg::Height(height));
+            self.size_observer = Measured::new(&viewport, on_resize);
         }
         if !self.follows {
             return;
@@ -153,32 +156,28 @@ impl Component for Listing {
         let (rows, skipped) = rows(&ctx.props().source);
         let target = match ctx.props().current {
             Some(line) => {
-                let (scrolled, height) = (place.scroll_top().into(), place.client_height().into());
-                rows.towards(line.saturating_sub(skipped), scrolled, height)
+                let (scroll_top, height) = (viewport.scroll_top().into(), viewport.client_height().into());
+                rows.towards(line.saturating_sub(skipped), scroll_top, height)
             }
-            None => Some(f64::from(place.scroll_height())),
+            None => Some(f64::from(viewport.scroll_height())),
         };
         if let Some(target) = target {
             // The list's height is well below what an i32 holds.
-            place.set_scroll_top(target as i32);
+            viewport.set_scroll_top(target as i32);
         }
     }
 
     fn view(&self, ctx: &Context<Listing>) -> Html {
         let Props { source, label, current, failed } = ctx.props();
-        let VisibleRows { first, count, above, below } = self.sight(ctx);
+        let VisibleRows { first, count, above, below } = self.visible_rows(ctx);
         let first = first + rows(source).1;
+        let current_class = if *failed { "current failed" } else { "current" };
         let row = |number: usize| {
             let Row { class, place, text } = source.row(number);
             let is_current = *current == Some(number);
-            let marked = match (is_current, failed) {
-                (true, true) => "current failed",
-                (true, false) => "current",
-                _ => "",
-            };
             let title = format!("{place} {text}");
             html! {
-                <li key={number} class={classes!(class, marked)} aria-current={is_current.then_some("step")} {title}>
+                <li key={number} class={classes!(class, is_current.then_some(current_class))} aria-current={is_current.then_some("step")} {title}>
                     <span class="number" aria-hidden="true">{ number + 1 }</span>
                     if !place.is_empty() {
                         <span class="place">{ place }{" "}</span>
@@ -188,8 +187,8 @@ impl Component for Listing {
             }
         };
         html! {
-            <div class="listing" ref={self.place.clone()} tabindex="0" role="region" aria-label={*label}
-                onscroll={ctx.link().callback(|_| Change::Scrolled)}>
+            <div class="listing" ref={self.viewport.clone()} tabindex="0" role="region" aria-label={*label}
+                onscroll={ctx.link().callback(|_| ListingMsg::Scrolled)}>
                 { room(above) }
                 <ol start={(first + 1).to_string()}>
                     { for (first..first + count).map(row) }
@@ -201,12 +200,12 @@ impl Component for Listing {
 }
 
 impl Listing {
-    fn sight(&self, ctx: &Context<Listing>) -> VisibleRows {
-        rows(&ctx.props().source).0.in_sight(self.scrolled, self.height)
+    fn visible_rows(&self, ctx: &Context<Listing>) -> VisibleRows {
+        rows(&ctx.props().source).0.in_sight(self.scroll_top, self.height)
     }
 }
 
-/// The lines for which there is room, and how many there are before them: browsers scroll some 17 million pixels.
+/// The rows that fit, and how many lines are skipped before them: browsers scroll only some 17 million pixels.
 fn rows(source: &Source) -> (Rows, usize) {
     let all = source.len().min(400_000);
     (Rows::alike(all, LINE), source.len() - all)

@@ -1,5 +1,6 @@
-//! The overlay for drawing partitions on the stage: the letters of the groups, what is being drawn, and the buttons for it.
+//! The overlay for drawing partitions on the stage: group letters, the stroke in progress, and the stage's buttons.
 
+use super::NetworkView;
 use super::links::{boundary_line, tints};
 use crate::raft::{ServerId, ServerSet};
 use crate::sim::Action;
@@ -12,29 +13,21 @@ use crate::ui::panels::network::partition::{Groups, Stroke};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// What lies over the stage.
 #[derive(PartialEq)]
-pub struct Cover {
+pub struct PartitionOverlay {
     pub ring: Rc<Ring>,
-    pub members: ServerSet,
-    /// The groups as they are.
-    pub groups: Groups,
-    /// The servers that are cut off from all others. They have no letter.
-    pub cut_off: ServerSet,
-    /// What is being drawn.
+    pub model: Rc<NetworkView>,
     pub stroke: Option<Stroke>,
-    /// The groups that there would be.
+    /// A preview of the groups that the stroke or the plan would make.
     pub planned: Option<Groups>,
-    /// Whether lines can be drawn.
-    pub mode: bool,
-    /// Whether a link is not whole.
-    pub troubled: bool,
+    pub draw_mode: bool,
     pub on: Callback<Msg>,
 }
 
-impl Part for Cover {
+impl Part for PartitionOverlay {
     fn view(&self) -> Html {
-        let Cover { ring, mode, on, .. } = self;
+        let PartitionOverlay { ring, model, draw_mode, on, .. } = self;
+        let groups = &model.groups;
         let view_box = format!("0 0 {} {}", ring.width, ring.height);
         html! {
             <>
@@ -45,22 +38,22 @@ impl Part for Cover {
                     }
                     { self.letters() }
                     { self.stroke() }
-                    if *mode {
+                    if *draw_mode {
                         <rect class="catch" width={ring.width.to_string()} height={ring.height.to_string()} />
                     }
                 </svg>
-                if !self.groups.is_whole() {
-                    <p class="unseen">{ self.parted() }</p>
+                if !groups.is_whole() {
+                    <p class="unseen">{ text::parted(groups.iter(), &text::groups_explained(groups.as_slice(), self.model.members)) }</p>
                 }
                 <div class="stage-tools">
-                    <button type="button" aria-pressed={if *mode { "true" } else { "false" }} title={text::PARTITION_ABOUT}
-                        onclick={tell(on, NetworkMsg::Mode(!mode).into())}>{ text::PARTITION }</button>
-                    if self.troubled {
+                    <button type="button" aria-pressed={draw_mode.to_string()} title={text::PARTITION_ABOUT}
+                        onclick={tell(on, NetworkMsg::Mode(!draw_mode).into())}>{ text::PARTITION }</button>
+                    if model.has_faulty_link() {
                         <button type="button" title={text::HEAL_ALL}
                             onclick={tell(on, Msg::Act(Action::HealAll))}>{ text::HEAL_SHORT }</button>
                     }
                     <p class="stage-hint" role="status">
-                        if *mode || self.stroke.is_some() {
+                        if *draw_mode || self.stroke.is_some() {
                             { self.hint() }
                         }
                     </p>
@@ -70,39 +63,33 @@ impl Part for Cover {
     }
 }
 
-impl Cover {
-    /// What to do, or what comes of it; in short, and at length where there is room.
+impl PartitionOverlay {
+    /// How to draw, or the previewed groups. The long form shows where there is room.
     fn hint(&self) -> Html {
         let (short, long) = match &self.planned {
-            Some(planned) => {
-                let groups: Vec<ServerSet> = planned.iter().collect();
-                (text::groups_in_short(planned.iter()), text::groups_explained(&groups, self.members))
-            }
+            Some(planned) => (
+                text::groups_in_short(planned.iter()),
+                text::groups_explained(planned.as_slice(), self.model.members),
+            ),
             None => (text::DRAW.to_string(), text::DRAW_NOW.to_string()),
         };
         html! { <><b>{ short }</b><span>{ long }</span></> }
     }
 
-    /// The groups, for those who do not see the line.
-    fn parted(&self) -> String {
-        let groups: Vec<ServerSet> = self.groups.iter().collect();
-        text::parted(self.groups.iter(), &text::groups_explained(&groups, self.members))
-    }
-
-    /// The letter of its group at each server.
+    /// The group letter beside each server, except those that are cut off from all others.
     fn letters(&self) -> Html {
-        let drawn = self.groups.drawn(self.cut_off);
+        let drawn = self.model.groups.drawn(self.model.cut_off);
         let (groups, alone) = match &self.planned {
             Some(planned) => (planned, ServerSet::EMPTY),
-            None => (&drawn, self.cut_off),
+            None => (&drawn, self.model.cut_off),
         };
         if groups.is_whole() {
             return Html::default();
         }
-        let away = (self.ring.radius + TIMER_GAP) * 0.72;
-        let letter = |(place, server): (ServerId, &Point)| {
-            let transform = format!("translate({:.0} {:.0})", server.x - away, server.y - away);
-            let group = groups.place(place);
+        let offset = (self.ring.radius + TIMER_GAP) * 0.72;
+        let letter = |(server, at): (ServerId, &Point)| {
+            let transform = format!("translate({:.0} {:.0})", at.x - offset, at.y - offset);
+            let group = groups.index_of(server);
             html! {
                 <g class="group-letter" {transform}>
                     <circle r="9" />
@@ -114,7 +101,7 @@ impl Cover {
         servers.filter(|(server, _)| !alone.contains(*server)).map(letter).collect()
     }
 
-    /// The line so far, or the server under way.
+    /// The line so far, or the ghost of the dragged server.
     fn stroke(&self) -> Html {
         let Some(stroke) = &self.stroke else { return Html::default() };
         let points: Vec<String> = stroke.line.iter().map(|at| format!("{:.0},{:.0}", at.x, at.y)).collect();
