@@ -122,6 +122,12 @@ for (const [what, picks] of [["program", isWasm], ["glue", isGlue]]) {
   });
 }
 
+test("a style sheet that is not there is named as missing", async (t) => {
+  const { panel } = await failure(t, { respondInstead: (file) => /^page-.*\.css$/.test(file) && { status: 404 } });
+  await panel.getByText("Details").click();
+  assert.match(await panel.innerText(), /could not be loaded.*page-\w+\.css/s);
+});
+
 test("a connection that breaks off counts as missing", async (t) => {
   const { text } = await failure(t, { before: (page) => page.route(isWasmUrl, (route) => route.abort("connectionreset")) });
   assert.match(text, /could not be loaded/);
