@@ -45,15 +45,14 @@ pub use crate::run::{
     travel,
 };
 
-/// The old name of [`OpenResult`].
 #[doc(hidden)]
-pub use crate::run::OpenResult as How;
+pub use crate::released::run::*;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use animation::{AnimationLoop, NextFrame};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub(crate) use code_splitting::fetched_with;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use import::{Parcel, Shelf, early_file, take_early_file, unwrap};
+pub use import::{ImportSource, RunSlot, early_file, take_early_file, unwrap};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use kept_file::{forget_file, has_kept_file, keep_file, kept_file};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
@@ -63,10 +62,10 @@ pub use lock::{Locked, TabLock, lock};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use page_session::{
     Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun, anew,
-    delete_run, go_ahead, last_here, open, runs,
+    delete_run, fast_forward, last_here, open, runs,
 };
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use preferences::{prefer, preference};
+pub use preferences::{preference, set_preference};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use run_notes::{moment, note, note_use, noted, used_last};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]

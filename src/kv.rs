@@ -53,6 +53,5 @@ pub use service::{KvStore, OutOfOrder};
 
 pub use crate::node::{BadTag, ClientId, RequestTag, TagPart};
 
-/// The old name of [`RequestTag`].
-#[deprecated(note = "use `RequestTag`")]
-pub type Tag = RequestTag;
+#[doc(hidden)]
+pub use crate::released::kv::*;

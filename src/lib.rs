@@ -48,6 +48,7 @@ pub mod node;
 #[cfg(feature = "simulator")]
 pub mod practice;
 pub mod raft;
+mod released;
 #[cfg(feature = "simulator")]
 pub mod run;
 #[cfg(feature = "simulator")]

@@ -29,14 +29,13 @@ pub mod tcp;
 mod timers;
 mod uncommitted;
 
+#[doc(hidden)]
+pub use crate::released::node::*;
 pub use clients::{Replies, Reply};
 pub(crate) use effects::{Effects, carry_out};
 pub use host::{Clock, Disk, Service, Transport, Written};
 pub use manual::ManualHost;
 pub use no_answer::NoAnswer;
-/// The old names of [`FollowerRead`] and [`FollowerReadBody`].
-#[doc(hidden)]
-pub use packet::{FollowerRead as ReadIndex, FollowerReadBody as ReadIndexBody};
 pub use packet::{FollowerRead, FollowerReadBody, Packet};
 pub use request_tag::{BadTag, ClientId, RequestTag, TagPart};
 pub use sessions::{SessionTable, Sessions, Stale};

@@ -89,6 +89,5 @@ pub use traced::Traced;
 pub use wanted::{Unwanted, Wanted};
 pub use watch::Demonstration;
 
-/// Names of earlier releases.
 #[doc(hidden)]
-pub use self::{learner::NextQuestion as Next, question::Prompt as Asked, scene::ServerInScene as Seen};
+pub use crate::released::practice::*;

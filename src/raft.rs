@@ -44,10 +44,10 @@ mod server;
 mod transfer;
 mod view;
 
+#[doc(hidden)]
+pub use crate::released::raft::*;
 pub use command::Command;
 pub use decision::{Decision, Ignored, Matched, VoteRefusal};
-#[expect(deprecated, reason = "the old name goes on")]
-pub use durable::WriteName;
 pub use durable::{Durable, DurableId, Write};
 pub use entries::Entries;
 pub use entry::{Entry, Payload};
@@ -55,9 +55,6 @@ pub use ids::{EntryId, Index, ServerId, ServerSet, Term};
 pub use log::Log;
 pub use message::{AppendReply, Body, Kind, Message, ReadId};
 pub use options::{Backtracking, Options};
-/// The old name of [`TimerReason`]. The variants of a type alias could not be imported.
-#[doc(hidden)]
-pub use output::TimerReason as Why;
 pub use output::{Apply, Output, ReadOutcome, Timer, TimerChange, TimerReason};
 pub use refusal::Refusal;
 pub use role::{Candidate, Follower, Leader, Progress, Replication, Role};

@@ -62,6 +62,5 @@ pub use stored::{RunId, StoredRun, delete, last, remember, run_names, stored_run
 pub use text::RecordText;
 pub use travel::Travel;
 
-// Names of earlier releases.
 #[doc(hidden)]
-pub use session::OpenResult as How;
+pub use crate::released::run::*;

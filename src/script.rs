@@ -115,6 +115,7 @@ mod times;
 mod trace;
 mod value;
 
+pub(crate) use action::Verb;
 pub use action::{parse_line, print_action, print_line};
 pub use cause::Cause;
 pub use challenge::{Attempt, Challenge, Goal, Judgement};
@@ -143,13 +144,5 @@ pub use step::{Event, MessageVerb, Step, USUAL_WAIT, Wait};
 pub use times::time;
 pub use trace::trace;
 
-/// Names of earlier releases.
 #[doc(hidden)]
-pub use self::{
-    condition::ServerSelector as Who, error::FoundText as Found, guess::JudgedAnswer as Judged,
-    performance::PerformanceState as Standing, quiz::QuizQuestion as Asked, runner::NextStep as Next,
-};
-
-/// Does nothing: every action can always be printed.
-#[deprecated = "every action can always be printed"]
-pub fn equip() {}
+pub use crate::released::script::*;

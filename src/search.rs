@@ -43,11 +43,8 @@ pub use shrink::Shrinker;
 pub use survey::{Answer, Question, Sample, csv};
 pub use trial::Trial;
 
-// Names of earlier releases.
 #[doc(hidden)]
-pub use self::BrokenRun as Found;
-#[doc(hidden)]
-pub use order::SearchProgress as News;
+pub use crate::released::search::*;
 
 use crate::script::{Condition, Line, Script, Step, USUAL_WAIT, Wait};
 use crate::sim::{Place, Record, Setup, SetupError};

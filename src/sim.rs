@@ -80,10 +80,5 @@ pub use time::{Micros, Span};
 pub use weight::{Weight, weight};
 pub use world::World;
 
-/// Names of earlier releases.
 #[doc(hidden)]
-pub use self::{happening::HappeningKind as What, replay::ReplayEnd as Until};
-
-/// Does nothing: a world can always do everything.
-#[deprecated = "a world can always do everything"]
-pub fn equip() {}
+pub use crate::released::sim::*;

@@ -68,9 +68,6 @@ mod storage;
 mod write;
 
 pub use corruption::{Corruption, Expected, FoundContent};
-#[cfg(not(target_arch = "wasm32"))]
-#[expect(deprecated, reason = "the old name goes on")]
-pub use files::Folder;
 #[cfg(all(feature = "tcp", not(target_arch = "wasm32")))]
 pub(crate) use files::storage_error;
 #[cfg(not(target_arch = "wasm32"))]
@@ -79,9 +76,6 @@ pub use files::{Directory, FileStore, LogFile, OpenError, OsDirectory};
 pub(crate) use key::STATE;
 pub use key_values::KeyValues;
 pub use line::Checksum;
-/// The old name of [`Checksum`]. A type alias could not be called as `Sum(1)`.
-#[doc(hidden)]
-pub use line::Checksum as Sum;
 #[cfg(feature = "sim")]
 pub(crate) use recovery::may_be_whole;
 pub use recovery::recover;
@@ -89,13 +83,8 @@ pub use repair::{Repair, repair, wipe};
 pub use storage::{Change, Storage, StorageError, apply};
 pub use write::{changes, image};
 
-// Names of earlier releases.
 #[doc(hidden)]
-pub use corruption::FoundContent as Found;
-
-/// The old name of [`KeyValues`].
-#[deprecated(note = "use `KeyValues`")]
-pub type Cells = KeyValues;
+pub use crate::released::store::*;
 
 /// The version of the format; a newer one is refused.
 pub const VERSION: u64 = 1;

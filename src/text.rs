@@ -77,7 +77,6 @@ mod problems;
 pub mod promises;
 pub mod questions;
 mod reasons;
-mod released;
 pub mod rules;
 pub mod scripts;
 mod servers;
@@ -88,7 +87,6 @@ pub mod study;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod timeline;
-pub mod tour;
 pub mod traces;
 mod units;
 mod violations;
@@ -104,6 +102,8 @@ macro_rules! catalogues {
 }
 language::translations!(catalogues);
 
+#[doc(hidden)]
+pub use crate::released::text::*;
 pub use answers::{CommandState, no_command, no_leader, not_taken, refused, request};
 pub use catalogue::Catalogue;
 pub use commands::{command, command_in_short, letters, pairs_in_short};
@@ -123,7 +123,6 @@ pub use messages::*;
 pub use network::*;
 pub use panels::*;
 pub use problems::*;
-pub use released::*;
 pub use servers::*;
 pub use share::*;
 pub use units::*;

@@ -78,6 +78,5 @@ pub use read::{File, LARGEST, MOST_LINES, Unreadable};
 pub use states::{Condition, ServerState};
 pub use verdict::{Fault, FaultPlace, Judgement, Verdict};
 
-/// Names of earlier releases.
 #[doc(hidden)]
-pub use self::{event::EventKind as What, verdict::FaultPlace as Shown};
+pub use crate::released::trace::*;

@@ -20,11 +20,11 @@ pub mod kit;
 pub mod learn;
 pub mod panels;
 pub mod picture;
-mod released;
 #[cfg(test)]
 mod sentence_tests;
 pub mod shell;
 pub mod stage;
 pub mod timeline;
 
-pub use released::*;
+#[doc(hidden)]
+pub use crate::released::ui::*;

@@ -42,6 +42,5 @@ pub use decode::decode;
 pub use encode::{encode, encode_into};
 pub use error::{Expected, FoundBytes, WireError};
 
-// Names of earlier releases.
 #[doc(hidden)]
-pub use error::FoundBytes as Found;
+pub use crate::released::wire::*;

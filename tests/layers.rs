@@ -63,7 +63,7 @@ fn every_folder_of_the_sources_has_its_layer() {
         let path = entry.expect("a readable entry").path();
         let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
         assert!(
-            MODULES.contains(&name.as_str()) || name == "lib" || name == "main",
+            MODULES.contains(&name.as_str()) || ["lib", "main", "released"].contains(&name.as_str()),
             "src/{name} is not in MODULES"
         );
     }

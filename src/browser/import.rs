@@ -18,7 +18,7 @@ use web_sys::File;
 
 /// The source of an imported run.
 #[derive(Clone, Debug)]
-pub enum Parcel {
+pub enum ImportSource {
     Fragment(String),
     File(File),
 }
@@ -45,7 +45,7 @@ pub fn take_early_file() -> Option<File> {
 /// # Errors
 /// [`ShareError`].
 pub async fn unwrap(
-    parcel: Parcel,
+    parcel: ImportSource,
     on_progress: ProgressCallback,
 ) -> Result<Option<Box<PageSession>>, ShareError> {
     let (contents, script) = contents(parcel).await?;
@@ -73,14 +73,14 @@ pub async fn unwrap(
 }
 
 /// Decodes the link or file. The script that made the run comes with it if it has notes for readers.
-async fn contents(parcel: Parcel) -> Result<(FromFile, Option<Script>), ShareError> {
+async fn contents(parcel: ImportSource) -> Result<(FromFile, Option<Script>), ShareError> {
     match parcel {
-        Parcel::Fragment(fragment) => {
+        ImportSource::Fragment(fragment) => {
             let run = from_fragment(&fragment).ok_or(ShareError::NotALink)??;
             Ok((FromFile::Run(Box::new(run)), script_in_fragment(&fragment)))
         }
-        Parcel::File(file) if file.size() > LONGEST_FILE as f64 => Err(ShareError::TooLarge),
-        Parcel::File(file) => {
+        ImportSource::File(file) if file.size() > LONGEST_FILE as f64 => Err(ShareError::TooLarge),
+        ImportSource::File(file) => {
             let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| ShareError::NotRead)?;
             let bytes = Uint8Array::new(&bytes).to_vec();
             let contents = from_file(&bytes)?;
@@ -95,19 +95,19 @@ async fn contents(parcel: Parcel) -> Result<(FromFile, Option<Script>), ShareErr
 
 /// A new name in localStorage, with its lock, under which an imported run can be saved.
 #[derive(Debug)]
-pub struct Shelf {
+pub struct RunSlot {
     storage: WebStorage,
     run: RunId,
     permit: TabLock,
 }
 
-impl Shelf {
+impl RunSlot {
     /// # Errors
     /// [`StorageError`] where the storage cannot be used.
-    pub async fn new() -> Result<Shelf, StorageError> {
+    pub async fn new() -> Result<RunSlot, StorageError> {
         let (storage, run) = (WebStorage::local()?, new_run());
         match lock(&run, &storage).await {
-            Locked::Here(permit) => Ok(Shelf { storage, run, permit }),
+            Locked::Here(permit) => Ok(RunSlot { storage, run, permit }),
             // No tab can hold a new name.
             Locked::Elsewhere => Err(StorageError::Blocked),
         }
@@ -115,7 +115,7 @@ impl Shelf {
 
     /// Saves the run, and makes it the one that the next visit opens. Returns the error if it does not fit.
     pub fn keep(self, session: &mut PageSession) -> Option<StorageError> {
-        let Shelf { mut storage, run, permit } = self;
+        let RunSlot { mut storage, run, permit } = self;
         let refused = session.keep(storage.clone(), run, Box::new(permit));
         if let Some(run) = session.run() {
             remember(&mut storage, run);

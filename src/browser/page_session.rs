@@ -193,7 +193,7 @@ impl Target {
 const TIME_SLICE: Micros = Micros::from_millis(2_000);
 
 /// Fast-forwards a new run to a virtual time, in slices; a reopened run stays where it is.
-pub async fn go_ahead(session: &mut PageSession, at: Micros, on_progress: ProgressCallback) {
+pub async fn fast_forward(session: &mut PageSession, at: Micros, on_progress: ProgressCallback) {
     let mut wanted = true;
     while wanted && *session.how() == OpenResult::New && session.now() < at && !session.broken() {
         session.pass(TIME_SLICE.min(at.since(session.now())));

@@ -15,7 +15,7 @@ pub fn preference(name: &str) -> Option<Arc<str>> {
 }
 
 /// Stores a preference; does nothing where the storage is blocked or full.
-pub fn prefer(name: &str, choice: &str) {
+pub fn set_preference(name: &str, choice: &str) {
     if let Ok(mut storage) = WebStorage::local() {
         storage.set(&key(name), &choice.into()).ok();
     }

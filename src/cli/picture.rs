@@ -8,7 +8,7 @@ use crate::run::share::{FromFile, Reopening, ShareError, SharedRun};
 use crate::script::{self, Failure, NextStep, Runner, Script};
 use crate::sim::{Micros, ReplayEnd, World};
 use crate::text::{self, cli as words, picture as labels};
-use crate::ui::picture::{self, Cut, Picture};
+use crate::ui::picture::{self, Clip, Picture};
 
 /// A picture that is wanted.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -105,8 +105,8 @@ impl Order {
     /// Draws the run of a world, which may go on beyond its end.
     fn draw(&self, mut end: World) -> Result<Picture, String> {
         let (from, to, speed) = (self.from, self.to.unwrap_or(end.now()), self.speed);
-        let cut = Cut { from, to, speed, title: self.title.clone() };
-        cut.frames().map_err(|refusal| refusal.told())?;
+        let cut = Clip { from, to, speed, title: self.title.clone() };
+        cut.frames().map_err(|refusal| refusal.message())?;
         let record = end.record().clone();
         let there =
             end.now() >= to || record.lead(&mut end, ReplayEnd::Time(to), check::MOST_EVENTS) == Ok(true);
@@ -114,7 +114,7 @@ impl Order {
             return Err(words::endless(check::MOST_EVENTS));
         }
         let begin = World::new(end.setup().clone()).map_err(|error| error.to_string())?;
-        picture::picture(begin, &record, &cut).map_err(|refusal| refusal.told())
+        picture::picture(begin, &record, &cut).map_err(|refusal| refusal.message())
     }
 
     fn write(&self, picture: &Picture, host: &mut dyn Host) -> Result<(), String> {

@@ -33,7 +33,7 @@ pub fn study_key() -> String {
     };
     let answers = numbered(None, Study::questions().zip(&Study::ALL).map(one));
     let body =
-        format!("<h1>{}</h1>\n<p>{}</p>\n{answers}", escaped(&labels::KEY), escaped(&study::yardstick()));
+        format!("<h1>{}</h1>\n<p>{}</p>\n{answers}", escaped(&labels::KEY), escaped(&study::study_results()));
     page(&labels::KEY, &format!("{body}\n<p><small>{}</small></p>", escaped(&study::PRINTED_CREDIT)))
 }
 

@@ -71,9 +71,8 @@ pub use time::{now, random_number};
 pub use typed::{Json, TypedClient, TypedError, TypedStateMachine};
 pub use watch::NodeEvent;
 
-/// Names of earlier releases.
 #[doc(hidden)]
-pub use self::{service::ClientRequest as Asked, watch::NodeEvent as Seen};
+pub use crate::released::tcp::*;
 
 /// What is said on a connection, for tests that damage it.
 #[doc(hidden)]

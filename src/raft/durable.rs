@@ -120,7 +120,3 @@ pub struct DurableId {
     /// The log's last entry; by Log Matching it stands for all before it.
     pub last: EntryId,
 }
-
-/// The old name of [`DurableId`].
-#[deprecated(note = "use `DurableId`")]
-pub type WriteName = DurableId;

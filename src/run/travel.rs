@@ -32,11 +32,8 @@ pub use boarding::{BoardError, Boarding};
 pub use contrast::{Contrast, Differs, Title, contrast};
 pub use moving::{StepResult, Stride};
 
-// Names of earlier releases.
 #[doc(hidden)]
-pub use self::BranchSwitch as Turn;
-#[doc(hidden)]
-pub use moving::StepResult as Passed;
+pub use crate::released::travel::*;
 
 use super::mirror::Rewritten;
 use super::session::{Session, WhyMemory};

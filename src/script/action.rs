@@ -23,6 +23,23 @@ macro_rules! action_lines {
         /// The words with which an action begins.
         pub(super) const ACTION_WORDS: &[&str] = &[$($verb,)+ "disk"];
 
+        /// The verb of an action, without its arguments: a `match` on it has to name a new one.
+        #[derive(Clone, Copy)]
+        pub(crate) enum Verb {
+            $($action,)+
+            Disk,
+        }
+
+        impl Verb {
+            pub(crate) fn of(word: &str) -> Option<Verb> {
+                match word {
+                    $($verb => Some(Verb::$action),)+
+                    "disk" => Some(Verb::Disk),
+                    _ => None,
+                }
+            }
+        }
+
         /// The words after `disk S1`.
         const DISK_VERBS: &[&str] = &["set", "remove", $($disk_verb),+];
 

@@ -11,8 +11,6 @@ mod folder;
 mod log_file;
 mod names;
 
-#[expect(deprecated, reason = "the old name goes on")]
-pub use folder::Folder;
 pub use folder::OsDirectory;
 pub use log_file::LogFile;
 

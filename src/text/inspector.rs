@@ -146,12 +146,12 @@ pub fn on_the_way(messages: usize, entries: usize) -> String {
 }
 
 /// The time since a leader last heard from a follower.
-pub fn heard_before(since: Option<Micros>) -> String {
+pub fn time_since_heard(since: Option<Micros>) -> String {
     since.map_or_else(|| t!("not recently").to_string(), |since| milliseconds(since.0))
 }
 
 /// A value that has just changed.
-pub fn was_and_is(was: &str, is: &str) -> String {
+pub fn changed_value(was: &str, is: &str) -> String {
     format!("{was} → {is}")
 }
 

@@ -3,7 +3,6 @@
 pub use super::wrong_answers::why_wrong;
 use super::{Label, Language};
 use crate::practice::Kind;
-use crate::script::JudgedAnswer;
 
 /// A part of the course, in the order of the paper; the first three are those of the lab of MIT 6.5840.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -385,7 +384,5 @@ pub fn guessed(answer: &str) -> String {
     t!("Your answer: {answer}", answer)
 }
 
-#[deprecated = "called `why_wrong`"]
-pub fn needed(answer: &JudgedAnswer) -> String {
-    why_wrong(answer)
-}
+#[doc(hidden)]
+pub use crate::released::lessons::*;

@@ -171,7 +171,7 @@ pub fn way(from: ServerId, to: ServerId) -> String {
 }
 
 /// The state of a slow direction; the next three are the other states.
-pub fn slow_way(Span { min, max }: Span) -> String {
+pub fn slow_direction(Span { min, max }: Span) -> String {
     t!("slow, {min} to {max} ms longer", min = thousandths(min.0), max = thousandths(max.0))
 }
 
@@ -180,7 +180,7 @@ pub const CUT: Label = label!("cut");
 pub const CUT_OFF: Label = label!("a server is disconnected");
 
 /// What a direction of a link is, in full: `S1 → S3: cut`.
-pub fn way_is(from: ServerId, to: ServerId, state: &str) -> String {
+pub fn link_direction_state(from: ServerId, to: ServerId, state: &str) -> String {
     format!("{}: {state}", way(from, to))
 }
 
@@ -232,7 +232,7 @@ pub const LINKS_ABOUT: Label =
     label!("Rows send, columns receive. Click a link to cut it, again to slow it down, again to restore it.");
 pub const DIALS: Label = label!("Settings");
 /// Resets all settings to those at the start of the run.
-pub const AS_IT_BEGAN: Label = label!("Reset");
+pub const RESET_SETTINGS: Label = label!("Reset");
 pub const CHAOS: Label = label!("Chaos");
 pub const CHAOS_ABOUT: Label = label!("Causes random faults, all of a kind that Raft must survive.");
 pub const CHAOS_SEED: Label = label!("Chaos seed");
@@ -251,7 +251,7 @@ pub fn dose(dose: Option<Dose>) -> &'static str {
 }
 
 /// The faults of a chaos level.
-pub fn dose_explained(dose: Option<Dose>) -> &'static str {
+pub fn chaos_level_faults(dose: Option<Dose>) -> &'static str {
     match dose {
         None => t!("No random faults."),
         Some(Dose::Mild) => t!("Messages are lost, held and duplicated, links get slow, timers change."),

@@ -1,6 +1,7 @@
 //! The command palette with its suggestions and page commands; also context menus, first things to try, and presenter mode.
 
 use crate::raft::ServerId;
+use crate::script::Verb;
 use crate::text::{Label, Language};
 
 pub const PALETTE: Label = label!("Search");
@@ -38,35 +39,40 @@ pub fn command_explained(word: &str) -> &'static str {
         "wait" => t!("let time pass: for a duration, until a condition holds, or for an event"),
         "mark" => t!("name this moment, and reset the message counters"),
         "expect" => t!("check a condition"),
-        "propose" => t!("send a client's command to a server"),
-        "ask" => t!("send a command as a client that retries until it gets a reply"),
-        "timeout" => t!("let a server's timer run out now"),
-        "crash" => t!("stop a server: it loses its memory and keeps its disk"),
-        "restart" => t!("start a server from its disk"),
-        "reload" => t!("crash a server and restart it at once"),
-        "reload-all" => t!("crash and restart all servers, as a page reload does"),
-        "drop" => t!("lose a message"),
-        "duplicate" => t!("send a copy of a message"),
-        "hold" => t!("hold a message back until it is released"),
-        "release" => t!("let a held message travel on"),
-        "disconnect" => t!("cut a server off from all others"),
-        "connect" => t!("connect a server to the others again"),
-        "disk" => t!("make a disk full, slow or faulty, or change what it holds"),
-        "cut" => t!("cut the link from one server to another"),
-        "heal" => t!("restore the link from one server to another"),
-        "heal-all" => t!("restore the whole network"),
-        "partition" => t!("partition the network into groups"),
-        "slow" => t!("slow down the link from one server to another"),
-        "pause" => t!("suspend a server: its timers, messages and disk writes wait"),
-        "resume" => t!("let a paused server run again"),
-        "freeze" => t!("stop a server's timers"),
-        "thaw" => t!("let frozen timers run again"),
-        "timer" => t!("set when a server's timer runs out"),
-        "transfer" => t!("transfer the leadership to another server"),
-        "read" => t!("read a key from the leader without a log entry (§8)"),
-        "dial" => t!("change a setting: latency, loss, timeouts, heartbeat, disk time"),
         "raftglass" => t!("start a new run with these settings"),
-        _ => "",
+        _ => Verb::of(word).map_or("", verb_explained),
+    }
+}
+
+fn verb_explained(verb: Verb) -> &'static str {
+    match verb {
+        Verb::Propose => t!("send a client's command to a server"),
+        Verb::Timeout => t!("let a server's timer run out now"),
+        Verb::Crash => t!("stop a server: it loses its memory and keeps its disk"),
+        Verb::Restart => t!("start a server from its disk"),
+        Verb::Reload => t!("crash a server and restart it at once"),
+        Verb::ReloadAll => t!("crash and restart all servers, as a page reload does"),
+        Verb::Drop => t!("lose a message"),
+        Verb::Disconnect => t!("cut a server off from all others"),
+        Verb::Connect => t!("connect a server to the others again"),
+        Verb::Ask => t!("send a command as a client that retries until it gets a reply"),
+        Verb::Cut => t!("cut the link from one server to another"),
+        Verb::Heal => t!("restore the link from one server to another"),
+        Verb::HealAll => t!("restore the whole network"),
+        Verb::Partition => t!("partition the network into groups"),
+        Verb::SlowLink => t!("slow down the link from one server to another"),
+        Verb::Duplicate => t!("send a copy of a message"),
+        Verb::Hold => t!("hold a message back until it is released"),
+        Verb::Release => t!("let a held message travel on"),
+        Verb::Pause => t!("suspend a server: its timers, messages and disk writes wait"),
+        Verb::Resume => t!("let a paused server run again"),
+        Verb::Freeze => t!("stop a server's timers"),
+        Verb::Thaw => t!("let frozen timers run again"),
+        Verb::SetTimer => t!("set when a server's timer runs out"),
+        Verb::Transfer => t!("transfer the leadership to another server"),
+        Verb::Read => t!("read a key from the leader without a log entry (§8)"),
+        Verb::Turn => t!("change a setting: latency, loss, timeouts, heartbeat, disk time"),
+        Verb::Disk => t!("make a disk full, slow or faulty, or change what it holds"),
     }
 }
 
@@ -172,8 +178,8 @@ pub mod page_commands {
     pub const LIGHT: Label = label!("Theme: light");
     pub const DARK: Label = label!("Theme: dark");
     pub const AUTO: Label = label!("Theme: system setting");
-    /// Names of an earlier release; new code uses [`speak_in`](super::speak_in).
-    pub use crate::text::embedding::{LANGUAGE as CHINESE, LANGUAGE as ENGLISH};
+    #[doc(hidden)]
+    pub use crate::released::page_commands::*;
     pub const PANELS: Label = label!("Arrange the panels");
     pub const COMMAND_LINE: Label = label!("Go to the command field");
     pub const KEYS: Label = label!("Keyboard shortcuts");

@@ -15,8 +15,8 @@ pub const SPEED: Label = label!("speed of the animation slow down speed up");
 pub const PAST: Label = label!("history go back in time travel rewind");
 pub const LEARN: Label = label!("tutorial help course lessons paper");
 pub const INTRODUCTION: Label = label!("tutorial help tour guide first things to try");
-/// The name of an earlier release.
-pub const TOUR: Label = INTRODUCTION;
+#[doc(hidden)]
+pub use crate::released::synonyms::*;
 pub const PRACTICE: Label = label!("exam quiz test questions");
 pub const FULL_SCREEN: Label = label!("zoom larger projector");
 pub const KEYS: Label = label!("help hotkeys");

@@ -6,7 +6,7 @@ pub use super::marking::reasons;
 pub use super::misconceptions::misconception;
 pub use super::reasons::reason;
 pub(crate) use super::reasons::why;
-use super::{Label, Sentence, study};
+use super::{Label, study};
 use crate::practice::{
     AfterStory, Answer, Applied, Arrives, Claim, Committed, Elected, Forgotten, Happens, Kind, Level,
     Outcome, Possible, Prompt, Question, Refusals, Statement, Timing,
@@ -15,10 +15,8 @@ use crate::raft::{Body, EntryId, Message, ServerSet, Term};
 use crate::script::{Condition, Fact, Line, LogEntry, ServerSelector, Step, Wait};
 use crate::sim::Action;
 
-/// The name of an earlier release for [`reason`]. [`reasons`] has the reason of each option.
-pub fn reason_for(question: &Question, _: &Answer) -> Sentence {
-    reason(question)
-}
+#[doc(hidden)]
+pub use crate::released::practice_text::*;
 
 /// The title of a kind of question.
 pub fn kind(kind: Kind) -> Label {

@@ -1,5 +1,8 @@
 //! The panel “Safety”: Raft's safety properties (invariants), and the banner of a violation.
 
+#[doc(hidden)]
+pub use crate::released::promises::*;
+
 use super::servers::LISTED;
 use super::units::seconds;
 use crate::raft::Rules;
@@ -193,7 +196,7 @@ pub fn promise(invariant: Invariant) -> (&'static str, &'static str) {
     }
 }
 
-pub fn promises_hold(broken: usize, all: usize) -> String {
+pub fn properties_hold(broken: usize, all: usize) -> String {
     match broken {
         0 => t!("All {all} hold.", all),
         1 => t!("1 of {all} is violated.", all),

@@ -132,11 +132,11 @@ pub fn results(study: &Study) -> String {
     )
 }
 
-/// After [`yardstick`], for a learner who has named these entries, too.
+/// After [`study_results`], for a learner who has named these entries, too.
 pub const SO_DID_YOU: Label = label!("So did you.");
 
 /// How the students of the study did, for comparison with a learner's result.
-pub fn yardstick() -> String {
+pub fn study_results() -> String {
     t!(
         "In 2013, {students} students answered these questions in writing, after a lecture of one hour. {named} of them named the entries that are safe to apply (question 2).",
         students = Study::STUDENTS,

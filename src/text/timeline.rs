@@ -5,8 +5,8 @@ mod branches;
 mod comparing;
 mod marks;
 
-/// The name of an earlier release.
-pub use branches::branch_button as branch_deed;
+#[doc(hidden)]
+pub use crate::released::timeline_text::*;
 pub use branches::*;
 pub use comparing::*;
 pub use marks::*;

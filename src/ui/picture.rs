@@ -17,7 +17,7 @@ mod svg;
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
-pub use clip::{Cut, LONGEST, Refusal};
+pub use clip::{Clip, LONGEST, Refusal};
 
 use crate::sim::{Record, World};
 use recording::Recording;
@@ -36,7 +36,7 @@ pub struct Picture {
 ///
 /// # Errors
 /// [`Refusal`].
-pub fn picture(world: World, record: &Record, cut: &Cut) -> Result<Picture, Refusal> {
+pub fn picture(world: World, record: &Record, cut: &Clip) -> Result<Picture, Refusal> {
     let recording = Recording::new(world, record, cut)?;
     Ok(svg::draw(&recording, cut))
 }

@@ -131,8 +131,9 @@ fn what_matters_is_told_however_long_ago_it_was() {
         assert!(world.recent().iter().all(|happening| !happening.is_notable()), "heartbeats alone");
         let mut narrator = Narrator::default();
         narrator.listen(0.0, false, world.notable());
-        let told = narrator.told().map(|told| text::happening(&told.what).sentence).expect("an election");
-        assert!(told.starts_with("S2 is leader of term 2"), "{told}");
+        let event =
+            narrator.current().map(|event| text::happening(&event.what).sentence).expect("an election");
+        assert!(event.starts_with("S2 is leader of term 2"), "{event}");
         let numbers: Vec<u64> = RecentEvents::of(&world).map(|happening| happening.number).collect();
         assert_eq!(numbers.len(), RecentEvents::LINES);
         assert!(numbers.is_sorted_by(|one, other| one > other));
@@ -142,8 +143,8 @@ fn what_matters_is_told_however_long_ago_it_was() {
     world.advance_to(Micros::from_millis(61_000));
     let mut narrator = Narrator::default();
     narrator.listen(0.0, false, world.notable());
-    let told = narrator.told().map(|told| text::happening(&told.what).sentence).expect("a commit");
-    assert!(told.starts_with("S2 commits entry 3"), "{told}");
+    let event = narrator.current().map(|event| text::happening(&event.what).sentence).expect("a commit");
+    assert!(event.starts_with("S2 commits entry 3"), "{event}");
 }
 
 #[test]
@@ -151,8 +152,8 @@ fn an_election_is_told_and_not_the_leader_before_it() {
     let world = played("raftglass servers=5 seed=5\nelect S1\nwait 150ms\ntimeout S3\nwait 3ms");
     let mut narrator = Narrator::default();
     narrator.listen(0.0, false, world.notable());
-    let told = narrator.told().map(|told| text::happening(&told.what).sentence).expect("an election");
-    assert!(told.starts_with("S3's election timer ran out. It becomes a candidate in term 2"), "{told}");
+    let event = narrator.current().map(|event| text::happening(&event.what).sentence).expect("an election");
+    assert!(event.starts_with("S3's election timer ran out. It becomes a candidate in term 2"), "{event}");
 }
 
 #[test]

@@ -4,7 +4,7 @@
 //! | to read | look into |
 //! |---|---|
 //! | moments and pixels | `window.rs` |
-//! | what has happened, in bounded memory | `track.rs`, `marks.rs`, `spans.rs`, `standings.rs`, `traffic.rs` |
+//! | what has happened, in bounded memory | `track.rs`, `marks.rs`, `spans.rs`, `role_history.rs`, `traffic.rs` |
 //! | layout of marks and bands | `drawing.rs` |
 //! | branches | `tree.rs` |
 //! | two worlds side by side | `contrast.rs` |
@@ -13,8 +13,8 @@
 mod contrast;
 mod drawing;
 mod marks;
+mod role_history;
 mod spans;
-mod standings;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub(crate) mod timeline_view;
 mod track;
@@ -24,15 +24,13 @@ mod window;
 
 pub use contrast::{Column, Row, rows};
 pub use drawing::{Band, Glyph, Sign, bands, glyphs, ticks};
-pub use marks::{About, Kind, Mark, Marks, beside};
+pub use marks::{Kind, Mark, MarkTarget, Marks, beside};
+pub use role_history::{RoleHistory, State, Stretch, standing, turned};
 pub use spans::{Span, Spans};
-pub use standings::{Standings, State, Stretch, standing, turned};
 pub use track::{Track, Tracks};
-pub use traffic::{Beats, Counts, Traffic};
-// Its name in earlier releases.
-pub use tree::TreeLine as Line;
-pub use tree::{Lane, TreeLine, Twig, lanes, tree};
+pub use traffic::{Counts, HeartbeatDetector, Traffic};
+pub use tree::{BranchNode, Lane, TreeLine, lanes, tree};
 pub use window::Window;
 
 #[doc(hidden)]
-pub use crate::sim::{Journal as Scout, Progress as Followed};
+pub use crate::released::timeline::*;

@@ -3,12 +3,12 @@
 use super::lines::Lines;
 use raftglass::script::{Script, run};
 use raftglass::trace::Trace;
-use raftglass::ui::shell::trace::{Divergence, Retry};
+use raftglass::ui::shell::trace::{Divergence, ReplayScript};
 
-fn retried(text: &str) -> Retry {
+fn retried(text: &str) -> ReplayScript {
     let trace = Trace::read(text.as_bytes()).expect("a trace");
     let test = &trace.tests[0];
-    let retry = Retry::new(&trace, test, &test.judge()).expect("a script");
+    let retry = ReplayScript::new(&trace, test, &test.judge()).expect("a script");
     let script = Script::parse(&retry.script).unwrap_or_else(|errors| panic!("{}: {errors:?}", retry.script));
     run(&script).unwrap_or_else(|failure| panic!("{}: {failure:?}", retry.script));
     retry
@@ -23,7 +23,7 @@ fn a_right_run_is_the_same_on_the_page() {
     lines.time += 1_000_000;
     lines.append((0, 1, 1), (2, 1), &[], 2, (1, true));
     let retry = retried(&lines.text);
-    assert_eq!(retry.parts, Divergence::Nowhere, "{}", retry.script);
+    assert_eq!(retry.divergence, Divergence::Nowhere, "{}", retry.script);
     // The page counts from 1: only S0 has another name there.
     for line in ["timeout S3\n", "propose S3 \"1\"\npropose S3 \"2\"\n"] {
         assert!(retry.script.contains(line), "{}", retry.script);
@@ -38,8 +38,8 @@ fn a_wrong_run_is_the_same_until_it_goes_wrong() {
     lines.event("crash", 1);
     lines.event("start", 1);
     lines.vote(2, 1, 1, (0, 0), (1, true));
-    let Retry { script, parts, .. } = retried(&lines.text);
-    assert_eq!(parts, Divergence::Wrong, "{script}");
+    let ReplayScript { script, divergence, .. } = retried(&lines.text);
+    assert_eq!(divergence, Divergence::Wrong, "{script}");
     assert!(script.contains("restart S1\n"), "{script}");
     let script =
         Script::parse(&format!("{script}expect S1 vote S3\nexpect S2 candidate\n")).expect("a script");

@@ -23,10 +23,6 @@ pub struct OsDirectory {
     appended: Option<(String, File)>,
 }
 
-/// The old name of [`OsDirectory`].
-#[deprecated(note = "use `OsDirectory`")]
-pub type Folder = OsDirectory;
-
 impl OsDirectory {
     /// Opens a directory for one process; makes it, and those that it is in, if it is not there.
     ///

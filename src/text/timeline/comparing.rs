@@ -31,12 +31,12 @@ pub fn differs(first: &str, more: usize) -> String {
 }
 
 /// A server's value differs.
-pub fn one_and_other(server: ServerId, what: &str, one: &str, other: &str) -> String {
+pub fn value_differs(server: ServerId, what: &str, one: &str, other: &str) -> String {
     t!("{server}: {what} is {one} on the left and {other} on the right.", server, what, one, other)
 }
 
 /// A server's role differs.
-pub fn is_and_is(server: ServerId, one: Label, other: Label) -> String {
+pub fn role_differs(server: ServerId, one: Label, other: Label) -> String {
     t!("{server} is {one} on the left and {other} on the right.", server, one, other)
 }
 

@@ -19,7 +19,7 @@ impl FirstThing {
 
 /// The state of the checklist.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Tried {
+pub struct Checklist {
     done: [bool; FirstThing::ALL.len()],
     /// The last known leader.
     leader: Option<ServerId>,
@@ -28,7 +28,7 @@ pub struct Tried {
     last: Option<FirstThing>,
 }
 
-impl Tried {
+impl Checklist {
     #[must_use]
     pub fn has(&self, thing: FirstThing) -> bool {
         self.done[thing as usize]
@@ -51,7 +51,7 @@ impl Tried {
     }
 
     /// Checks the actions since the last call.
-    pub fn look(&mut self, world: &World) {
+    pub fn refresh(&mut self, world: &World) {
         let actions = world.record().actions();
         // After seeking back there are no new actions.
         let fresh = (self.actions.min(actions.len())..actions.len()).filter_map(|place| actions.get(place));
@@ -115,12 +115,12 @@ mod tests {
         run(&script).expect("a run")
     }
 
-    fn done(world: &mut World, action: Action) -> Tried {
-        let mut tried = Tried::default();
-        tried.look(world);
+    fn done(world: &mut World, action: Action) -> Checklist {
+        let mut tried = Checklist::default();
+        tried.refresh(world);
         assert_eq!(tried.done, [false; 3], "before anything was done");
         world.act(action).expect("possible");
-        tried.look(world);
+        tried.refresh(world);
         tried
     }
 

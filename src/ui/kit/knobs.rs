@@ -2,7 +2,7 @@
 
 mod typing;
 
-pub use typing::NotTaken;
+pub use typing::InvalidNumber;
 
 use crate::sim::{DialValue, Dials, Micros, Setup, Span};
 use crate::text::{self, Label};
@@ -182,7 +182,7 @@ impl Knob {
 
     /// A value with its unit.
     #[must_use]
-    pub fn said(self, value: u64) -> String {
+    pub fn value_text(self, value: u64) -> String {
         format!("{} {}", self.number(value), self.unit().sign())
     }
 
@@ -206,7 +206,7 @@ impl Knob {
 /// The settings that reset all dials to `beginning`. Of loss and duplication the one that falls comes first, since their sum
 /// is limited.
 #[must_use]
-pub fn as_it_began(now: &Dials, beginning: &Dials) -> Vec<DialValue> {
+pub fn reset_dials(now: &Dials, beginning: &Dials) -> Vec<DialValue> {
     let loss = (now.loss_ppm != beginning.loss_ppm).then_some(DialValue::Loss(beginning.loss_ppm));
     let doubled = (now.duplicate_ppm != beginning.duplicate_ppm)
         .then_some(DialValue::Duplication(beginning.duplicate_ppm));
@@ -301,18 +301,18 @@ mod tests {
                 let dial = knob.turned(world.dials(), *value);
                 world.act(Action::Turn { dial }).expect("within bounds");
             }
-            for dial in as_it_began(world.dials(), &beginning) {
+            for dial in reset_dials(world.dials(), &beginning) {
                 world.act(Action::Turn { dial }).expect("the sum of the shares stays in bounds");
             }
             assert_eq!(*world.dials(), beginning);
-            assert_eq!(as_it_began(world.dials(), &beginning), []);
+            assert_eq!(reset_dials(world.dials(), &beginning), []);
         }
     }
 
     #[test]
     fn values_are_said_with_their_unit() {
-        assert_eq!(Knob::Latency.said(12_500), "12.5 ms");
-        assert_eq!(Knob::Loss.said(1_000), "0.1 %");
-        assert_eq!(Knob::Loss.said(1_000_000), "100 %");
+        assert_eq!(Knob::Latency.value_text(12_500), "12.5 ms");
+        assert_eq!(Knob::Loss.value_text(1_000), "0.1 %");
+        assert_eq!(Knob::Loss.value_text(1_000_000), "100 %");
     }
 }

@@ -5,7 +5,7 @@ use crate::raft::{EntryId, Index, ServerId, ServerSet};
 
 /// What a server has at the index of an entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Holds {
+pub enum EntryPresence {
     OnDisk,
     /// The entry, but not yet on disk.
     InMemory,
@@ -20,7 +20,7 @@ pub struct Quorum {
     /// The server in whose log the entry was selected.
     pub server: ServerId,
     pub entry: EntryId,
-    pub holds: Vec<(ServerId, Holds)>,
+    pub holds: Vec<(ServerId, EntryPresence)>,
     /// How many disks have to hold it.
     pub majority: usize,
     /// The servers that know that it is committed.
@@ -35,10 +35,10 @@ impl Quorum {
         let entry = EntryId { index, term };
         // An entry is known by its index and its term (Log Matching, Figure 3).
         let holds = |view: &LogView| match view.log.get(index) {
-            None => Holds::Nothing,
-            Some(there) if there.term != term => Holds::Another,
-            Some(_) if view.on_disk.is_some_and(|last| index <= last) => Holds::OnDisk,
-            Some(_) => Holds::InMemory,
+            None => EntryPresence::Nothing,
+            Some(there) if there.term != term => EntryPresence::Another,
+            Some(_) if view.on_disk.is_some_and(|last| index <= last) => EntryPresence::OnDisk,
+            Some(_) => EntryPresence::InMemory,
         };
         let holds = logs.iter().map(|view| (view.id, holds(view))).collect();
         let has_it = |view: &LogView| view.log.get(index).is_some_and(|there| there.term == term);
@@ -48,20 +48,20 @@ impl Quorum {
     }
 
     #[must_use]
-    pub fn at(&self, server: ServerId) -> Holds {
+    pub fn at(&self, server: ServerId) -> EntryPresence {
         let found = self.holds.iter().find(|(holder, _)| *holder == server);
-        found.map_or(Holds::Nothing, |(_, holds)| *holds)
+        found.map_or(EntryPresence::Nothing, |(_, holds)| *holds)
     }
 
     #[must_use]
-    pub fn holders(&self, what: Holds) -> ServerSet {
+    pub fn holders(&self, what: EntryPresence) -> ServerSet {
         self.holds.iter().filter(|(_, holds)| *holds == what).map(|(server, _)| *server).collect()
     }
 
     /// Whether a majority of disks hold it.
     #[must_use]
     pub fn is_reached(&self) -> bool {
-        self.holders(Holds::OnDisk).len() >= self.majority
+        self.holders(EntryPresence::OnDisk).len() >= self.majority
     }
 }
 
@@ -98,14 +98,23 @@ mod tests {
             view(5, &[1], 1, 0),
         ];
         let quorum = Quorum::of(&logs, id(1), Index(2)).expect("there is one");
-        let holds: Vec<Holds> = quorum.holds.iter().map(|(_, holds)| *holds).collect();
-        assert_eq!(holds, [Holds::OnDisk, Holds::OnDisk, Holds::InMemory, Holds::Another, Holds::Nothing]);
+        let holds: Vec<EntryPresence> = quorum.holds.iter().map(|(_, holds)| *holds).collect();
+        assert_eq!(
+            holds,
+            [
+                EntryPresence::OnDisk,
+                EntryPresence::OnDisk,
+                EntryPresence::InMemory,
+                EntryPresence::Another,
+                EntryPresence::Nothing
+            ]
+        );
         assert_eq!((quorum.majority, quorum.is_reached()), (3, false));
         assert_eq!(quorum.committed, [id(1)].into_iter().collect());
         assert!(Quorum::of(&logs, id(1), Index(1)).is_some_and(|quorum| quorum.is_reached()));
         // At the same index S4 has an entry of its own, which nobody else has.
         let other = Quorum::of(&logs, id(4), Index(2)).expect("there is one");
-        assert_eq!(other.holders(Holds::OnDisk), [id(4)].into_iter().collect());
+        assert_eq!(other.holders(EntryPresence::OnDisk), [id(4)].into_iter().collect());
         assert_eq!(Quorum::of(&logs, id(5), Index(2)), None);
     }
 

@@ -16,6 +16,6 @@ mod question;
 mod question_card;
 mod question_orders;
 
-pub use marks::Marks;
-pub use player::{PlayedScript, Player};
+pub use marks::Score;
+pub use player::{Player, PlayerView};
 pub use question_orders::about_trace;

@@ -4,7 +4,7 @@
 pub(crate) mod clients_panel;
 mod paths;
 
-pub use paths::{Copies, Copy, EntryFate, Path, Stop, WhyAsked};
+pub use paths::{CommandEntries, CommandPath, Copy, Delivery, EntryFate, WhyAsked};
 
 use crate::kv::{KvStore, RequestTag};
 use crate::raft::ServerId;
@@ -22,7 +22,7 @@ pub struct Column {
 
 /// A row of the table: a key and its value on each server.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Pair {
+pub struct KeyRow {
     pub key: String,
     /// In the order of the columns.
     pub values: Vec<Option<String>>,
@@ -45,13 +45,13 @@ pub struct ClientRequest {
 pub struct Clients {
     pub columns: Vec<Column>,
     /// The first keys in sorted order.
-    pub pairs: Vec<Pair>,
+    pub pairs: Vec<KeyRow>,
     /// How many keys are left out.
     pub more_pairs: usize,
     /// The last requests, the newest first.
     pub requests: Vec<Rc<ClientRequest>>,
     /// The last commands of clients that retry until they are answered, the newest first.
-    pub paths: Vec<Rc<Path>>,
+    pub paths: Vec<Rc<CommandPath>>,
     /// The messages in flight between clients and servers.
     pub messages: Vec<String>,
     /// The duplicate table of each server: the newest command of each client, and its answer.
@@ -66,7 +66,7 @@ impl Clients {
     #[must_use]
     pub fn of(world: &World) -> Clients {
         let (pairs, more_pairs) = pairs(world);
-        let copies = Copies::of(world);
+        let copies = CommandEntries::of(world);
         let request = |request| Rc::new(client_request(request, &copies));
         let column =
             |server: &Server| Column { id: server.id(), applied: server.kv().map(|kv| kv.last_applied().0) };
@@ -98,28 +98,28 @@ impl Clients {
     }
 }
 
-fn pairs(world: &World) -> (Vec<Pair>, usize) {
+fn pairs(world: &World) -> (Vec<KeyRow>, usize) {
     let mut keys: BTreeMap<&str, ()> = BTreeMap::new();
     for kv in world.servers().filter_map(Server::kv) {
         keys.extend(kv.pairs().take(Clients::MAX_KEYS + 1).map(|(key, _)| (key, ())));
     }
     let most = world.servers().filter_map(Server::kv).map(|kv| kv.pairs().len()).max().unwrap_or(0);
-    let shown: Vec<Pair> = keys.keys().take(Clients::MAX_KEYS).map(|key| pair(world, key)).collect();
+    let shown: Vec<KeyRow> = keys.keys().take(Clients::MAX_KEYS).map(|key| pair(world, key)).collect();
     let more = most.max(keys.len()).saturating_sub(shown.len());
     (shown, more)
 }
 
-fn pair(world: &World, key: &str) -> Pair {
+fn pair(world: &World, key: &str) -> KeyRow {
     let held = |server: &Server| server.kv().map(|kv| kv.get(key).map(str::to_string));
     let running: Vec<Option<String>> = world.servers().filter_map(held).collect();
-    Pair {
+    KeyRow {
         key: key.to_string(),
         values: world.servers().map(|server| held(server).flatten()).collect(),
         differs: running.windows(2).any(|two| two[0] != two[1]),
     }
 }
 
-fn client_request(request: &Request, copies: &Copies) -> ClientRequest {
+fn client_request(request: &Request, copies: &CommandEntries) -> ClientRequest {
     let (state, sentence) = text::request(request);
     let entry = copies.of_request(request);
     ClientRequest { number: request.id.0, at: request.at.0, state, sentence, entry }
@@ -201,7 +201,8 @@ mod tests {
         }
         let clients = Clients::of(&world);
         assert!(!clients.paths.is_empty());
-        let sent_on = |path: &Rc<Path>| path.deliveries.iter().any(|one| one.reason == WhyAsked::SentOn);
+        let sent_on =
+            |path: &Rc<CommandPath>| path.deliveries.iter().any(|one| one.reason == WhyAsked::SentOn);
         assert!(clients.paths.iter().any(sent_on), "and goes where it is sent");
         assert!(sent_elsewhere > 0, "it begins with any server");
         let (_, table) = &clients.duplicates[0];

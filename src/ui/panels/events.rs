@@ -16,7 +16,5 @@ mod window;
 pub use crate::ui::kit::rows::{Rows, VisibleRows};
 pub use crate::ui::kit::why;
 pub use filter::Filter;
-pub use kinds::{Kind, Kinds, about, sorted};
-pub use window::{EventLine, Occurrence, Side, Window};
-#[doc(hidden)]
-pub use window::{Window as Page, Window as Reader};
+pub use kinds::{Kind, Kinds, about, classified};
+pub use window::{EventLine, EventWindow, Occurrence, Side};

@@ -11,7 +11,7 @@ pub const FPS: u64 = 50;
 pub const LONGEST: u64 = 30;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Cut {
+pub struct Clip {
     pub from: Micros,
     pub to: Micros,
     pub speed: Speed,
@@ -31,7 +31,7 @@ pub enum Refusal {
 
 impl Refusal {
     #[must_use]
-    pub fn told(&self) -> String {
+    pub fn message(&self) -> String {
         match self {
             Refusal::Backwards => words::BACKWARDS.to_string(),
             Refusal::TooLong(seconds) => words::too_long(*seconds, LONGEST),
@@ -40,7 +40,7 @@ impl Refusal {
     }
 }
 
-impl Cut {
+impl Clip {
     /// The simulated time of each frame.
     ///
     /// # Errors

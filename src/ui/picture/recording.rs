@@ -1,6 +1,6 @@
 //! Replays a part of a run, and records the page's view models for each frame.
 
-use super::clip::{Cut, FPS, Refusal};
+use super::clip::{Clip, FPS, Refusal};
 use crate::raft::{ServerId, Term};
 use crate::sim::{InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
 use crate::text::{self, Sentence};
@@ -41,14 +41,14 @@ pub struct Flight {
 }
 
 impl Recording {
-    pub fn new(mut world: World, record: &Record, cut: &Cut) -> Result<Recording, Refusal> {
+    pub fn new(mut world: World, record: &Record, cut: &Clip) -> Result<Recording, Refusal> {
         let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
         let (mut narrator, mut best, mut before) = (Narrator::default(), None, None);
         for (number, moment) in cut.frames()?.into_iter().enumerate() {
             record.lead(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
-            let known = narrator.told().map(|current| current.number);
+            let known = narrator.current().map(|current| current.number);
             narrator.listen(1_000.0 / FPS as f64, true, world.notable());
-            let current = narrator.told();
+            let current = narrator.current();
             if let Some(current) = current.filter(|current| known != Some(current.number)) {
                 // Prefer a sentence that appears at once: after a delay the cluster may look different.
                 let prompt = before.is_none_or(|before| before < current.at);
@@ -75,7 +75,7 @@ impl Recording {
     }
 
     fn record_flight(&mut self, flight: &InFlight, frame: usize, now: Micros) {
-        let step = (moving::share(flight, now), moving::seen(flight, now));
+        let step = (moving::share(flight, now), moving::opacity(flight, now));
         // The latest ones are at the end.
         match self.flights.iter_mut().rev().find(|known| known.id == flight.id) {
             Some(known) => known.steps.push(step),

@@ -2,7 +2,7 @@
 
 use super::Picture;
 use super::animation::{Animations, Layer, bends};
-use super::clip::{Cut, FPS};
+use super::clip::{Clip, FPS};
 use super::recording::{Flight, Frame, Recording};
 use crate::raft::{Index, Term};
 use crate::text::{self, Sentence, picture as words};
@@ -39,7 +39,7 @@ const LINE: usize = 152;
 /// The pause at the end, in frames: time to read the last sentence.
 const PAUSE: usize = 100;
 
-pub fn draw(recording: &Recording, cut: &Cut) -> Picture {
+pub fn draw(recording: &Recording, cut: &Clip) -> Picture {
     let servers = recording.frames.first().map_or(0, |frame| frame.servers.len());
     let last = recording.frames.len().saturating_sub(1);
     let stage = if servers > 5 { LARGE_STAGE } else { STAGE };
@@ -313,7 +313,7 @@ impl SvgWriter<'_> {
     }
 
     /// The progress bar, coloured by the leader's term.
-    fn progress_bar(&mut self, cut: &Cut) -> String {
+    fn progress_bar(&mut self, cut: &Clip) -> String {
         let width = WIDTH - 2 * SIDE;
         let x = |frame: usize| frame as i32 * width / (self.last.max(1) as i32);
         let mut svg = format!("<path class=\"time\" d=\"M0 12H{width}\"/>");

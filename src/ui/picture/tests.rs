@@ -20,7 +20,7 @@ wait until S4 commit 5";
 fn drawn(lines: &str, from: u64, to: u64) -> Picture {
     let script = Script::parse(lines).expect("a script");
     let end = script::run(&script).expect("it can be played");
-    let cut = Cut { from: Micros(from), to: Micros(to), speed: Speed::START, title: None };
+    let cut = Clip { from: Micros(from), to: Micros(to), speed: Speed::START, title: None };
     picture(World::new(script.setup()).expect("a world"), end.record(), &cut).expect("a picture")
 }
 
@@ -47,7 +47,7 @@ fn what_is_written_into_it_stays_text() {
     let script = Script::parse("elect S1").expect("a script");
     let end = script::run(&script).expect("it can be played");
     let title = Some("</title><script>\u{1}&".to_owned());
-    let cut = Cut { from: Micros::ZERO, to: end.now(), speed: Speed::START, title };
+    let cut = Clip { from: Micros::ZERO, to: end.now(), speed: Speed::START, title };
     let begin = World::new(script.setup()).expect("a world");
     let picture = picture(begin, end.record(), &cut).expect("a picture");
     let document = roxmltree::Document::parse(&picture.svg).expect("it is XML");
@@ -83,7 +83,7 @@ fn without_motion_it_shows_what_its_sentence_says() {
 
 #[test]
 fn a_part_has_a_length() {
-    let cut = |from, to, speed| Cut { from: Micros(from), to: Micros(to), speed, title: None }.frames();
+    let cut = |from, to, speed| Clip { from: Micros(from), to: Micros(to), speed, title: None }.frames();
     assert_eq!(cut(5, 5, Speed::START), Err(Refusal::Backwards));
     assert_eq!(cut(0, 700_000, Speed::START), Err(Refusal::TooLong(35)));
     assert_eq!(cut(0, u64::MAX, Speed::MIN).map(|frames| frames.len()).ok(), None);

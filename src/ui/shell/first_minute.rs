@@ -109,7 +109,7 @@ impl FirstMinute {
     }
 
     /// Checks whether the next step has happened.
-    pub fn look(&mut self, world: &World) {
+    pub fn refresh(&mut self, world: &World) {
         self.next = self.next.or_else(|| self.next_moment(world));
     }
 
@@ -214,7 +214,7 @@ mod tests {
                     let micros = left_over + FRAME * f64::from(speed) / 1_000.0;
                     left_over = micros.fract();
                     world.advance_to(world.now().plus(Micros(micros as u64)));
-                    minute.look(&world);
+                    minute.refresh(&world);
                 }
                 Pace::GoOn if minute.tell(true) => moments.push((minute.moment(), 0.0)),
                 Pace::GoOn => match minute.action(&world) {
@@ -275,7 +275,7 @@ mod tests {
                 let before = world.now();
                 if let Pace::Pass(speed) = minute.pass(FRAME, &world, false) {
                     world.advance_to(before.plus(Micros(u64::from(speed) * 50 / 1_000)));
-                    minute.look(&world);
+                    minute.refresh(&world);
                     assert!(world.now() > before, "seed {seed} stands still in frame {frame}");
                 } else {
                     minute.tell(true);

@@ -102,7 +102,7 @@ impl Palette {
             history,
             recalled: None,
         };
-        palette.look(around);
+        palette.refresh(around);
         palette
     }
 
@@ -164,7 +164,7 @@ impl Palette {
     }
 
     /// Parses the line and lists its rows again, for a world that may have changed. Keeps the active row.
-    pub fn look(&mut self, around: &Surroundings) {
+    pub fn refresh(&mut self, around: &Surroundings) {
         let chosen = self.active.and_then(|active| self.rows.get(active)).cloned();
         self.whole = false;
         self.error = None;
@@ -180,7 +180,7 @@ impl Palette {
 
     fn set_line(&mut self, line: String, cursor: usize, around: &Surroundings) {
         (self.line, self.cursor, self.active) = (line, cursor, None);
-        self.look(around);
+        self.refresh(around);
     }
 
     fn update_rows(&mut self, around: &Surroundings) {

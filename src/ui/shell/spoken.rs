@@ -12,7 +12,7 @@ pub const EVERY: f64 = 4_000.0;
 
 /// A summary of the events since the last announcement.
 #[derive(Clone, Debug, Default)]
-pub struct Gathered {
+pub struct EventSummary {
     /// How many elections were won.
     pub elections: u32,
     /// The winner of the last one, and its term.
@@ -34,7 +34,7 @@ pub struct Gathered {
     pub done: Option<Happening>,
 }
 
-impl Gathered {
+impl EventSummary {
     fn is_empty(&self) -> bool {
         let servers = [self.stopped, self.started, self.cut, self.connected];
         let nobody = self.elections == 0 && self.candidates == 0;
@@ -83,7 +83,7 @@ pub enum Utterance {
     /// A single event, while the run is paused.
     One(Happening),
     /// The events that came while it played.
-    Several(Gathered),
+    Several(EventSummary),
 }
 
 #[derive(Clone, Debug)]
@@ -93,12 +93,12 @@ pub struct Speaker {
     silent_for: f64,
     /// Whether the run has played since the last `speak`.
     ran: bool,
-    gathered: Gathered,
+    gathered: EventSummary,
 }
 
 impl Default for Speaker {
     fn default() -> Speaker {
-        Speaker { last_happening: 0, silent_for: EVERY, ran: false, gathered: Gathered::default() }
+        Speaker { last_happening: 0, silent_for: EVERY, ran: false, gathered: EventSummary::default() }
     }
 }
 
@@ -114,7 +114,7 @@ impl Speaker {
     pub fn speak(&mut self, running: bool, journal: &Journal, now: u64) -> Option<Utterance> {
         let last_happening = mem::replace(&mut self.last_happening, now);
         if now < last_happening {
-            self.gathered = Gathered::default();
+            self.gathered = EventSummary::default();
         }
         let fresh = journal.before(now + 1).take_while(|happening| happening.number > last_happening);
         let fresh: Vec<&Happening> = fresh.filter(|happening| happening.is_notable()).collect();
@@ -177,7 +177,7 @@ mod tests {
         }
     }
 
-    fn several(utterance: Option<Utterance>) -> Gathered {
+    fn several(utterance: Option<Utterance>) -> EventSummary {
         match utterance {
             Some(Utterance::Several(gathered)) => gathered,
             other => panic!("{other:?}"),

@@ -13,7 +13,7 @@ mod retry;
 mod test_timeline;
 
 pub use moment::{Moment, is_listed, message_fields};
-pub use retry::{Divergence, Retry, first_renamed, members, names_on_page};
+pub use retry::{Divergence, ReplayScript, first_renamed, members, names_on_page};
 pub use test_timeline::{MessageDiagram, TestTimeline};
 
 use crate::raft::{Decision, VoteRefusal};

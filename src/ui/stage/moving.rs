@@ -14,7 +14,7 @@ pub fn share(flight: &InFlight, now: Micros) -> f64 {
 
 /// A message's opacity, in tenths: one that the network will lose fades during the second half of its flight.
 #[must_use]
-pub fn seen(flight: &InFlight, now: Micros) -> u8 {
+pub fn opacity(flight: &InFlight, now: Micros) -> u8 {
     let lived = flight.doomed.map_or(0.0, |doom| passed(flight.sent, doom.at, flight.held.unwrap_or(now)));
     if lived < 0.5 { 10 } else { ((1.0 - lived) * 20.0) as u8 }
 }

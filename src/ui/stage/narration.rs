@@ -45,7 +45,7 @@ pub const LATELY: Micros = Micros::from_millis(100);
 
 impl Narrator {
     #[must_use]
-    pub fn told(&self) -> Option<&Happening> {
+    pub fn current(&self) -> Option<&Happening> {
         self.current.as_ref()
     }
 
@@ -129,7 +129,7 @@ mod tests {
     }
 
     fn number(narrator: &Narrator) -> Option<u64> {
-        narrator.told().map(|happening| happening.number)
+        narrator.current().map(|happening| happening.number)
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Lays out marks, commit ticks and term bands on the strip, merging those that would overlap.
 
-use super::marks::{About, Kind, Mark};
+use super::marks::{Kind, Mark, MarkTarget};
 use super::spans::{Span, Spans};
 use super::window::Window;
 use crate::raft::Term;
@@ -61,7 +61,7 @@ pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, w
                 continue;
             }
             let sign = match mark.about {
-                About::Leader(_, term) => Sign::Elected(term),
+                MarkTarget::Leader(_, term) => Sign::Elected(term),
                 _ => Sign::Kind(mark.kind),
             };
             placed.insert(after, Glyph { x, sign, mark: *mark, count: mark.count });
@@ -125,7 +125,7 @@ mod tests {
     }
 
     fn marks(kind: Kind, millis: &[u64]) -> Vec<Mark> {
-        millis.iter().map(|millis| Mark::new(kind, place(*millis), About::Nothing)).collect()
+        millis.iter().map(|millis| Mark::new(kind, place(*millis), MarkTarget::Nothing)).collect()
     }
 
     #[test]

@@ -5,7 +5,7 @@ use crate::sim::Place;
 pub use crate::text::timeline::Kind;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum About {
+pub enum MarkTarget {
     Nothing,
     Server(ServerId),
     Leader(ServerId, Term),
@@ -21,14 +21,14 @@ pub struct Mark {
     /// Where it happened, its own event included.
     pub place: Place,
     /// Of the first event, if it stands for several.
-    pub about: About,
+    pub about: MarkTarget,
     /// How many events it stands for.
     pub count: u32,
 }
 
 impl Mark {
     #[must_use]
-    pub fn new(kind: Kind, place: Place, about: About) -> Mark {
+    pub fn new(kind: Kind, place: Place, about: MarkTarget) -> Mark {
         Mark { kind, place, about, count: 1 }
     }
 }
@@ -105,7 +105,7 @@ mod tests {
 
     fn mark(number: u64) -> Mark {
         let place = Place { at: Micros(number * 1_000), events: number };
-        Mark::new(Kind::Commit, place, About::Index(Index(number)))
+        Mark::new(Kind::Commit, place, MarkTarget::Index(Index(number)))
     }
 
     #[test]
@@ -126,7 +126,7 @@ mod tests {
         let mut marks = Marks::default();
         let place = Place { at: Micros(5), events: 9 };
         for _ in 0..Marks::MOST * 3 {
-            marks.add(Mark::new(Kind::Commit, place, About::Nothing));
+            marks.add(Mark::new(Kind::Commit, place, MarkTarget::Nothing));
         }
         assert_eq!(marks.all().iter().map(|mark| mark.count as usize).sum::<usize>(), Marks::MOST * 3);
         assert_eq!(marks.all().len(), 1);

@@ -17,7 +17,7 @@ use crate::run::Arrival;
 use crate::run::travel::Stride;
 use crate::sim::{BranchId, Journal, Micros, Place, ReplayEnd};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::part::part;
 use crate::ui::kit::keys::Command;
@@ -67,9 +67,9 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    pub fn new(reach: &mut Reach, arrival: Option<Box<Arrival>>) -> Timeline {
+    pub fn new(run: &mut RunState, arrival: Option<Box<Arrival>>) -> Timeline {
         let mut timeline = Timeline {
-            access: PastAccess::begin(reach.session),
+            access: PastAccess::begin(run.session),
             journal: Journal::default(),
             reading: false,
             tracks: Tracks::default(),
@@ -91,12 +91,12 @@ impl Timeline {
             arrival,
             branches_fit: true,
         };
-        timeline.work(reach);
+        timeline.work(run);
         timeline
     }
 
     /// Rewords everything after a change of language; drops the notification.
-    pub fn retell(&mut self) {
+    pub fn retranslate(&mut self) {
         self.stale = true;
         (self.notice, self.announcement) = (None, AttrValue::default());
         self.painter.aria_values = None;
@@ -108,89 +108,89 @@ impl Timeline {
         self.tracks.of(self.access.viewed())
     }
 
-    pub fn way(&self) -> &PastAccess {
+    pub fn past_access(&self) -> &PastAccess {
         &self.access
     }
 
-    pub fn react(&mut self, reach: &mut Reach, msg: &TimelineMsg) {
+    pub fn react(&mut self, run: &mut RunState, msg: &TimelineMsg) {
         match msg {
             TimelineMsg::Resize(width) => {
                 self.stale |= self.width != *width;
                 self.width = *width;
             }
-            TimelineMsg::Pointer { x, pressed } => self.point(reach, *x, *pressed),
-            TimelineMsg::Wheel(notches) => self.wheel(reach, *notches),
-            TimelineMsg::Zoom { percent, x } => self.zoom(reach, *percent, *x),
+            TimelineMsg::Pointer { x, pressed } => self.point(run, *x, *pressed),
+            TimelineMsg::Wheel(notches) => self.wheel(run, *notches),
+            TimelineMsg::Zoom { percent, x } => self.zoom(run, *percent, *x),
             TimelineMsg::ZoomAll => {
                 self.zoom = None;
                 self.stale = true;
             }
-            TimelineMsg::Step { onward, stride } => self.stride(reach, *onward, *stride),
-            TimelineMsg::Page { onward } => self.page(reach, *onward),
+            TimelineMsg::Step { onward, stride } => self.stride(run, *onward, *stride),
+            TimelineMsg::Page { onward } => self.page(run, *onward),
             TimelineMsg::Event(events) => {
-                self.seek(reach, ReplayEnd::Steps { events: *events, actions: usize::MAX });
+                self.seek(run, ReplayEnd::Steps { events: *events, actions: usize::MAX });
             }
-            TimelineMsg::Place(until) => self.seek(reach, *until),
-            TimelineMsg::Moment(at) => self.seek(reach, ReplayEnd::Time(*at)),
-            TimelineMsg::Now => self.go_to_now(reach),
-            TimelineMsg::Jump { kind, onward } => self.jump(reach, *kind, *onward),
+            TimelineMsg::Place(until) => self.seek(run, *until),
+            TimelineMsg::Moment(at) => self.seek(run, ReplayEnd::Time(*at)),
+            TimelineMsg::Now => self.go_to_now(run),
+            TimelineMsg::Jump { kind, onward } => self.jump(run, *kind, *onward),
             TimelineMsg::Dismiss => self.notice = None,
-            TimelineMsg::Undo => self.undo(reach),
-            TimelineMsg::Redo => self.redo(reach),
-            TimelineMsg::Menu(open) => self.set_dialog_open(reach, *open),
-            TimelineMsg::Activate(branch) => self.activate(reach, *branch),
-            TimelineMsg::Withdraw { begun, left } => self.withdraw(reach, *begun, *left),
+            TimelineMsg::Undo => self.undo(run),
+            TimelineMsg::Redo => self.redo(run),
+            TimelineMsg::Menu(open) => self.set_dialog_open(run, *open),
+            TimelineMsg::Activate(branch) => self.activate(run, *branch),
+            TimelineMsg::Withdraw { begun, left } => self.withdraw(run, *begun, *left),
             TimelineMsg::Rename(branch) => self.edit_dialog(|dialog| dialog.renaming = *branch),
             TimelineMsg::SaveName(branch, name) => self.rename(*branch, name),
             TimelineMsg::Delete(branch) => self.edit_dialog(|dialog| dialog.deleting = *branch),
-            TimelineMsg::ConfirmDelete(branch) => self.delete(reach, *branch),
-            TimelineMsg::CompareBranch(side, branch) => self.set_compared_branch(reach, *side, *branch),
+            TimelineMsg::ConfirmDelete(branch) => self.delete(run, *branch),
+            TimelineMsg::CompareBranch(side, branch) => self.set_compared_branch(run, *side, *branch),
             TimelineMsg::CompareAfter(time) => self.compare_after(*time),
         }
-        self.report_jumps(reach);
+        self.report_jumps(run);
     }
 
-    pub fn key(&mut self, reach: &mut Reach, command: Command) {
+    pub fn key(&mut self, run: &mut RunState, command: Command) {
         match command {
-            Command::Undo => self.undo(reach),
-            Command::Redo => self.redo(reach),
-            Command::Back => self.step_back(reach),
-            Command::EventBefore => self.stride(reach, false, Stride::Event),
-            Command::MarkBefore => self.jump(reach, None, false),
-            Command::NextMark => self.jump(reach, None, true),
+            Command::Undo => self.undo(run),
+            Command::Redo => self.redo(run),
+            Command::Back => self.step_back(run),
+            Command::EventBefore => self.stride(run, false, Stride::Event),
+            Command::MarkBefore => self.jump(run, None, false),
+            Command::NextMark => self.jump(run, None, true),
             _ => return,
         }
-        self.report_jumps(reach);
+        self.report_jumps(run);
     }
 
     /// Catches up with the session, which may have changed without the timeline.
-    pub fn look(&mut self, reach: &mut Reach) {
-        let turn = self.access.open_mut().and_then(|travel| travel.follow(reach.session));
-        self.on_switch(reach, turn);
-        self.save_branches(reach);
-        self.update_tracks(reach);
+    pub fn refresh(&mut self, run: &mut RunState) {
+        let turn = self.access.open_mut().and_then(|travel| travel.follow(run.session));
+        self.on_switch(run, turn);
+        self.save_branches(run);
+        self.update_tracks(run);
     }
 
     /// Updates the view models of the strip, its buttons and the dialog.
-    pub fn look_at_strip(&mut self, reach: &mut Reach) {
+    pub fn update_view_models(&mut self, run: &mut RunState) {
         self.advance_comparison();
         if self.stale {
-            self.draw(reach);
+            self.draw(run);
         }
-        self.controls = self.controls_state(reach);
-        self.update_dialog(reach);
+        self.controls = self.controls_state(run);
+        self.update_dialog(run);
     }
 
     /// Like [`TimelineMsg::Moment`], but keeps [`Timeline::react`] out of the first wasm program.
-    pub fn visit(&mut self, reach: &mut Reach, moment: Micros) {
-        self.seek(reach, ReplayEnd::Time(moment));
-        self.report_jumps(reach);
+    pub fn visit(&mut self, run: &mut RunState, moment: Micros) {
+        self.seek(run, ReplayEnd::Time(moment));
+        self.report_jumps(run);
     }
 
     /// Like [`TimelineMsg::Now`], for the same reason.
-    pub fn return_to_now(&mut self, reach: &mut Reach) {
-        self.go_to_now(reach);
-        self.report_jumps(reach);
+    pub fn return_to_now(&mut self, run: &mut RunState) {
+        self.go_to_now(run);
+        self.report_jumps(run);
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
@@ -207,8 +207,8 @@ impl Timeline {
         }
     }
 
-    pub fn paint(&mut self, reach: &mut Reach) {
-        self.painter.paint(reach, &self.access, &self.drawing);
+    pub fn paint(&mut self, run: &mut RunState) {
+        self.painter.paint(run, &self.access, &self.drawing);
     }
 }
 

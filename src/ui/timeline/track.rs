@@ -1,8 +1,8 @@
 //! Collects each branch's marks, term spans, role history and traffic from its journal.
 
-use super::marks::{About, Kind, Mark, Marks};
+use super::marks::{Kind, Mark, MarkTarget, Marks};
+use super::role_history::RoleHistory;
 use super::spans::Spans;
-use super::standings::Standings;
 use super::traffic::Traffic;
 use crate::raft::{Decision, ServerId, Term};
 use crate::sim::{BranchId, Happening, HappeningKind, Journal, Micros, Place, Record, ReplayEnd, World};
@@ -21,10 +21,10 @@ pub struct Track {
     /// `None` until it listens for the first time.
     marked_actions: Option<usize>,
     spans: Spans,
-    standings: Standings,
+    role_history: RoleHistory,
     traffic: Traffic,
     leader: Option<(ServerId, Term)>,
-    heard: u64,
+    last_number: u64,
     /// Everything before this many events is processed.
     known_events: u64,
     until: Micros,
@@ -37,16 +37,16 @@ impl Track {
     /// Processes a branch's new happenings, as far as the journal has them in memory; `true` if the strip has to be redrawn.
     pub fn listen(&mut self, journal: &Journal, head: &World) -> bool {
         let mut changed = self.mark_violations(head) | self.mark_actions(head);
-        if self.heard + 1 < journal.first() {
+        if self.last_number + 1 < journal.first() {
             // The journal cannot replay them: start from the current state.
-            self.heard = journal.last();
-            self.standings.settle(head);
+            self.last_number = journal.last();
+            self.role_history.settle(head);
             changed |= self.newer_term(Place::of(head), views::latest_term(head));
         }
-        for happening in journal.since(self.heard) {
+        for happening in journal.since(self.last_number) {
             changed |= self.fold(happening);
         }
-        self.behind = self.heard < journal.last();
+        self.behind = self.last_number < journal.last();
         if !self.behind {
             (self.known_events, self.until) = (head.events() + 1, head.now());
         }
@@ -55,16 +55,16 @@ impl Track {
 
     /// Processes the next happening; `true` if the strip has to be redrawn.
     pub fn fold(&mut self, happening: &Happening) -> bool {
-        (self.heard, self.known_events, self.until) = (happening.number, happening.event, happening.at);
-        self.standings.hear(happening);
+        (self.last_number, self.known_events, self.until) = (happening.number, happening.event, happening.at);
+        self.role_history.hear(happening);
         self.traffic.hear(happening);
         self.mark_happening(happening)
     }
 
     /// The number of the last processed happening.
     #[must_use]
-    pub fn heard(&self) -> u64 {
-        self.heard
+    pub fn last_number(&self) -> u64 {
+        self.last_number
     }
 
     /// The time up to which the track is complete.
@@ -90,7 +90,7 @@ impl Track {
 
     /// Marks a safety violation by a server.
     pub fn accuse(&mut self, place: Place, server: ServerId) {
-        self.violations.push(Mark::new(Kind::Violation, place, About::Server(server)));
+        self.violations.push(Mark::new(Kind::Violation, place, MarkTarget::Server(server)));
     }
 
     fn mark_actions(&mut self, world: &World) -> bool {
@@ -98,7 +98,7 @@ impl Track {
         let known = || actions.iter().take_while(|placed| placed.after < self.known_events).count();
         let done = self.marked_actions.unwrap_or_else(known);
         for (number, placed) in actions.iter_from(done).enumerate() {
-            self.actions.add(Mark::new(Kind::Action, placed.place(), About::Action(done + number)));
+            self.actions.add(Mark::new(Kind::Action, placed.place(), MarkTarget::Action(done + number)));
         }
         self.marked_actions = Some(actions.len());
         actions.len() > done
@@ -111,16 +111,16 @@ impl Track {
             HappeningKind::Crashed { server }
             | HappeningKind::DiskFull { server }
             | HappeningKind::DiskFailed { server } => {
-                self.crashes.add(Mark::new(Kind::Crash, place, About::Server(*server)));
+                self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
                 self.end_leadership(place, *server);
                 true
             }
             HappeningKind::RefusedToStart { server } => {
-                self.crashes.add(Mark::new(Kind::Crash, place, About::Server(*server)));
+                self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
                 true
             }
             HappeningKind::Started { server, incarnation: 2.., term } => {
-                self.restarts.add(Mark::new(Kind::Restart, place, About::Server(*server)));
+                self.restarts.add(Mark::new(Kind::Restart, place, MarkTarget::Server(*server)));
                 self.end_leadership(place, *server);
                 // A disk that was set up or changed from outside may hold a term that nobody has campaigned for.
                 self.newer_term(place, *term);
@@ -134,7 +134,7 @@ impl Track {
         match decision {
             Decision::Campaign { term, .. } => self.newer_term(place, *term),
             Decision::BecomeLeader { term, .. } => {
-                self.elections.add(Mark::new(Kind::Election, place, About::Leader(server, *term)));
+                self.elections.add(Mark::new(Kind::Election, place, MarkTarget::Leader(server, *term)));
                 self.leader = Some((server, *term));
                 self.spans.add(place, *term, true);
                 true
@@ -142,7 +142,7 @@ impl Track {
             Decision::LoseQuorum { .. } => self.end_leadership(place, server),
             Decision::Commit { to, .. } if to.0 > self.committed => {
                 self.committed = to.0;
-                self.commits.add(Mark::new(Kind::Commit, place, About::Index(*to)));
+                self.commits.add(Mark::new(Kind::Commit, place, MarkTarget::Index(*to)));
                 true
             }
             _ => false,
@@ -187,8 +187,8 @@ impl Track {
     }
 
     #[must_use]
-    pub fn standings(&self) -> &Standings {
-        &self.standings
+    pub fn role_history(&self) -> &RoleHistory {
+        &self.role_history
     }
 
     #[must_use]
@@ -196,34 +196,34 @@ impl Track {
         &self.traffic
     }
 
-    /// The prefix that a branch leaving at `leaves` shares, which has `heard` happenings. The branch processes that event
+    /// The prefix that a branch leaving at `leaves` shares, which has `last_number` happenings. The branch processes that event
     /// itself.
-    fn branch_off(&self, leaves: Place, heard: u64) -> Track {
+    fn branch_off(&self, leaves: Place, last_number: u64) -> Track {
         let Some(last) = leaves.events.checked_sub(1) else { return Track::default() };
         let spans = self.spans.up_to(last);
         let elections = self.elections.up_to(last);
         let commits = self.commits.up_to(last);
         let leader = elections.all().last().and_then(|mark| match mark.about {
-            About::Leader(leader, term) => Some((leader, term)),
+            MarkTarget::Leader(leader, term) => Some((leader, term)),
             _ => None,
         });
         Track {
             leader: leader.filter(|_| spans.all().last().is_some_and(|span| span.led)),
             committed: match commits.all().last() {
-                Some(Mark { about: About::Index(index), .. }) => index.0,
+                Some(Mark { about: MarkTarget::Index(index), .. }) => index.0,
                 _ => 0,
             },
             elections,
             commits,
             spans,
-            standings: self.standings.up_to(leaves.at),
+            role_history: self.role_history.up_to(leaves.at),
             traffic: self.traffic.up_to(leaves.at),
             crashes: self.crashes.up_to(last),
             restarts: self.restarts.up_to(last),
             actions: self.actions.up_to(last),
             marked_actions: None,
             violations: self.violations.iter().filter(|mark| mark.place.events <= last).copied().collect(),
-            heard,
+            last_number,
             known_events: leaves.events,
             until: leaves.at,
             behind: false,
@@ -240,7 +240,7 @@ impl Mark {
             .actions()
             .iter()
             .take_while(|placed| placed.after < events || (placed.after == events && placed.at <= at));
-        let actions = if let About::Action(number) = self.about { number + 1 } else { here.count() };
+        let actions = if let MarkTarget::Action(number) = self.about { number + 1 } else { here.count() };
         ReplayEnd::Steps { events, actions }
     }
 }
@@ -258,20 +258,20 @@ impl Tracks {
     }
 
     /// [`Track::listen`] for a branch.
-    pub fn look(&mut self, branch: BranchId, journal: &Journal, head: &World) -> bool {
+    pub fn refresh(&mut self, branch: BranchId, journal: &Journal, head: &World) -> bool {
         self.by_branch.entry(branch).or_default().listen(journal, head)
     }
 
     /// The number of the happening that the journal has to replay next; `None` if the track is complete.
     #[must_use]
     pub fn missing(&self, branch: BranchId) -> Option<u64> {
-        self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.heard() + 1)
+        self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.last_number() + 1)
     }
 
-    /// Starts a new branch's track with the prefix that it shares with its parent: `heard` happenings.
-    pub fn branch_off(&mut self, parent: BranchId, leaves: Place, heard: u64, branch: BranchId) {
+    /// Starts a new branch's track with the prefix that it shares with its parent: `last_number` happenings.
+    pub fn branch_off(&mut self, parent: BranchId, leaves: Place, last_number: u64, branch: BranchId) {
         let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= leaves.events);
-        let track = shared.map(|track| track.branch_off(leaves, heard)).unwrap_or_default();
+        let track = shared.map(|track| track.branch_off(leaves, last_number)).unwrap_or_default();
         self.by_branch.insert(branch, track);
     }
 

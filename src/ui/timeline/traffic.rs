@@ -5,13 +5,13 @@ use crate::sim::{Gist, Happening, HappeningKind, Micros, Trip};
 
 /// Tells heartbeats and their answers from other messages.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Beats {
+pub struct HeartbeatDetector {
     /// The last heartbeat that was received: with which event, from whom, by whom. What its receiver answers in the same
     /// event belongs to it.
     last: Option<(u64, ServerId, ServerId)>,
 }
 
-impl Beats {
+impl HeartbeatDetector {
     /// Whether this happening sends a heartbeat or the answer to one. Must see every happening, in order.
     pub fn hear(&mut self, happening: &Happening) -> bool {
         match &happening.what {
@@ -55,12 +55,12 @@ pub struct Traffic {
     servers: Vec<Vec<Counts>>,
     /// The length of a cell in microseconds.
     length: u64,
-    beats: Beats,
+    beats: HeartbeatDetector,
 }
 
 impl Default for Traffic {
     fn default() -> Traffic {
-        Traffic { servers: Vec::new(), length: 50_000, beats: Beats::default() }
+        Traffic { servers: Vec::new(), length: 50_000, beats: HeartbeatDetector::default() }
     }
 }
 
@@ -121,7 +121,7 @@ impl Traffic {
         Traffic {
             servers: self.servers.iter().map(before).collect(),
             length: self.length,
-            beats: Beats::default(),
+            beats: HeartbeatDetector::default(),
         }
     }
 }
@@ -140,11 +140,11 @@ mod tests {
     #[test]
     fn cells_become_longer_and_nothing_is_lost() {
         let mut world = World::new(Setup::new(3, 3)).expect("a world");
-        let (mut traffic, mut heard, mut sent) = (Traffic::default(), 0, 0_u64);
+        let (mut traffic, mut last_number, mut sent) = (Traffic::default(), 0, 0_u64);
         // Where everything happens a hundred times as late.
         let mut hear = |world: &World, traffic: &mut Traffic| {
-            for happening in world.since(heard) {
-                heard = happening.number;
+            for happening in world.since(last_number) {
+                last_number = happening.number;
                 sent += u64::from(matches!(happening.what, HappeningKind::Sent(_)));
                 traffic.hear(&Happening { at: Micros(happening.at.0 * 100), ..happening.clone() });
             }

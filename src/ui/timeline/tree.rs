@@ -3,7 +3,7 @@
 use crate::sim::{BranchId, Micros};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Twig {
+pub struct BranchNode {
     pub id: BranchId,
     /// The branch that it has left; `None` for one that began with the world, or that has left one which is gone.
     pub parent: Option<BranchId>,
@@ -18,7 +18,7 @@ pub struct TreeLine {
 
 /// The tree line by line: each branch below the one that it has left, in the order given.
 #[must_use]
-pub fn tree(twigs: &[Twig]) -> Vec<TreeLine> {
+pub fn tree(twigs: &[BranchNode]) -> Vec<TreeLine> {
     let known = |id: BranchId| twigs.iter().any(|twig| twig.id == id);
     let mut lines = Vec::with_capacity(twigs.len());
     // A stack: the next line is last.
@@ -66,8 +66,8 @@ pub fn lanes(others: impl IntoIterator<Item = (BranchId, Micros, Micros)>, rows:
 mod tests {
     use super::*;
 
-    fn twig(id: u32, parent: Option<u32>) -> Twig {
-        Twig { id: BranchId(id), parent: parent.map(BranchId) }
+    fn twig(id: u32, parent: Option<u32>) -> BranchNode {
+        BranchNode { id: BranchId(id), parent: parent.map(BranchId) }
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::Msg;
 use super::icons::{self, icon};
-use super::part::tell;
+use super::part::on_click;
 use crate::text::{self, Label};
 use crate::ui::kit::actions::ActionButton;
 use crate::ui::kit::keys::Command;
@@ -46,7 +46,7 @@ impl Button {
     pub fn view(self, on: &Callback<Msg>) -> Html {
         let Button { word, name, tooltip, class, enabled, msg, .. } = self;
         html! {
-            <button type="button" {class} aria-label={name} title={tooltip} disabled={!enabled} onclick={tell(on, msg)}>
+            <button type="button" {class} aria-label={name} title={tooltip} disabled={!enabled} onclick={on_click(on, msg)}>
                 { word }
             </button>
         }
@@ -67,7 +67,7 @@ pub fn picture_button(
     msg: Msg,
 ) -> Html {
     html! {
-        <button type="button" {class} aria-label={name} title={name} onclick={tell(on, msg)}>
+        <button type="button" {class} aria-label={name} title={name} onclick={on_click(on, msg)}>
             { icon(picture) }
             if let Some(word) = word {
                 <span>{ word }</span>

@@ -11,7 +11,7 @@ pub struct Playback {
     pub speed: Speed,
 }
 
-pub struct Reach<'a> {
+pub struct RunState<'a> {
     pub session: &'a mut PageSession,
     pub playback: &'a mut Playback,
     pub selection: &'a mut Selection,
@@ -21,7 +21,7 @@ pub struct Reach<'a> {
     pub on: &'a Callback<Msg>,
 }
 
-impl Reach<'_> {
+impl RunState<'_> {
     pub fn notice(&self, sentence: String) {
         self.on.emit(Msg::Notice(sentence));
     }

@@ -54,14 +54,15 @@ impl Component for CopyField {
             let link = link.clone();
             clipboard::copy(&copies, &field, move |how| link.send_message(how));
         };
-        let said = self.copied.map(|how| if how == CopyResult::Yes { *copied } else { words::COPY_BY_HAND });
+        let status =
+            self.copied.map(|how| if how == CopyResult::Yes { *copied } else { words::COPY_BY_HAND });
         html! {
             <div class="copy-field">
                 <textarea ref={self.field.clone()} readonly=true spellcheck="false" rows={rows.to_string()} value={text}
                     aria-label={label} />
                 <footer>
                     { children.clone() }
-                    <p class="hint said" role="status">{ said }</p>
+                    <p class="hint said" role="status">{ status }</p>
                     <button type="button" class={*class} onclick={press}>{ *copy }</button>
                 </footer>
             </div>

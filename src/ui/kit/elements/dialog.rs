@@ -2,7 +2,7 @@
 
 use super::Msg;
 use super::buttons::close_button;
-use super::part::tell_if;
+use super::part::on_event;
 use crate::text::Label;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement};
@@ -33,7 +33,7 @@ pub fn open(root: &Element) {
 
 /// The `close` handler. Browsers fire it a frame late: if the dialog is open again by then, it stays.
 pub fn on_close(on: &Callback<Msg>, closed: impl Fn() -> Msg + 'static) -> Callback<Event> {
-    tell_if(on, move |event: Event| {
+    on_event(on, move |event: Event| {
         let open = event.target_dyn_into::<HtmlDialogElement>().is_some_and(|dialog| dialog.open());
         (!open).then(&closed)
     })

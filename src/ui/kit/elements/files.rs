@@ -77,12 +77,12 @@ fn may_save(mut window: Window) -> bool {
 
 /// The fallback dialog, with the content of a download that may be blocked.
 #[derive(Default)]
-pub struct Files {
+pub struct DownloadFallback {
     file: Option<Rc<File>>,
 }
 
-impl Files {
-    pub fn doubt(&mut self, FileMsg(file): &FileMsg) {
+impl DownloadFallback {
+    pub fn set_file(&mut self, FileMsg(file): &FileMsg) {
         self.file = Some(file.clone());
     }
 

@@ -6,15 +6,15 @@ use web_sys::{Element, ResizeObserver};
 use yew::{Callback, Html, html};
 
 /// Observes until it is dropped.
-pub struct Measured {
+pub struct SizeObserver {
     observer: ResizeObserver,
     _closure: Closure<dyn FnMut()>,
 }
 
-impl Measured {
+impl SizeObserver {
     /// Tells the width and height of the element's inside in whole CSS pixels, now and after each change. A part of a pixel
     /// is left out: a drawing of that size is never made smaller, and its letters with it.
-    pub fn new(element: &Element, tell: Callback<(f64, f64)>) -> Option<Measured> {
+    pub fn new(element: &Element, tell: Callback<(f64, f64)>) -> Option<SizeObserver> {
         let watched = element.clone();
         let closure = Closure::<dyn FnMut()>::new(move || {
             let outside = watched.get_bounding_client_rect();
@@ -23,11 +23,11 @@ impl Measured {
         });
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
-        Some(Measured { observer, _closure: closure })
+        Some(SizeObserver { observer, _closure: closure })
     }
 }
 
-impl Drop for Measured {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }

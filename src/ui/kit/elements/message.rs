@@ -20,7 +20,9 @@ use arrivals::{ArrivalMsg, TraceMsg};
 use learning::{LearnMsg, TaskMsg};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
 use timeline::{Gesture, TimelineMsg};
-use tools::{EmbedMsg, FileMsg, FirstMsg, HostMsg, MenuMsg, PaletteMsg, PictureMsg, PresenterMsg, ShareMsg};
+use tools::{
+    EmbedMsg, FileMsg, FirstThingsMsg, HostMsg, MenuMsg, PaletteMsg, PictureMsg, PresenterMsg, ShareMsg,
+};
 
 #[derive(Clone, Debug)]
 pub enum Msg {
@@ -40,39 +42,39 @@ pub enum Msg {
     /// Steps to the next event.
     Step,
     /// Steps to the next narrated event.
-    StepOn,
+    StepToNarration,
     /// Toggles the rule behind the narrated decision.
     Why,
     Speed(Speed),
     Select(Selection),
     /// The hovered log entry.
-    Point(Option<(ServerId, Index)>),
+    Hover(Option<(ServerId, Index)>),
     Show(Panel),
     Arrange(Layout),
     Tool(Rc<ToolMsg>),
     Arrival(Rc<ArrivalMsg>),
     Trace(TraceMsg),
     /// Loads the lazy views now.
-    Fetch,
+    LoadViews,
     Dialog(Option<Dialog>),
     Open(Box<Order>),
     /// The progress of an order: label, done and total.
     Progress(Ticket, Label, (u64, u64)),
-    Speak(Language),
+    Language(Language),
     /// `None` toggles between light and dark.
     Theme(Option<Theme>),
     /// *Next* in the introduction.
-    GoOn,
+    IntroductionNext,
     /// *Back* in the introduction.
-    GoBack,
+    IntroductionBack,
     /// The answer to the introduction's question: whether the command is lost.
-    Guess(bool),
+    IntroductionAnswer(bool),
     EndIntroduction,
     DeleteRuns(Vec<RunId>),
     /// Whether all runs were deleted.
     Deleted(bool),
     /// The page is being unloaded.
-    Leave,
+    Unload,
     /// The web server has a newer version of the page.
     Outdated,
     /// Reloads the page, and keeps its run.
@@ -118,7 +120,7 @@ tool_messages! {
     Task(TaskMsg),
     Embedding(EmbedMsg),
     File(FileMsg),
-    FirstThings(FirstMsg),
+    FirstThings(FirstThingsMsg),
     Host(HostMsg),
     Menu(MenuMsg),
     Palette(PaletteMsg),

@@ -19,7 +19,6 @@ pub trait AnyPart: Any {
     fn view(&self) -> Html;
     /// Whether `other` has the same type and is equal.
     fn same(&self, other: &dyn AnyPart) -> bool;
-    fn as_any(&self) -> &dyn Any;
 }
 
 impl<P: Part> AnyPart for P {
@@ -29,10 +28,6 @@ impl<P: Part> AnyPart for P {
 
     fn same(&self, other: &dyn AnyPart) -> bool {
         (other as &dyn Any).downcast_ref::<P>().is_some_and(|other| self == other)
-    }
-
-    fn as_any(&self) -> &dyn Any {
-        self
     }
 }
 
@@ -104,12 +99,12 @@ pub fn on_press(on: &Callback<Msg>, msg: Msg) -> Callback<KeyboardEvent> {
     })
 }
 
-pub fn tell(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
+pub fn on_click(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     on.reform(move |_| msg.clone())
 }
 
 /// An event handler that sends a message, if `msg` returns one.
-pub fn tell_if<E, M: Into<Msg>>(on: &Callback<Msg>, msg: impl Fn(E) -> Option<M> + 'static) -> Callback<E> {
+pub fn on_event<E, M: Into<Msg>>(on: &Callback<Msg>, msg: impl Fn(E) -> Option<M> + 'static) -> Callback<E> {
     let on = on.clone();
     Callback::from(move |event| {
         if let Some(msg) = msg(event) {

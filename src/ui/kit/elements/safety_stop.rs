@@ -1,7 +1,7 @@
 //! A violated safety property stops the run, until somebody lets time pass again.
 
 use super::Msg;
-use super::context::Reach;
+use super::context::RunState;
 use crate::embed::Panel;
 use crate::sim::Violation;
 
@@ -15,23 +15,23 @@ impl SafetyStop {
     }
 
     /// Time is going to pass: whoever lets it goes on in spite of the violation.
-    pub fn before_time(&mut self, reach: &mut Reach) {
+    pub fn before_time(&mut self, run: &mut RunState) {
         if self.0.take().is_some() {
-            reach.session.condone();
+            run.session.condone();
         }
     }
 
     /// Something has happened: a new violation stops the run.
-    pub fn after_change(&mut self, reach: &mut Reach) {
-        if !reach.session.broken() {
+    pub fn after_change(&mut self, run: &mut RunState) {
+        if !run.session.broken() {
             self.0 = None;
             return;
         }
-        let gravest = Violation::gravest(reach.session.world().violations()).copied();
+        let gravest = Violation::gravest(run.session.world().violations()).copied();
         if gravest != self.0 {
             self.0 = gravest;
-            reach.playback.playing = false;
-            reach.on.emit(Msg::Show(Panel::Promises));
+            run.playback.playing = false;
+            run.on.emit(Msg::Show(Panel::Promises));
         }
     }
 }

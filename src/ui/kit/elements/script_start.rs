@@ -13,7 +13,7 @@ use std::rc::Rc;
 #[derive(Clone)]
 pub struct ScriptStart {
     pub script: Rc<Script>,
-    pub way: PlayMode,
+    pub mode: PlayMode,
     /// The script is fast-forwarded to this time.
     pub at: Micros,
     /// Fast-forwarding stops at this line, from 0, if that comes first.
@@ -35,7 +35,7 @@ impl ScriptStart {
     pub fn watch(script: Rc<Script>, before: Option<RunId>) -> ScriptStart {
         ScriptStart {
             script,
-            way: PlayMode::Watch,
+            mode: PlayMode::Watch,
             at: Micros::ZERO,
             until: None,
             plays: true,

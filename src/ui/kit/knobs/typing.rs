@@ -6,7 +6,7 @@ use crate::text;
 
 /// Why a typed number is rejected.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum NotTaken {
+pub enum InvalidNumber {
     /// It is no number in the dial's unit.
     NotANumber,
     /// The comma may be a thousands separator or a decimal comma.
@@ -27,16 +27,16 @@ impl Knob {
     ///
     /// # Errors
     /// If it is no number, ambiguous, or out of range.
-    pub fn typed(self, text: &str, most: u64) -> Result<u64, NotTaken> {
+    pub fn typed(self, text: &str, most: u64) -> Result<u64, InvalidNumber> {
         let parts = self.parts(text)?;
         let least = self.least();
         // What is typed has fewer digits than a float holds.
         let within = (least as f64..=most as f64).contains(&parts);
-        if within { Ok(parts as u64) } else { Err(NotTaken::OutOfRange { least, most }) }
+        if within { Ok(parts as u64) } else { Err(InvalidNumber::OutOfRange { least, most }) }
     }
 
     /// Parses to microseconds or parts per million, without checking bounds.
-    pub(super) fn parts(self, text: &str) -> Result<f64, NotTaken> {
+    pub(super) fn parts(self, text: &str) -> Result<f64, InvalidNumber> {
         let text: String = text.trim().chars().map(narrow).collect();
         let number = text.trim_end_matches(|sign: char| sign.is_alphabetic() || sign == '%');
         let unit = &text[number.len()..];
@@ -44,7 +44,7 @@ impl Knob {
             (_, "") | (Unit::Milliseconds, "ms" | "毫秒") | (Unit::Percent, "%") => self.one(),
             (Unit::Milliseconds, "s" | "sec" | "秒") => 1_000_000,
             (Unit::Milliseconds, "us" | "µs" | "μs" | "微秒") => 1,
-            _ => return Err(NotTaken::NotANumber),
+            _ => return Err(InvalidNumber::NotANumber),
         };
         Ok((decimal(number.trim_end())? * parts as f64).round())
     }
@@ -73,16 +73,16 @@ impl Knob {
     }
 }
 
-impl NotTaken {
+impl InvalidNumber {
     /// The validation message.
     #[must_use]
-    pub fn said(&self, knob: Knob, typed: &str) -> String {
+    pub fn message(&self, knob: Knob, typed: &str) -> String {
         let unit = knob.unit().sign();
         match self {
-            NotTaken::NotANumber => text::not_a_number(typed, unit),
-            NotTaken::Ambiguous { thousands, decimal } => text::two_numbers(typed, thousands, decimal),
-            NotTaken::OutOfRange { least, most } => {
-                text::out_of_range(typed, &knob.number(*least), &knob.said(*most))
+            InvalidNumber::NotANumber => text::not_a_number(typed, unit),
+            InvalidNumber::Ambiguous { thousands, decimal } => text::two_numbers(typed, thousands, decimal),
+            InvalidNumber::OutOfRange { least, most } => {
+                text::out_of_range(typed, &knob.number(*least), &knob.value_text(*most))
             }
         }
     }
@@ -101,7 +101,7 @@ fn narrow(sign: char) -> char {
 }
 
 /// Parses a number with a decimal point or comma and optional thousands separators.
-fn decimal(text: &str) -> Result<f64, NotTaken> {
+fn decimal(text: &str) -> Result<f64, InvalidNumber> {
     let last = text.rfind(['.', ',']).filter(|last| text.matches(&text[*last..=*last]).count() == 1);
     let (whole, fraction) = last.map_or((text, ""), |last| (&text[..last], &text[last + 1..]));
     let is_between = |sign: char| matches!(sign, '.' | ',' | '\'') || sign.is_whitespace();
@@ -110,18 +110,18 @@ fn decimal(text: &str) -> Result<f64, NotTaken> {
     let first = thousands.next().unwrap_or_default();
     let apart = digits.contains(is_between);
     if apart && (!(1..=3).contains(&first.len()) || thousands.any(|digits| digits.len() != 3)) {
-        return Err(NotTaken::NotANumber);
+        return Err(InvalidNumber::NotANumber);
     }
     let whole: String = whole.chars().filter(|sign| !is_between(*sign)).collect();
     let number = if fraction.is_empty() { whole.clone() } else { format!("{whole}.{fraction}") };
-    let value: f64 = number.parse().map_err(|_| NotTaken::NotANumber)?;
+    let value: f64 = number.parse().map_err(|_| InvalidNumber::NotANumber)?;
     let comma = last.is_some_and(|last| text[last..].starts_with(','));
     let could_be_thousands = (1..=3).contains(&first.len()) && !first.starts_with('0') && fraction.len() == 3;
     if comma && !apart && could_be_thousands {
         let thousands = format!("{whole}{fraction}");
-        return Err(NotTaken::Ambiguous { thousands, decimal: value.to_string() });
+        return Err(InvalidNumber::Ambiguous { thousands, decimal: value.to_string() });
     }
-    if value.is_finite() { Ok(value) } else { Err(NotTaken::NotANumber) }
+    if value.is_finite() { Ok(value) } else { Err(InvalidNumber::NotANumber) }
 }
 
 #[cfg(test)]
@@ -133,7 +133,7 @@ mod tests {
         Setup::new(1, 3).dials
     }
 
-    fn typed(knob: Knob, text: &str) -> Result<u64, NotTaken> {
+    fn typed(knob: Knob, text: &str) -> Result<u64, InvalidNumber> {
         knob.typed(text, knob.most_beside(&dials()))
     }
 
@@ -158,16 +158,16 @@ mod tests {
     fn what_is_no_number_or_two_is_not_taken() {
         let texts = "| |x|-|,|.|1,2,3|1 5|1.2.3|12,34,567|5 %|5 kg|NaN|inf|infinity|--5|1-5|5..10";
         for text in texts.split('|') {
-            assert_eq!(typed(Knob::Latency, text), Err(NotTaken::NotANumber), "{text}");
+            assert_eq!(typed(Knob::Latency, text), Err(InvalidNumber::NotANumber), "{text}");
         }
-        assert_eq!(typed(Knob::Loss, "5 ms"), Err(NotTaken::NotANumber));
-        let ambiguous = NotTaken::Ambiguous { thousands: "1500".into(), decimal: "1.5".into() };
+        assert_eq!(typed(Knob::Loss, "5 ms"), Err(InvalidNumber::NotANumber));
+        let ambiguous = InvalidNumber::Ambiguous { thousands: "1500".into(), decimal: "1.5".into() };
         assert_eq!(typed(Knob::Latency, "1,500"), Err(ambiguous));
     }
 
     #[test]
     fn what_is_out_of_range_is_not_taken() {
-        let outside = |least, most| Err(NotTaken::OutOfRange { least, most });
+        let outside = |least, most| Err(InvalidNumber::OutOfRange { least, most });
         for text in ["-5", "−5", "100000", "60000.1", "61 s", "1e30"] {
             assert_eq!(typed(Knob::Latency, text), outside(0, Setup::LONGEST.0), "{text}");
         }

@@ -4,7 +4,7 @@ use super::log_view::LogView;
 use crate::raft::{Index, ServerId};
 use crate::sim::{Milestone, World};
 use crate::text;
-use crate::ui::kit::quorum::{Holds, Quorum};
+use crate::ui::kit::quorum::{EntryPresence, Quorum};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EntryDetail {
@@ -54,7 +54,7 @@ impl EntryDetail {
     }
 
     /// For each server: what it has at this index, and whether it knows that the entry is committed.
-    pub fn rows(&self) -> impl Iterator<Item = (ServerId, Holds, bool)> {
+    pub fn rows(&self) -> impl Iterator<Item = (ServerId, EntryPresence, bool)> {
         let committed = self.quorum.committed;
         self.quorum.holds.iter().map(move |(server, holds)| (*server, *holds, committed.contains(*server)))
     }
@@ -79,7 +79,7 @@ mod tests {
             EntryDetail::new(world, &logs, server, index).expect("it is there")
         };
         let fresh = detail(&world);
-        assert_eq!((fresh.command.as_str(), fresh.quorum.at(server)), ("set x 5", Holds::InMemory));
+        assert_eq!((fresh.command.as_str(), fresh.quorum.at(server)), ("set x 5", EntryPresence::InMemory));
         let asked = Milestone { at: world.now(), by: server };
         assert_eq!((fresh.proposed, fresh.committed, fresh.is_committed()), (Some(asked), None, false));
         assert!(!fresh.quorum.is_reached());

@@ -75,12 +75,12 @@ mod tests {
                 continue;
             }
             // What was decided in this event is what was told before, word for word.
-            let told = |what: &HappeningKind| {
+            let describe = |what: &HappeningKind| {
                 matches!(what, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
                     .then(|| text::happening(what))
             };
             let recent = world.recent().iter().filter(|happening| happening.event == events + 1);
-            let decided: Vec<Sentence> = recent.filter_map(|happening| told(&happening.what)).collect();
+            let decided: Vec<Sentence> = recent.filter_map(|happening| describe(&happening.what)).collect();
             assert_eq!(decided, expected.decisions);
             compared += 1;
         }

@@ -33,14 +33,14 @@ impl LinkState {
 
     /// The state as a sentence, for tooltips and accessible names.
     #[must_use]
-    pub fn told(self, from: ServerId, to: ServerId) -> String {
+    pub fn description(self, from: ServerId, to: ServerId) -> String {
         let state = match self {
             LinkState::Whole => text::WHOLE.to_string(),
             LinkState::Cut => text::CUT.to_string(),
             LinkState::Apart => text::CUT_OFF.to_string(),
-            LinkState::Slow(extra) => text::slow_way(extra),
+            LinkState::Slow(extra) => text::slow_direction(extra),
         };
-        text::way_is(from, to, &state)
+        text::link_direction_state(from, to, &state)
     }
 
     /// The actions that heal it; none if it is whole or an end is disconnected.

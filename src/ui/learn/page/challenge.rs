@@ -1,7 +1,7 @@
 //! An attempt at a challenge: it is judged while the run continues, and its card shows the goals, hints and result.
 
 use super::card::{Card, goal, next_challenge, shows_links};
-use super::{Marks, orders, progress_storage};
+use super::{Score, orders, progress_storage};
 use crate::raft::ServerId;
 use crate::script::{Attempt, Hindrance, Judgement};
 use crate::sim::{Action, Micros, ReplayEnd, World};
@@ -10,7 +10,7 @@ use crate::text::challenges::{self as words, ChallengeCard};
 use crate::text::timeline;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::learning::{LearnMsg, LearnTab, TaskMsg};
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::script_start::{PosedChallenge, ScriptStart, Task};
@@ -35,7 +35,7 @@ pub struct ChallengeView {
     best: usize,
     /// How many hints are shown.
     hints: usize,
-    pub marks: Option<Marks>,
+    pub marks: Option<Score>,
     /// Whether any action or event has happened since the start.
     begun: bool,
     /// What keeps the run from the next goal, and the last place before that.
@@ -93,28 +93,28 @@ impl ChallengeTask {
         Some(Box::new(ChallengeTask { attempt, view }))
     }
 
-    pub fn react(&mut self, reach: &Reach, msg: &TaskMsg) {
+    pub fn react(&mut self, run: &RunState, msg: &TaskMsg) {
         let posed = || self.view.posed.clone();
-        let run = || reach.session.run().cloned();
+        let before = || run.session.run().cloned();
         match msg {
             TaskMsg::Hint => self.view.hints += 1,
             TaskMsg::Solution => {
                 let script = Rc::new(posed().challenge.script.clone());
                 let task = Some(Task::Solution(posed()));
-                let start = ScriptStart { task, shows_panel: false, ..ScriptStart::watch(script, run()) };
-                reach.on.emit(start.order().into());
+                let start = ScriptStart { task, shows_panel: false, ..ScriptStart::watch(script, before()) };
+                run.on.emit(start.order().into());
             }
-            TaskMsg::Again => reach.on.emit(orders::challenge_start(posed(), run()).order().into()),
+            TaskMsg::Again => run.on.emit(orders::challenge_start(posed(), before()).order().into()),
             _ => {}
         }
     }
 
-    pub fn look(&mut self, reach: &Reach) {
-        if reach.session.is_past() {
+    pub fn refresh(&mut self, run: &RunState) {
+        if run.session.is_past() {
             // A later hindrance does not apply in the past.
             (self.view.hindered, self.view.quiet) = (None, None);
-        } else if !self.judge(reach.session.world()) {
-            soon(reach.on, TaskMsg::Work);
+        } else if !self.judge(run.session.world()) {
+            soon(run.on, TaskMsg::Work);
         }
     }
 
@@ -127,7 +127,7 @@ impl ChallengeTask {
         let view = &mut self.view;
         if view.judgement != *self.attempt.judgement() {
             view.judgement = self.attempt.judgement().clone();
-            view.marks = Marks::of_run(&view.judgement, view.posed.challenge.goals.len(), run);
+            view.marks = Score::of_run(&view.judgement, view.posed.challenge.goals.len(), run);
             if let (Some(_), Some(card)) = (view.judgement.solved, view.posed.card) {
                 progress_storage::update_progress(|progress| progress.solve(card, view.judgement.actions));
             }
@@ -153,7 +153,7 @@ impl ChallengeView {
                 </ul>
                 <div>
                     { self.status() }
-                    { marks.as_ref().map(Marks::view).unwrap_or_default() }
+                    { marks.as_ref().map(Score::view).unwrap_or_default() }
                     { for challenge.hints.iter().take(*hints).map(|hint| html! { <p class="needed">{ hint }</p> }) }
                 </div>
             </>

@@ -14,12 +14,12 @@ use crate::ui::kit::bookmark::Bookmark;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, close_button};
 use crate::ui::kit::elements::cited::cited;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::copy_field::CopyField;
 use crate::ui::kit::elements::message::Dialog;
 use crate::ui::kit::elements::message::learning::{LearnMsg, LearnTab};
 use crate::ui::kit::elements::message::panels::RulesMsg;
-use crate::ui::kit::elements::part::tell;
+use crate::ui::kit::elements::part::on_click;
 use crate::ui::learn::progress::{Progress, ProgressLink, link_fragment};
 use exam_printing::PrintableExam;
 use gloo_events::EventListener;
@@ -54,12 +54,12 @@ fn take_progress_link() -> Option<ProgressLink> {
 }
 
 impl LearnDialog {
-    pub fn new(reach: &Reach) -> LearnDialog {
-        LearnDialog { _popstate: page_address::listen(reach), ..LearnDialog::default() }
+    pub fn new(run: &RunState) -> LearnDialog {
+        LearnDialog { _popstate: page_address::listen(run), ..LearnDialog::default() }
     }
 
-    pub fn react(&mut self, reach: &Reach, msg: &LearnMsg) {
-        let (on, before) = (reach.on.clone(), reach.session.run().cloned());
+    pub fn react(&mut self, run: &RunState, msg: &LearnMsg) {
+        let (on, before) = (run.on.clone(), run.session.run().cloned());
         match *msg {
             LearnMsg::Open(lesson, step) => {
                 self.loading = Some(lesson.path());
@@ -167,7 +167,7 @@ impl LearnDialog {
     fn tab_button(&self, word: Label, tab: LearnTab, on: &Callback<Msg>) -> Html {
         let pressed = if tab == self.tab { "true" } else { "false" };
         html! {
-            <button type="button" aria-pressed={pressed} onclick={tell(on, LearnMsg::Show(tab).into())}>{ word }</button>
+            <button type="button" aria-pressed={pressed} onclick={on_click(on, LearnMsg::Show(tab).into())}>{ word }</button>
         }
     }
 
@@ -250,7 +250,7 @@ impl Entry {
         let Entry { title, about, state, done, loading, opens, extra_button } = self;
         html! {
             <li class={if done { "done" } else { "" }}>
-                <button type="button" class="lesson-open" onclick={tell(on, opens)}>
+                <button type="button" class="lesson-open" onclick={on_click(on, opens)}>
                     <b>{ title }</b>
                     if !about.is_empty() { <span>{ about }</span> }
                     if loading {

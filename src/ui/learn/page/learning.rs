@@ -7,7 +7,7 @@ use super::card::CardFocus;
 use super::challenge::{ChallengeTask, ChallengeView};
 use super::lesson_card::StepView;
 use super::question::{QuestionTask, QuestionView};
-use super::{Marks, Player, orders, progress_storage};
+use super::{Player, Score, orders, progress_storage};
 use crate::browser::PageSession;
 use crate::embed::{Panel, ScriptSource};
 use crate::run::RunId;
@@ -17,7 +17,7 @@ use crate::sim::Micros;
 use crate::text::challenges::{self, ChallengeCard};
 use crate::text::{lessons, practising, scripts};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::learning::TaskMsg;
 use crate::ui::kit::elements::part::{Part, part};
 use crate::ui::kit::elements::script_start::{ScriptStart, Task};
@@ -53,34 +53,34 @@ enum OpenTask {
 
 impl Learning {
     /// For a run that has just opened: resumes its shared script, starts the `ordered` one, or resumes its stored task.
-    pub fn new(reach: &mut Reach, made_by: Option<Script>, ordered: Option<Rc<ScriptStart>>) -> Learning {
-        let resumed = made_by.as_ref().and_then(|script| Player::resume(script, reach.session));
+    pub fn new(run: &mut RunState, made_by: Option<Script>, ordered: Option<Rc<ScriptStart>>) -> Learning {
+        let resumed = made_by.as_ref().and_then(|script| Player::resume(script, run.session));
         let mut learning = Learning { offers_replay: made_by.is_some(), made_by, ..Learning::default() };
         if let Some(player) = resumed {
-            reach.playback.playing &= !player.waits();
-            learning.start(player, reach);
+            run.playback.playing &= !player.waits();
+            learning.start(player, run);
         } else if let Some(start) = ordered {
-            reach.playback.playing = start.plays || start.at > Micros::ZERO;
-            learning.start(Player::begin(reach.session, &start), reach);
-        } else if let Some(run) = reach.session.run().cloned() {
-            resume_task(&run, reach);
+            run.playback.playing = start.plays || start.at > Micros::ZERO;
+            learning.start(Player::begin(run.session, &start), run);
+        } else if let Some(id) = run.session.run().cloned() {
+            resume_task(&id, run);
         }
         learning
     }
 
-    fn start(&mut self, player: Player, reach: &Reach) {
+    fn start(&mut self, player: Player, run: &RunState) {
         // In a lesson, the script panel would reveal the answers.
         if player.start.shows_panel && !player.is_lesson() {
-            reach.on.emit(Msg::Show(Panel::Script));
+            run.on.emit(Msg::Show(Panel::Script));
         }
         let task = player.start.task.as_ref();
-        if let Some((run, note)) = reach.session.run().zip(task.and_then(note_of)) {
-            progress_storage::save_task(run, &note);
+        if let Some((id, note)) = run.session.run().zip(task.and_then(note_of)) {
+            progress_storage::save_task(id, &note);
         }
         self.task = match task {
             Some(Task::Challenge(posed)) => ChallengeTask::new(posed.clone()).map(OpenTask::Challenge),
             Some(Task::Question(posed)) => {
-                Some(OpenTask::Question(QuestionTask::new(posed.clone(), reach, &mut self.focus)))
+                Some(OpenTask::Question(QuestionTask::new(posed.clone(), run, &mut self.focus)))
             }
             _ => None,
         };
@@ -103,7 +103,7 @@ impl Learning {
     }
 
     /// The task's result for the host page, once there is one: the kind of task, its name, and the score.
-    pub fn reached(&self) -> Option<(&'static str, Option<Cow<'static, str>>, Marks)> {
+    pub fn reached(&self) -> Option<(&'static str, Option<Cow<'static, str>>, Score)> {
         Some(match &self.task {
             Some(OpenTask::Challenge(challenge)) => {
                 let name = challenge.view.posed.card.map(|card| card.name.into());
@@ -121,8 +121,8 @@ impl Learning {
     }
 
     /// Whether the script is still fast-forwarding to its start position.
-    pub fn goes_ahead(&self) -> bool {
-        self.player.as_ref().is_some_and(Player::goes_ahead)
+    pub fn is_fast_forwarding(&self) -> bool {
+        self.player.as_ref().is_some_and(Player::is_fast_forwarding)
     }
 
     fn built_in_challenge(&self) -> Option<&'static ChallengeCard> {
@@ -137,38 +137,38 @@ impl Learning {
         matches!(self.task, Some(OpenTask::Challenge(_)))
     }
 
-    pub fn under_way(&mut self) -> Option<&mut Player> {
+    pub fn running_player(&mut self) -> Option<&mut Player> {
         self.player.as_mut().filter(|player| !player.is_over())
     }
 
     /// Whether the script is paused for its reader, who has not changed the run.
     pub fn waits(&mut self, session: &PageSession) -> bool {
-        self.under_way().is_some_and(|player| player.waits() && player.diverged_at(session).is_none())
+        self.running_player().is_some_and(|player| player.waits() && player.diverged_at(session).is_none())
     }
 
     /// The running script, if the run is where it left it. Otherwise the script is stopped, unless the reader can return.
-    fn active_player(&mut self, reach: &Reach) -> Option<&mut Player> {
-        let player = self.under_way()?;
-        if player.fits(reach.session) {
+    fn active_player(&mut self, run: &RunState) -> Option<&mut Player> {
+        let player = self.running_player()?;
+        if player.fits(run.session) {
             return Some(player);
         }
-        if player.diverged_at(reach.session).is_none() {
+        if player.diverged_at(run.session).is_none() {
             player.stopped = true;
         }
         None
     }
 
     /// Plays the script for one frame; `false` if none is running.
-    pub fn advance(&mut self, reach: &mut Reach, passed: f64) -> bool {
-        let played = self.active_player(reach).map(|player| player.advance(reach, passed)).is_some();
-        self.recover(reach);
+    pub fn advance(&mut self, run: &mut RunState, passed: f64) -> bool {
+        let played = self.active_player(run).map(|player| player.advance(run, passed)).is_some();
+        self.recover(run);
         played
     }
 
     /// Steps to the script's next event, action or line; `false` if none is running.
-    pub fn step(&mut self, reach: &mut Reach) -> bool {
-        let played = self.active_player(reach).map(|player| player.one_step(reach.session)).is_some();
-        self.recover(reach);
+    pub fn step(&mut self, run: &mut RunState) -> bool {
+        let played = self.active_player(run).map(|player| player.one_step(run.session)).is_some();
+        self.recover(run);
         played
     }
 
@@ -184,22 +184,23 @@ impl Learning {
         }
     }
 
-    pub fn look(&mut self, reach: &Reach, timeline: &Timeline) {
-        self.save_progress(reach.session.run());
+    pub fn refresh(&mut self, run: &RunState, timeline: &Timeline) {
+        self.save_progress(run.session.run());
         let step = self.player.as_mut().and_then(|player| {
-            player.look(reach.session, timeline.way().open().map(Travel::active));
+            player.refresh(run.session, timeline.past_access().open().map(Travel::active));
             let step = player.history.view(player.step_view())?;
-            Some(StepView { diverged: player.diverged_at(reach.session).is_some(), ..step })
+            Some(StepView { diverged: player.diverged_at(run.session).is_some(), ..step })
         });
         self.step = match step {
             None if !self.offers_replay => None,
             step => Some(StepView { offers_replay: self.offers_replay, ..step.unwrap_or_default() }),
         };
-        let ahead = self.goes_ahead();
+        let ahead = self.is_fast_forwarding();
         match &mut self.task {
-            Some(OpenTask::Challenge(challenge)) if !ahead => challenge.look(reach),
+            Some(OpenTask::Challenge(challenge)) if !ahead => challenge.refresh(run),
             Some(OpenTask::Question(question)) => {
-                question.look(self.player.as_ref().map(|player| &player.performance), reach.session.broken());
+                question
+                    .refresh(self.player.as_ref().map(|player| &player.performance), run.session.broken());
             }
             _ => {}
         }
@@ -217,16 +218,16 @@ impl Learning {
     }
 
     /// Reloads the lesson or challenge after the language has changed.
-    pub fn retell(&mut self, reach: &Reach) {
+    pub fn retranslate(&mut self, run: &RunState) {
         if let Some(card) = self.built_in_challenge() {
-            reload_challenge(card, reach.on);
+            reload_challenge(card, run.on);
         }
         // The file in the other language has the same steps.
-        if let Some(player) = self.under_way()
+        if let Some(player) = self.running_player()
             && let Some(mark) = player.bookmark()
         {
-            let order = orders::lesson(mark, player.start.before.clone(), reach.session.run().cloned());
-            reach.on.emit(order.into());
+            let order = orders::lesson(mark, player.start.before.clone(), run.session.run().cloned());
+            run.on.emit(order.into());
         }
     }
 
@@ -258,15 +259,15 @@ impl Learning {
     }
 
     /// Restores the cluster to normal operation once the task is over.
-    fn recover(&mut self, reach: &mut Reach) {
-        let ended = |player: &Player| player.has_ended() && !player.goes_ahead();
+    fn recover(&mut self, run: &mut RunState) {
+        let ended = |player: &Player| player.has_ended() && !player.is_fast_forwarding();
         let over = self.task.is_none() && self.player.as_ref().is_none_or(ended);
         if self.teaches() && !over {
             self.needs_recovery = true;
-        } else if !reach.session.is_past() && std::mem::take(&mut self.needs_recovery) {
-            for action in reach.session.world().recovery() {
+        } else if !run.session.is_past() && std::mem::take(&mut self.needs_recovery) {
+            for action in run.session.world().recovery() {
                 // A disk that cannot be read keeps its server from starting.
-                let _ = reach.session.act(action);
+                let _ = run.session.act(action);
             }
         }
     }
@@ -274,7 +275,7 @@ impl Learning {
     pub fn card(&self, on: &Callback<Msg>) -> Html {
         let view = match &self.task {
             Some(OpenTask::Challenge(challenge)) => TaskView::Challenge(challenge.view.clone()),
-            Some(OpenTask::Question(question)) if !self.goes_ahead() => {
+            Some(OpenTask::Question(question)) if !self.is_fast_forwarding() => {
                 TaskView::Question(question.view.clone())
             }
             _ if self.player.is_none() && self.step.is_none() => return Html::default(),

@@ -2,7 +2,7 @@
 
 use super::lesson_card::{StepContent, StepView, Verdict};
 use super::player::resume_point;
-use super::{Marks, Player};
+use super::{Player, Score};
 use crate::script::{Line, Performance, PerformanceState, Step};
 use crate::sim::{ReplayEnd, World};
 use crate::text::challenges::ChallengeCard;
@@ -170,7 +170,7 @@ impl Player {
     }
 
     /// The score, once the last question is answered or the script is done; `None` without any answer.
-    pub fn marks(&self) -> Option<Marks> {
+    pub fn marks(&self) -> Option<Score> {
         let given = &self.conversation.given;
         let has_last =
             || question_lines(self.performance.lines()).last().is_some_and(|line| given.contains_key(&line));
@@ -181,7 +181,7 @@ impl Player {
             Some(Task::OwnLesson(own)) => own.file.as_deref(),
             _ => self.lesson().map(|lesson| lesson.name),
         };
-        Some(Marks::of_lesson(name, &self.choices(), given.values().filter(|(_, right)| *right).count()))
+        Some(Score::of_lesson(name, &self.choices(), given.values().filter(|(_, right)| *right).count()))
     }
 
     pub fn bookmark(&self) -> Option<Bookmark> {

@@ -1,6 +1,6 @@
 //! The card of a lesson's step or of a challenge's solution, and its view model.
 
-use super::Marks;
+use super::Score;
 use super::card::{Card, EnterKey, goal, next_challenge, practise, shows_links};
 use crate::script::Failure;
 use crate::text::challenges::{self, ChallengeCard};
@@ -40,7 +40,7 @@ pub struct StepView {
     pub content: StepContent,
     /// Whether the run was shared, so that the card offers to play its script from the beginning.
     pub offers_replay: bool,
-    pub marks: Option<Marks>,
+    pub marks: Option<Score>,
     pub lesson: Option<&'static Lesson>,
     /// The actions of a challenge's solution, and whether each is done; otherwise empty.
     pub solution: Vec<(String, bool)>,
@@ -90,7 +90,7 @@ impl StepView {
                         { for self.solution.iter().map(|(text, done)| goal(html! { <code>{ text }</code> }, *done)) }
                     </ol>
                 }
-                { self.marks.as_ref().map(Marks::view).unwrap_or_default() }
+                { self.marks.as_ref().map(Score::view).unwrap_or_default() }
                 if self.diverged {
                     <p class="hint">{ lessons::STRAYED }</p>
                 }

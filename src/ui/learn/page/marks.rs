@@ -11,7 +11,7 @@ use yew::{Html, TargetCast as _, html};
 
 /// Serialized into the host page's `result` event.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub struct Marks {
+pub struct Score {
     /// How many questions were answered correctly, or goals reached.
     points: usize,
     of: usize,
@@ -21,24 +21,24 @@ pub struct Marks {
     code: String,
 }
 
-impl Marks {
+impl Score {
     /// `None` unless the challenge was solved.
-    pub fn of_run(judgement: &Judgement, goals: usize, run: &World) -> Option<Marks> {
+    pub fn of_run(judgement: &Judgement, goals: usize, run: &World) -> Option<Score> {
         let code = code_of_run(run.record(), judgement.solved?);
-        Some(Marks { points: goals, of: goals, actions: Some(judgement.actions), code })
+        Some(Score { points: goals, of: goals, actions: Some(judgement.actions), code })
     }
 
     /// `None` until all questions are answered.
-    pub fn of_series(series: &Series, length: usize) -> Option<Marks> {
+    pub fn of_series(series: &Series, length: usize) -> Option<Score> {
         if series.answered() < length {
             return None;
         }
         let (points, of) = series.marks();
-        Some(Marks { points, of, actions: None, code: code_of_series(series) })
+        Some(Score { points, of, actions: None, code: code_of_series(series) })
     }
 
-    pub fn of_lesson(name: Option<&str>, choices: &[usize], points: usize) -> Marks {
-        Marks { points, of: choices.len(), actions: None, code: code_of_lesson(name, choices) }
+    pub fn of_lesson(name: Option<&str>, choices: &[usize], points: usize) -> Score {
+        Score { points, of: choices.len(), actions: None, code: code_of_lesson(name, choices) }
     }
 
     pub fn code(&self) -> &str {

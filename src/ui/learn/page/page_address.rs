@@ -1,7 +1,7 @@
 //! The page's URL while a lesson or a challenge is open: a bookmark opens it again, and *Back* leads to the run before.
 
 use crate::browser;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::order::{Order, RunSource};
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
@@ -51,8 +51,8 @@ fn change(without: &[&str], with: Option<String>, push: bool) -> Option<()> {
 }
 
 /// Opens the run of a history entry when the browser's *Back* or *Forward* leads there.
-pub fn listen(reach: &Reach) -> Option<EventListener> {
-    let (window, run, on) = (window()?, reach.session.run().cloned(), reach.on.clone());
+pub fn listen(run: &RunState) -> Option<EventListener> {
+    let (window, run, on) = (window()?, run.session.run().cloned(), run.on.clone());
     Some(EventListener::new(&window, "popstate", move |_| match browser::last_here() {
         Some(there) if Some(&there) != run.as_ref() => on.emit(Order::of(RunSource::Saved(there)).into()),
         _ => {}

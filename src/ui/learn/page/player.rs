@@ -10,7 +10,7 @@ use crate::sim::{BranchId, Invariant, Micros, Place};
 use crate::text::lessons::Lesson;
 use crate::ui::kit::bookmark::Bookmark;
 use crate::ui::kit::elements::clock::clock;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::script_start::{
     OwnLesson, PlayMode, PosedChallenge, ScriptStart, Task, has_questions,
 };
@@ -51,7 +51,7 @@ pub struct Player {
 
 /// The view model of a playing script, for the script panel.
 #[derive(Clone)]
-pub struct PlayedScript {
+pub struct PlayerView {
     pub lines: Arc<[Line]>,
     /// The current line, from 0.
     pub line: usize,
@@ -67,7 +67,7 @@ pub struct PlayedScript {
     pub is_lesson: bool,
 }
 
-impl PlayedScript {
+impl PlayerView {
     pub fn is_over(&self) -> bool {
         self.left || matches!(self.standing, PerformanceState::Failed(_) | PerformanceState::Done)
     }
@@ -123,7 +123,7 @@ impl Player {
     }
 
     /// Records the branch that it plays in.
-    pub fn look(&mut self, session: &PageSession, active: Option<BranchId>) {
+    pub fn refresh(&mut self, session: &PageSession, active: Option<BranchId>) {
         if !session.is_past() && self.fits(session) {
             self.branch = active;
         }
@@ -173,7 +173,7 @@ impl Player {
         if at == SCRIPT_END { ScriptStart { at, until, plays, shows_panel, ..again } } else { again }
     }
 
-    pub fn goes_ahead(&self) -> bool {
+    pub fn is_fast_forwarding(&self) -> bool {
         (self.before_start || self.skips_to > 0) && !self.is_over()
     }
 
@@ -187,8 +187,8 @@ impl Player {
         *self.performance.standing() != PerformanceState::Going
     }
 
-    pub fn view(&self, now: Micros) -> PlayedScript {
-        PlayedScript {
+    pub fn view(&self, now: Micros) -> PlayerView {
+        PlayerView {
             lines: self.performance.lines().clone(),
             line: self.performance.line(),
             standing: self.performance.standing().clone(),
@@ -249,42 +249,41 @@ impl Player {
     }
 
     /// Plays for one frame, in which `passed` milliseconds of real time have passed.
-    pub fn advance(&mut self, reach: &mut Reach, passed: f64) {
+    pub fn advance(&mut self, run: &mut RunState, passed: f64) {
         if self.waits() {
             self.go_on();
         }
-        match self.start.way {
-            _ if self.skips_to > 0 => self.skip_steps(reach.session),
-            _ if self.before_start => self.fast_forward(reach),
-            PlayMode::Watch => self.watch(reach, passed),
-            PlayMode::ToTheEnd => self.run(reach.session),
+        match self.start.mode {
+            _ if self.skips_to > 0 => self.skip_steps(run.session),
+            _ if self.before_start => self.fast_forward(run),
+            PlayMode::Watch => self.watch(run, passed),
+            PlayMode::ToTheEnd => self.run(run.session),
         }
-        let tolerates =
-            self.is_built_in() || self.start.breach.is_some_and(|breach| !is_broken(breach, reach));
+        let tolerates = self.is_built_in() || self.start.breach.is_some_and(|breach| !is_broken(breach, run));
         if tolerates {
             // A lesson explains its violations itself. The frame's last event may cause one, which the script sees in the next frame.
-            reach.session.condone();
+            run.session.condone();
             if *self.performance.standing() == PerformanceState::Broken {
                 self.performance.go_on();
             }
         }
-        self.skip_last_pause(reach.session);
-        self.record_state(reach.session);
-        if self.waits() && !self.goes_ahead() {
+        self.skip_last_pause(run.session);
+        self.record_state(run.session);
+        if self.waits() && !self.is_fast_forwarding() {
             // A run that starts at the script's end keeps playing, unless it was to start paused.
             let at_end = self.is_done() && self.start.at == SCRIPT_END;
-            reach.playback.playing = at_end && self.start.until.is_none() && self.start.plays;
+            run.playback.playing = at_end && self.start.until.is_none() && self.start.plays;
         }
     }
 
     /// Fast-forwards to the start time, past all notes and questions.
-    fn fast_forward(&mut self, reach: &mut Reach) {
+    fn fast_forward(&mut self, run: &mut RunState) {
         let ScriptStart { at, until, plays, .. } = self.start;
         let is_at =
             |play: &Performance, line| play.line() >= line && *play.standing() == PerformanceState::Going;
         let is_there = |play: &Performance| play.is_over() || until.is_some_and(|line| is_at(play, line));
         let end = clock() + SLICE;
-        let session = &mut *reach.session;
+        let session = &mut *run.session;
         while session.now() < at && !is_there(&self.performance) && clock() < end {
             self.performance.go_on();
             self.performance.watch(at.min(session.now().plus(LEAP)), session);
@@ -295,9 +294,9 @@ impl Player {
         }
         if session.now() >= at || is_there(&self.performance) {
             self.before_start = false;
-            reach.jumped |= at > Micros::ZERO;
+            run.jumped |= at > Micros::ZERO;
             self.conversation = Conversation::starting_at(&self.performance);
-            reach.playback.playing = plays;
+            run.playback.playing = plays;
         }
     }
 
@@ -318,13 +317,13 @@ impl Player {
         }
     }
 
-    fn watch(&mut self, reach: &mut Reach, passed: f64) {
+    fn watch(&mut self, run: &mut RunState, passed: f64) {
         if self.dwell > 0.0 {
             self.dwell -= passed;
             return;
         }
-        let time = self.pace.pass(passed * self.start.speed_factor, reach.playback.speed.millionths());
-        if self.performance.watch(reach.session.now().plus(time), reach.session) {
+        let time = self.pace.pass(passed * self.start.speed_factor, run.playback.speed.millionths());
+        if self.performance.watch(run.session.now().plus(time), run.session) {
             self.dwell = DWELL;
         }
     }
@@ -374,8 +373,8 @@ impl Player {
     }
 }
 
-fn is_broken(invariant: Invariant, reach: &Reach) -> bool {
-    reach.session.world().violations().iter().any(|violation| violation.invariant == invariant)
+fn is_broken(invariant: Invariant, run: &RunState) -> bool {
+    run.session.world().violations().iter().any(|violation| violation.invariant == invariant)
 }
 
 fn position(session: &PageSession) -> (Place, usize) {

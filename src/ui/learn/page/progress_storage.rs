@@ -25,7 +25,7 @@ pub fn progress() -> Progress {
 pub fn update_progress(change: impl FnOnce(&mut Progress)) {
     let mut progress = progress();
     change(&mut progress);
-    browser::prefer(PROGRESS, &progress.to_string());
+    browser::set_preference(PROGRESS, &progress.to_string());
 }
 
 pub fn learner() -> Learner {
@@ -35,7 +35,7 @@ pub fn learner() -> Learner {
 pub fn update_learner(change: impl FnOnce(&mut Learner)) {
     let mut learner = learner();
     change(&mut learner);
-    browser::prefer(LEARNER, &learner.to_string());
+    browser::set_preference(LEARNER, &learner.to_string());
 }
 
 pub fn save_task(run: &RunId, task: &TaskNote) {

@@ -2,10 +2,10 @@
 
 use super::card::{CardFocus, Scroll};
 use super::question_orders::{self, QuestionGenerator};
-use super::{Marks, progress_storage};
+use super::{Score, progress_storage};
 use crate::practice::{Answer, Answers, Question, Series, Weak};
 use crate::script::{Performance, PerformanceState};
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::learning::TaskMsg;
 use crate::ui::kit::elements::script_start::PosedQuestion;
 use crate::ui::kit::keys::Command;
@@ -30,7 +30,7 @@ pub struct QuestionView {
     pub typed: String,
     pub answer: Option<Answer>,
     /// The score of the series, after its last question.
-    pub marks: Option<Marks>,
+    pub marks: Option<Score>,
     /// The kinds of question with wrong answers; `Some` once the result is shown.
     pub weak: Option<Vec<Weak>>,
     /// The step of the story, from 0, that the run has reached.
@@ -44,7 +44,7 @@ enum NextQuestion {
 }
 
 impl QuestionTask {
-    pub fn new(posed: Rc<PosedQuestion>, reach: &Reach, focus: &mut CardFocus) -> QuestionTask {
+    pub fn new(posed: Rc<PosedQuestion>, run: &RunState, focus: &mut CardFocus) -> QuestionTask {
         let answer = posed.series.last().and_then(|(_, answer)| answer).cloned();
         let (chosen, typed) = match &answer {
             Some(Answer::Chosen(places)) => (places.clone(), String::new()),
@@ -52,19 +52,19 @@ impl QuestionTask {
             None => Default::default(),
         };
         let series = posed.series.clone();
-        let marks = Marks::of_series(&series, posed.length);
+        let marks = Score::of_series(&series, posed.length);
         let steps = posed.question.steps();
         let view = QuestionView { posed, chosen, typed, answer, marks, weak: None, step: None, over: false };
         let mut task = QuestionTask { view, series, next: None, steps };
         task.focus_newest(focus);
         if task.view.answer.is_some() {
-            task.start_generating(reach);
+            task.start_generating(run);
         }
         task
     }
 
     /// Follows the progress of the run; `broken` if a violated safety property has stopped it.
-    pub fn look(&mut self, run: Option<&Performance>, broken: bool) {
+    pub fn refresh(&mut self, run: Option<&Performance>, broken: bool) {
         let line = run.map(Performance::line);
         self.view.step =
             line.and_then(|line| self.steps.partition_point(|begins| *begins <= line).checked_sub(1));
@@ -83,7 +83,7 @@ impl QuestionTask {
         focus.request(newest, if watches { Scroll::ToCluster } else { Scroll::ToFocus });
     }
 
-    fn start_generating(&mut self, reach: &Reach) {
+    fn start_generating(&mut self, run: &RunState) {
         let PosedQuestion { question, wanted, traced, .. } = &*self.view.posed;
         if !traced.is_empty() {
             return;
@@ -94,18 +94,18 @@ impl QuestionTask {
             wanted,
             Some(question.name.kind),
         ))));
-        soon(reach.on, TaskMsg::Work);
+        soon(run.on, TaskMsg::Work);
     }
 
-    pub fn react(&mut self, reach: &Reach, focus: &mut CardFocus, msg: &TaskMsg) {
-        let (run, speed) = (reach.session.run(), reach.playback.speed);
-        let open = |posed| reach.on.emit(question_orders::order(posed, run, speed).into());
+    pub fn react(&mut self, run: &RunState, focus: &mut CardFocus, msg: &TaskMsg) {
+        let (id, speed) = (run.session.run(), run.playback.speed);
+        let open = |posed| run.on.emit(question_orders::order(posed, id, speed).into());
         match msg {
             TaskMsg::Choose(place) => self.view.choose(*place),
             TaskMsg::Type(typed) => self.view.typed.clone_from(typed),
             TaskMsg::Answer => {
                 if let (None, Some(answer)) = (&self.view.answer, self.view.draft()) {
-                    self.answer(answer, reach);
+                    self.answer(answer, run);
                     self.focus_newest(focus);
                 }
             }
@@ -119,8 +119,8 @@ impl QuestionTask {
             }
             TaskMsg::GoOn if !self.view.posed.traced.is_empty() => {
                 let (traced, series) = (self.view.posed.traced.clone(), self.series.clone());
-                let next = question_orders::about_trace(traced, series, run, speed);
-                next.into_iter().for_each(|next| reach.on.emit(next.into()));
+                let next = question_orders::about_trace(traced, series, id, speed);
+                next.into_iter().for_each(|next| run.on.emit(next.into()));
             }
             TaskMsg::GoOn => {
                 let (series, length) = (self.series.clone(), self.view.posed.length);
@@ -129,32 +129,32 @@ impl QuestionTask {
                     Some(NextQuestion::Ready(question)) => {
                         open(PosedQuestion::after(series, length, (**question).clone(), wanted));
                     }
-                    _ => reach.on.emit(question_orders::ask(wanted, series, length, run.cloned()).into()),
+                    _ => run.on.emit(question_orders::ask(wanted, series, length, id.cloned()).into()),
                 }
             }
-            TaskMsg::Work => self.generate(reach),
+            TaskMsg::Work => self.generate(run),
             _ => {}
         }
     }
 
-    fn answer(&mut self, answer: Answer, reach: &Reach) {
+    fn answer(&mut self, answer: Answer, run: &RunState) {
         let PosedQuestion { question, length, traced, .. } = &*self.view.posed;
         progress_storage::update_learner(|learner| learner.answer(question, &answer));
         self.series.answer(question, answer.clone());
         // A question about a trace cannot be generated again from its name.
-        if let Some(run) = reach.session.run().filter(|_| traced.is_empty()) {
-            progress_storage::save_task(run, &TaskNote::Questions(self.series.clone(), *length));
+        if let Some(id) = run.session.run().filter(|_| traced.is_empty()) {
+            progress_storage::save_task(id, &TaskNote::Questions(self.series.clone(), *length));
         }
-        self.view.marks = Marks::of_series(&self.series, *length);
+        self.view.marks = Score::of_series(&self.series, *length);
         self.view.answer = Some(answer);
-        self.start_generating(reach);
+        self.start_generating(run);
     }
 
     /// Does one slice of generating the next question.
-    fn generate(&mut self, reach: &Reach) {
+    fn generate(&mut self, run: &RunState) {
         let Some(NextQuestion::Generating(generator)) = &mut self.next else { return };
         match generator.run_slice() {
-            None => soon(reach.on, TaskMsg::Work),
+            None => soon(run.on, TaskMsg::Work),
             Some(question) => self.next = Some(NextQuestion::Ready(Box::new(question))),
         }
     }

@@ -9,7 +9,7 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::cited::cited;
 use crate::ui::kit::elements::message::learning::{LearnMsg, TaskMsg};
-use crate::ui::kit::elements::part::{tell, tell_if};
+use crate::ui::kit::elements::part::{on_click, on_event};
 use crate::ui::kit::elements::script_start::PosedQuestion;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, classes, html};
@@ -116,7 +116,7 @@ impl QuestionView {
         let QuestionView { posed, typed, answer, .. } = self;
         let question = &posed.question;
         if let Answers::Number { .. } = question.answers {
-            let types = tell_if(on, |event: InputEvent| {
+            let types = on_event(on, |event: InputEvent| {
                 let field = event.target_dyn_into::<HtmlInputElement>()?;
                 Some(TaskMsg::Type(field.value()))
             });
@@ -182,7 +182,7 @@ impl QuestionView {
         html! {
             <li data-taken={taken} class={classes!(is_shown.then_some("shown"))}>
                 <button type="button" aria-pressed={if is_chosen { "true" } else { "false" }} disabled={answer.is_some()}
-                    onclick={tell(on, TaskMsg::Choose(place).into())}>
+                    onclick={on_click(on, TaskMsg::Choose(place).into())}>
                     <kbd>{ place + 1 }</kbd>
                     <span>{ words::claim(&option.claim) }</span>
                     { sign }
@@ -267,7 +267,7 @@ impl QuestionView {
                 <h2>{ practising::RESULT }</h2>
                 { for self.marks.iter().map(|marks| if traced { marks.view_points() } else { marks.view() }) }
                 if self.posed.wanted.kind == Some(Kind::Study) {
-                    <p>{ study::yardstick() }{" "}if named { { study::SO_DID_YOU } }</p>
+                    <p>{ study::study_results() }{" "}if named { { study::SO_DID_YOU } }</p>
                 }
                 if weak.is_empty() {
                     <p>{ practising::ALL_RIGHT }</p>

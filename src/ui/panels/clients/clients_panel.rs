@@ -2,13 +2,13 @@
 
 mod paths;
 
-use super::{ClientRequest, Clients, Column, Pair};
+use super::{ClientRequest, Clients, Column, KeyRow};
 use crate::raft::ServerId;
 use crate::text::clients as text;
 use crate::text::{self as words, Label};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::part::{Part, keyed_part, part};
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
@@ -18,9 +18,9 @@ pub struct ClientsPanel {
 }
 
 impl PanelState for ClientsPanel {
-    fn look(&mut self, context: &mut Context, in_sight: bool) {
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if in_sight {
-            self.clients = Rc::new(Clients::of(context.reach.session.world()));
+            self.clients = Rc::new(Clients::of(context.run.session.world()));
         }
     }
 
@@ -92,7 +92,7 @@ fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn key_row(pair: &Pair, differs: Label) -> Html {
+fn key_row(pair: &KeyRow, differs: Label) -> Html {
     // A long value is truncated here; its server's inspector shows all of it.
     let value = |value: &Option<String>| html! { <td title={value.clone()}>{ value.clone().unwrap_or_else(|| "—".to_string()) }</td> };
     html! {

@@ -31,7 +31,7 @@ pub struct Copy {
 
 /// One delivery of a command to a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Stop {
+pub struct Delivery {
     pub server: ServerId,
     pub reason: WhyAsked,
     pub fate: Fate,
@@ -51,14 +51,14 @@ pub enum WhyAsked {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Path {
+pub struct CommandPath {
     pub tag: RequestTag,
     pub command: String,
     /// When the client got the command, in microseconds.
     pub at: u64,
     /// How many earlier deliveries the simulator has dropped from its history.
     pub omitted: u32,
-    pub deliveries: Vec<Stop>,
+    pub deliveries: Vec<Delivery>,
     pub state: CommandState,
     /// The answer, or why there is none.
     pub outcome: String,
@@ -67,14 +67,14 @@ pub struct Path {
 }
 
 /// Works out which of a command's entries were executed.
-pub struct Copies<'a> {
+pub struct CommandEntries<'a> {
     world: &'a World,
     /// The committed entries of each command, in log order.
     committed: BTreeMap<RequestTag, BTreeSet<EntryId>>,
 }
 
-impl<'a> Copies<'a> {
-    pub fn of(world: &'a World) -> Copies<'a> {
+impl<'a> CommandEntries<'a> {
+    pub fn of(world: &'a World) -> CommandEntries<'a> {
         let asked = world.journeys().flat_map(|journey| journey.entries().map(|entry| (journey.tag, entry)));
         let by_hand =
             world.requests().iter().filter_map(|request| Some((tag(&request.command)?, request.entry)));
@@ -82,7 +82,7 @@ impl<'a> Copies<'a> {
         for (tag, entry) in asked.chain(by_hand).filter(|(_, entry)| is_committed(world, *entry)) {
             committed.entry(tag).or_default().insert(entry);
         }
-        Copies { world, committed }
+        CommandEntries { world, committed }
     }
 
     fn entry(&self, tag: Option<RequestTag>, entry: EntryId, server: ServerId) -> Copy {
@@ -120,7 +120,7 @@ impl<'a> Copies<'a> {
         self.entry(tag(&request.command), request.entry, request.server)
     }
 
-    pub fn path(&self, journey: &Journey) -> Path {
+    pub fn path(&self, journey: &Journey) -> CommandPath {
         let deliveries =
             (0..journey.legs.len()).filter_map(|number| self.delivery(journey, number)).collect();
         let (state, outcome) = match &journey.end {
@@ -130,7 +130,7 @@ impl<'a> Copies<'a> {
             }
             Some((_, JourneyEnd::GaveUp(why))) => (CommandState::Unknown, words::gave_up(*why)),
         };
-        Path {
+        CommandPath {
             tag: journey.tag,
             command: journey.command.clone(),
             at: journey.since.0,
@@ -142,7 +142,7 @@ impl<'a> Copies<'a> {
         }
     }
 
-    fn delivery(&self, journey: &Journey, number: usize) -> Option<Stop> {
+    fn delivery(&self, journey: &Journey, number: usize) -> Option<Delivery> {
         let leg = journey.legs.get(number)?;
         let before = number.checked_sub(1).and_then(|before| journey.legs.get(before));
         let reason = match before {
@@ -152,7 +152,7 @@ impl<'a> Copies<'a> {
         };
         // A client ignores replies once it has asked the next server or has stopped waiting.
         let over = journey.end.is_some() || number + 1 < journey.legs.len();
-        Some(Stop {
+        Some(Delivery {
             server: leg.server,
             reason,
             fate: leg.fate,

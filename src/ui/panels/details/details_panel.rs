@@ -7,13 +7,13 @@ use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::part::part;
 use crate::ui::kit::views::KvView;
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use crate::ui::stage::narration::RecentEvents;
 use crate::ui::stage::stage_view::narration_view::{Feed, Item};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-pub struct Details {
+pub struct DetailsPanel {
     inspected: InspectorContent,
     /// Cache: the key-value state of the server that was selected last.
     key_values: Option<KvView>,
@@ -21,9 +21,9 @@ pub struct Details {
     setup: Setup,
 }
 
-impl Details {
-    pub fn new(world: &World) -> Details {
-        Details {
+impl DetailsPanel {
+    pub fn new(world: &World) -> DetailsPanel {
+        DetailsPanel {
             inspected: InspectorContent::Nothing,
             key_values: None,
             feed: Rc::default(),
@@ -38,17 +38,17 @@ impl Details {
             known(happening.number).unwrap_or_else(|| Item {
                 number: happening.number,
                 at: text::seconds(happening.at.0).into(),
-                told: Rc::new(text::happening(&happening.what)),
+                text: Rc::new(text::happening(&happening.what)),
             })
         };
         self.feed = RecentEvents::of(world).map(item).collect();
     }
 }
 
-impl PanelState for Details {
-    fn look(&mut self, context: &mut Context, in_sight: bool) {
+impl PanelState for DetailsPanel {
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if in_sight {
-            let (world, selection) = (context.reach.session.world(), *context.reach.selection);
+            let (world, selection) = (context.run.session.world(), *context.run.selection);
             self.inspected = self.inspected.next(world, selection, &mut self.key_values).unwrap_or_default();
             self.refresh_feed(world);
         }
@@ -58,7 +58,7 @@ impl PanelState for Details {
         if self.inspected == InspectorContent::Nothing { "details" } else { "details inspecting" }
     }
 
-    fn retell(&mut self, _: &mut Context) {
+    fn retranslate(&mut self, _: &mut PanelContext) {
         self.feed = Rc::default();
     }
 

@@ -6,8 +6,8 @@ use crate::text::{self, Label};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{close_button, picture_button};
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::tell;
-use crate::ui::kit::quorum::Holds;
+use crate::ui::kit::elements::part::on_click;
+use crate::ui::kit::quorum::EntryPresence;
 use crate::ui::kit::views::{EntryDetail, term_colour};
 use yew::{Callback, Html, classes, html};
 
@@ -17,7 +17,7 @@ const RIGHT_ARROW: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
 pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
     let quorum = &detail.quorum;
     let (server, index) = (quorum.server, quorum.entry.index);
-    let on_disk = quorum.holders(Holds::OnDisk);
+    let on_disk = quorum.holders(EntryPresence::OnDisk);
     let committed = detail.is_committed();
     let to = |index: Index| Msg::Select(Selection::Entry(server, index));
     html! {
@@ -90,12 +90,12 @@ fn milestone(
     }
 }
 
-fn replica_row(server: ServerId, holds: Holds, knows: bool, on: &Callback<Msg>) -> Html {
+fn replica_row(server: ServerId, holds: EntryPresence, knows: bool, on: &Callback<Msg>) -> Html {
     let (class, words) = match holds {
-        Holds::OnDisk => ("on-disk", text::LEGEND_ON_DISK),
-        Holds::InMemory => ("in-memory", text::IN_MEMORY),
-        Holds::Another => ("another", text::HAS_ANOTHER),
-        Holds::Nothing => ("nothing", text::HAS_NOTHING),
+        EntryPresence::OnDisk => ("on-disk", text::LEGEND_ON_DISK),
+        EntryPresence::InMemory => ("in-memory", text::IN_MEMORY),
+        EntryPresence::Another => ("another", text::HAS_ANOTHER),
+        EntryPresence::Nothing => ("nothing", text::HAS_NOTHING),
     };
     html! {
         <li class={class}>
@@ -109,6 +109,6 @@ fn replica_row(server: ServerId, holds: Holds, knows: bool, on: &Callback<Msg>) 
 }
 
 fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
-    let select = tell(on, Msg::Select(Selection::Server(server)));
+    let select = on_click(on, Msg::Select(Selection::Server(server)));
     html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }
 }

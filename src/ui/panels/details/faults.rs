@@ -8,7 +8,7 @@ use crate::ui::kit::actions::{ActionButton, Group};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, button_row};
 use crate::ui::kit::elements::key_press::KeyPress;
-use crate::ui::kit::elements::part::tell_if;
+use crate::ui::kit::elements::part::on_event;
 use crate::ui::kit::knobs::Knob;
 use crate::ui::kit::views::ServerDetail;
 use wasm_bindgen::JsCast as _;
@@ -65,7 +65,7 @@ fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
         match Knob::Latency.typed(&after, Knob::Latency.most()) {
             Ok(after) => on.emit(Msg::Act(Action::SetTimer { server, after: Micros(after) })),
             Err(why) => {
-                field.set_custom_validity(&why.said(Knob::Latency, &after));
+                field.set_custom_validity(&why.message(Knob::Latency, &after));
                 field.report_validity();
             }
         }
@@ -86,7 +86,7 @@ fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
 
 fn transfer(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
-    let onclick = tell_if(on, move |event: MouseEvent| {
+    let onclick = on_event(on, move |event: MouseEvent| {
         let to = ServerId::new(sibling_field::<HtmlSelectElement>(&event)?.value().parse().ok()?)?;
         Some(Msg::Act(Action::Transfer { server, to }))
     });
@@ -104,7 +104,7 @@ fn transfer(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
 
 fn read(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
-    let onclick = tell_if(on, move |event: MouseEvent| {
+    let onclick = on_event(on, move |event: MouseEvent| {
         let key = value_or(&sibling_field::<HtmlInputElement>(&event)?, DEFAULT_KEY);
         Some(Msg::Act(Action::Read { server, key }))
     });

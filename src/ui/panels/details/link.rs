@@ -13,7 +13,7 @@ pub fn view(link: &LinkView, on: &Callback<Msg>) -> Html {
     let direction = |from, to, state: LinkState| {
         html! {
             <>
-                <p class={format!("direction {}", state.class())}>{ state.told(from, to) }</p>
+                <p class={format!("direction {}", state.class())}>{ state.description(from, to) }</p>
                 { button_row("action-row", direction_buttons(from, to, state), on) }
             </>
         }

@@ -60,7 +60,7 @@ fn state_table(lines: &[MemoryAndDisk], changes: &Changes) -> Html {
     let cell = |value: &Option<String>, was: Option<&str>| match (value, was) {
         (None, _) => text::NOT_STORED.into(),
         (Some(value), None) => AttrValue::from(value.clone()),
-        (Some(value), Some(was)) => text::was_and_is(was, value).into(),
+        (Some(value), Some(was)) => text::changed_value(was, value).into(),
     };
     let row = |line: &MemoryAndDisk| {
         let (memory, disk) = (changes.memory(line.name), changes.disk(line.name));
@@ -97,7 +97,7 @@ fn followers(lines: &[FollowerLine], changes: &Changes) -> Html {
     }
     let cell = |value: u64, was: Option<u64>| match was {
         None => AttrValue::from(value.to_string()),
-        Some(was) => text::was_and_is(&was.to_string(), &value.to_string()).into(),
+        Some(was) => text::changed_value(&was.to_string(), &value.to_string()).into(),
     };
     let row = |line: &FollowerLine| {
         let (next, matched) = changes.follower(line.id);
@@ -110,7 +110,7 @@ fn followers(lines: &[FollowerLine], changes: &Changes) -> Html {
                 cell(line.next, next),
                 cell(line.matched, matched),
                 text::on_the_way(line.on_the_way.0, line.on_the_way.1).into(),
-                text::heard_before(line.heard).into(),
+                text::time_since_heard(line.heard).into(),
             ],
         }
     };

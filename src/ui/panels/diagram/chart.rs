@@ -73,7 +73,7 @@ impl Arrow {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Sign {
+pub enum MarkKind {
     /// A safety property was violated.
     Violation,
     Crash,
@@ -99,24 +99,24 @@ pub enum Sign {
     Beat,
 }
 
-impl Sign {
+impl MarkKind {
     /// The most important first.
-    pub const ALL: [Sign; 15] = [
-        Sign::Violation,
-        Sign::Crash,
-        Sign::Restart,
-        Sign::Elected,
-        Sign::TimedOut,
-        Sign::Granted,
-        Sign::Refused,
-        Sign::Deposed,
-        Sign::CutOff,
-        Sign::Connected,
-        Sign::Done,
-        Sign::Proposed,
-        Sign::Commit,
-        Sign::Durable,
-        Sign::Beat,
+    pub const ALL: [MarkKind; 15] = [
+        MarkKind::Violation,
+        MarkKind::Crash,
+        MarkKind::Restart,
+        MarkKind::Elected,
+        MarkKind::TimedOut,
+        MarkKind::Granted,
+        MarkKind::Refused,
+        MarkKind::Deposed,
+        MarkKind::CutOff,
+        MarkKind::Connected,
+        MarkKind::Done,
+        MarkKind::Proposed,
+        MarkKind::Commit,
+        MarkKind::Durable,
+        MarkKind::Beat,
     ];
 }
 
@@ -130,14 +130,14 @@ pub struct Mark {
     pub event: u64,
     /// `None` for the whole cluster.
     pub server: Option<ServerId>,
-    pub sign: Sign,
+    pub sign: MarkKind,
     /// The new commit index, for a commit.
     pub index: Option<Index>,
     pub subject: MarkSubject,
 }
 
 impl Mark {
-    pub(super) fn new(happening: &Happening, server: Option<ServerId>, sign: Sign) -> Mark {
+    pub(super) fn new(happening: &Happening, server: Option<ServerId>, sign: MarkKind) -> Mark {
         let Happening { number, event, at, ref what } = *happening;
         Mark { number, at, event, server, sign, index: None, subject: MarkSubject::Happening(what.clone()) }
     }

@@ -1,23 +1,23 @@
 //! Builds a chart (lanes, arrows, marks) from the simulator's happenings.
 
-use super::chart::{Arrow, Chart, End, Lane, Mark, MarkSubject, Sign, State, Stretch};
+use super::chart::{Arrow, Chart, End, Lane, Mark, MarkKind, MarkSubject, State, Stretch};
 use crate::raft::{Decision, ServerId, Term, Timer};
 use crate::sim::{Action, Happening, HappeningKind, InFlight, Journal, Micros, Server, Trip, World};
-use crate::ui::timeline::{Beats, standing, turned};
+use crate::ui::timeline::{HeartbeatDetector, standing, turned};
 use std::collections::VecDeque;
 
 #[derive(Clone, Debug)]
-pub struct Gatherer {
+pub struct ChartBuilder {
     chart: Chart,
     /// The number of the last happening in the chart.
     last_number: u64,
-    beats: Beats,
+    beats: HeartbeatDetector,
 }
 
-impl Gatherer {
+impl ChartBuilder {
     /// Starts from a world's current state: its servers, and the messages in flight.
     #[must_use]
-    pub fn new(world: &World) -> Gatherer {
+    pub fn new(world: &World) -> ChartBuilder {
         let lane = |server: &Server| {
             let (state, term) = standing(server);
             let stretch = Stretch { from: world.now(), state, term };
@@ -31,7 +31,7 @@ impl Gatherer {
         let begins = world.events() == 0 && world.record().actions().is_empty();
         let arrows: VecDeque<Arrow> =
             if begins { VecDeque::new() } else { world.in_flight().map(flying).collect() };
-        let mut builder = Gatherer::of(world.servers().map(lane).collect(), world.now());
+        let mut builder = ChartBuilder::of(world.servers().map(lane).collect(), world.now());
         builder.chart.longest = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
         builder.chart.arrows = arrows;
         builder.last_number = if begins { 0 } else { world.happened() };
@@ -40,7 +40,7 @@ impl Gatherer {
 
     /// Starts at `now` with these lanes and no messages.
     #[must_use]
-    pub fn of(lanes: Vec<Lane>, now: Micros) -> Gatherer {
+    pub fn of(lanes: Vec<Lane>, now: Micros) -> ChartBuilder {
         let chart = Chart {
             lanes,
             arrows: VecDeque::new(),
@@ -50,12 +50,12 @@ impl Gatherer {
             to: now,
             longest: Micros::ZERO,
         };
-        Gatherer { chart, last_number: 0, beats: Beats::default() }
+        ChartBuilder { chart, last_number: 0, beats: HeartbeatDetector::default() }
     }
 
     /// Marks a happening as a server's violation of Raft.
     pub fn accuse(&mut self, server: ServerId, happening: &Happening) {
-        self.chart.violations.push(Mark::new(happening, Some(server), Sign::Violation));
+        self.chart.violations.push(Mark::new(happening, Some(server), MarkKind::Violation));
     }
 
     #[must_use]
@@ -115,7 +115,7 @@ impl Gatherer {
             at: violation.at,
             event: violation.event,
             server: Some(violation.server),
-            sign: Sign::Violation,
+            sign: MarkKind::Violation,
             index: None,
             subject: MarkSubject::Violation(*violation),
         }));
@@ -165,15 +165,15 @@ impl Gatherer {
         let was_follower = before == Some(State::Follower);
         let led_or_ran = matches!(before, Some(State::Leader | State::Candidate));
         let (sign, index) = match decision {
-            Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. } => (Sign::TimedOut, None),
-            Decision::GrantVote { .. } | Decision::GrantPreVote { .. } => (Sign::Granted, None),
-            Decision::RefuseVote { .. } => (Sign::Refused, None),
-            Decision::BecomeLeader { .. } => (Sign::Elected, None),
-            Decision::AdoptTerm { .. } if led_or_ran => (Sign::Deposed, None),
+            Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. } => (MarkKind::TimedOut, None),
+            Decision::GrantVote { .. } | Decision::GrantPreVote { .. } => (MarkKind::Granted, None),
+            Decision::RefuseVote { .. } => (MarkKind::Refused, None),
+            Decision::BecomeLeader { .. } => (MarkKind::Elected, None),
+            Decision::AdoptTerm { .. } if led_or_ran => (MarkKind::Deposed, None),
             Decision::AcceptLeader { .. } | Decision::LoseQuorum { .. } if !was_follower => {
-                (Sign::Deposed, None)
+                (MarkKind::Deposed, None)
             }
-            Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => (Sign::Commit, Some(*to)),
+            Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => (MarkKind::Commit, Some(*to)),
             _ => return,
         };
         self.chart.marks.push_back(Mark { index, ..Mark::new(happening, Some(server), sign) });
@@ -184,21 +184,21 @@ impl Gatherer {
             self.hold(action, happening.at);
         }
         let (server, sign) = match &happening.what {
-            HappeningKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), Sign::Beat),
-            HappeningKind::Durable { server, .. } => (Some(*server), Sign::Durable),
-            HappeningKind::Proposed { server, .. } => (Some(*server), Sign::Proposed),
+            HappeningKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), MarkKind::Beat),
+            HappeningKind::Durable { server, .. } => (Some(*server), MarkKind::Durable),
+            HappeningKind::Proposed { server, .. } => (Some(*server), MarkKind::Proposed),
             HappeningKind::Crashed { server }
             | HappeningKind::DiskFull { server }
             | HappeningKind::DiskFailed { server }
-            | HappeningKind::RefusedToStart { server } => (Some(*server), Sign::Crash),
+            | HappeningKind::RefusedToStart { server } => (Some(*server), MarkKind::Crash),
             HappeningKind::Started { server, incarnation, .. } if *incarnation != 1 => {
-                (Some(*server), Sign::Restart)
+                (Some(*server), MarkKind::Restart)
             }
             HappeningKind::Disconnected { server } | HappeningKind::DiskChanged { server } => {
-                (Some(*server), Sign::CutOff)
+                (Some(*server), MarkKind::CutOff)
             }
-            HappeningKind::Connected { server } => (Some(*server), Sign::Connected),
-            HappeningKind::Done(_) | HappeningKind::Reloaded => (None, Sign::Done),
+            HappeningKind::Connected { server } => (Some(*server), MarkKind::Connected),
+            HappeningKind::Done(_) | HappeningKind::Reloaded => (None, MarkKind::Done),
             _ => return,
         };
         self.chart.marks.push_back(Mark::new(happening, server, sign));

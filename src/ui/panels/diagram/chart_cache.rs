@@ -1,15 +1,15 @@
 //! Caches the chart of the visible time range, and rebuilds it by replay when the viewport moves away.
 
 use super::chart::Chart;
-use super::chart_builder::Gatherer;
+use super::chart_builder::ChartBuilder;
 use crate::sim::{BranchId, Journal, Micros, ReplayEnd, Source};
 
 #[derive(Clone, Debug, Default)]
-pub struct Weaver {
+pub struct ChartCache {
     branch: Option<BranchId>,
-    current: Option<Gatherer>,
+    current: Option<ChartBuilder>,
     /// Replaces `current` once it covers the visible range.
-    next: Option<Gatherer>,
+    next: Option<ChartBuilder>,
     missing: Option<u64>,
     /// Replay cannot start before this time.
     earliest: Micros,
@@ -18,10 +18,10 @@ pub struct Weaver {
 /// The minimum margin on each side of the visible range.
 const MARGIN: Micros = Micros::from_millis(40);
 
-impl Weaver {
+impl ChartCache {
     #[must_use]
     pub fn chart(&self) -> Option<&Chart> {
-        self.current.as_ref().or(self.next.as_ref()).map(Gatherer::chart)
+        self.current.as_ref().or(self.next.as_ref()).map(ChartBuilder::chart)
     }
 
     /// The number of the next happening that the journal has to load; `None` if the chart is complete.
@@ -34,7 +34,7 @@ impl Weaver {
     pub fn update(&mut self, journal: &Journal, source: Source<'_>, (from, to): (Micros, Micros)) -> bool {
         let Source { branch, head, .. } = source;
         if self.branch != Some(branch) {
-            *self = Weaver { branch: Some(branch), ..Weaver::default() };
+            *self = ChartCache { branch: Some(branch), ..ChartCache::default() };
         }
         let (from, to) = (Micros(from.0.saturating_sub(MARGIN.0)), to.plus(MARGIN).min(head.now()));
         let from = from.min(head.now()).max(self.earliest);
@@ -73,10 +73,10 @@ impl Weaver {
         match replay() {
             Some(world) => {
                 self.earliest = if world.now() > from { world.now() } else { self.earliest };
-                self.next = Some(Gatherer::new(&world));
+                self.next = Some(ChartBuilder::new(&world));
             }
             // No history yet: the chart starts now.
-            None if self.current.is_none() => self.current = Some(Gatherer::new(head)),
+            None if self.current.is_none() => self.current = Some(ChartBuilder::new(head)),
             None => {}
         }
     }

@@ -10,14 +10,14 @@ mod navigation;
 mod painting;
 mod tooltip;
 
-use super::{DiagramView, DrawingArea, Key, Overview, View, Weaver};
+use super::{ChartCache, DiagramView, DrawingArea, Key, Overview, Viewport};
 use crate::embed::Panel;
 use crate::sim::{BranchId, Micros};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::panels::DiagramMsg;
 use crate::ui::kit::elements::part::part;
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use crate::ui::timeline::timeline_view::Timeline;
 use canvas::Canvas;
 use controls::{LaneLabel, LaneLabels, Toolbar};
@@ -27,10 +27,10 @@ use tooltip::{ScreenReaderList, Tooltip};
 use yew::{AttrValue, Callback, Html, html};
 
 #[derive(Default)]
-pub struct Diagram {
-    cache: Weaver,
+pub struct DiagramPanel {
+    cache: ChartCache,
     /// `None` until the size is known.
-    view: Option<View>,
+    view: Option<Viewport>,
     /// Width and height of the drawing, in CSS pixels.
     size: (f64, f64),
     painter: Painter,
@@ -47,85 +47,86 @@ pub struct Diagram {
     followed: Option<Micros>,
 }
 
-impl Diagram {
-    pub fn react(&mut self, context: &mut Context, msg: &DiagramMsg) {
-        let Context { reach, timeline, .. } = context;
-        let now = reach.session.now();
+impl DiagramPanel {
+    pub fn react(&mut self, context: &mut PanelContext, msg: &DiagramMsg) {
+        let PanelContext { run, timeline, .. } = context;
+        let now = run.session.now();
         match *msg {
             DiagramMsg::Size(width, height) => {
                 self.size = (width, height);
                 if width > 0.0 && self.view.is_none() {
-                    self.view = Some(View::new(now, width));
+                    self.view = Some(Viewport::new(now, width));
                 }
             }
-            DiagramMsg::Point(point) => self.point(reach, timeline, point),
-            DiagramMsg::Press(x, y) => self.click(reach, timeline, (x, y)),
-            DiagramMsg::Walk { onward } => self.choose_next(reach, timeline, onward),
-            DiagramMsg::Enter => self.go_to_chosen(reach, timeline),
+            DiagramMsg::Point(point) => self.point(run, timeline, point),
+            DiagramMsg::Press(x, y) => self.click(run, timeline, (x, y)),
+            DiagramMsg::Walk { onward } => self.choose_next(run, timeline, onward),
+            DiagramMsg::Enter => self.go_to_chosen(run, timeline),
             DiagramMsg::Leave => (self.pointer, self.chosen) = (None, None),
             DiagramMsg::Focus(true) => self.focused = true,
             DiagramMsg::Focus(false) => (self.focused, self.chosen) = (false, None),
-            DiagramMsg::SaveSvg => self.save_svg(reach, timeline),
-            DiagramMsg::SavePng => self.save_png(reach, timeline),
+            DiagramMsg::SaveSvg => self.save_svg(run, timeline),
+            DiagramMsg::SavePng => self.save_png(run, timeline),
             _ => {
                 let Some(view) = &mut self.view else { return };
-                move_viewport(view, msg, now, timeline.way().head(reach.session).now(), self.size.0);
+                move_viewport(view, msg, now, timeline.past_access().head(run.session).now(), self.size.0);
             }
         }
     }
 
     /// The pointer has moved or left. Repaints only the highlight and the tooltip.
-    pub fn point(&mut self, reach: &Reach, timeline: &Timeline, point: Option<(f64, f64)>) {
+    pub fn point(&mut self, run: &RunState, timeline: &Timeline, point: Option<(f64, f64)>) {
         self.pointer = point;
-        self.tooltip = self.find_tooltip(reach, timeline);
-        let Some((painter, scene)) = self.scene(reach, timeline) else { return };
-        painter.paint_tooltip(reach, &scene);
+        self.tooltip = self.find_tooltip(run, timeline);
+        let Some((painter, scene)) = self.scene(run, timeline) else { return };
+        painter.paint_tooltip(run, &scene);
     }
 
     /// Follows the current time, adds new events to the chart, and has the timeline replay those that are missing.
-    fn catch_up(&mut self, reach: &Reach, timeline: &mut Timeline) {
+    fn catch_up(&mut self, run: &RunState, timeline: &mut Timeline) {
         let Some(view) = &mut self.view else { return };
-        let now = reach.session.now();
+        let now = run.session.now();
         if self.followed != Some(now) {
             self.followed = Some(now);
             view.follow(now);
         }
         if view.is_far() {
             // The overview needs only the timeline's track.
-            self.cache = Weaver::default();
-            let version = timeline.track().map(|track| (timeline.way().viewed(), track.heard()));
+            self.cache = ChartCache::default();
+            let version =
+                timeline.track().map(|track| (timeline.past_access().viewed(), track.last_number()));
             self.painter.stale |= self.overview_version != version;
             self.overview_version = version;
             return;
         }
         let range = painting::drawn_range(view);
-        self.painter.stale |= timeline.with_journal(reach.session, |journal, source| {
+        self.painter.stale |= timeline.with_journal(run.session, |journal, source| {
             journal.follow(source);
             self.cache.update(journal, source, (range.from, range.to))
         });
         if let Some(number) = self.cache.missing() {
-            timeline.read(reach.session, number);
+            timeline.read(run.session, number);
         }
     }
 
     /// The chart or overview, and the viewport's area on it.
     fn visible<'a>(
         &'a self,
-        reach: &Reach,
+        run: &RunState,
         timeline: &'a Timeline,
     ) -> Option<(DiagramView<'a>, DrawingArea)> {
         let view = self.view.as_ref()?;
-        let diagram = chart_or_overview(reach, timeline, &self.cache, view)?;
+        let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
         Some((diagram, DrawingArea::new(view.window, self.size.0, self.size.1, diagram.lanes())))
     }
 
     fn scene<'a>(
         &'a mut self,
-        reach: &Reach,
+        run: &RunState,
         timeline: &'a Timeline,
     ) -> Option<(&'a mut Painter, Scene<'a>)> {
         let (view, tooltip) = (self.view.as_ref()?, self.tooltip.as_ref());
-        let diagram = chart_or_overview(reach, timeline, &self.cache, view)?;
+        let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
         let loading = if view.is_far() { timeline.is_at_work() } else { self.cache.missing().is_some() };
         Some((&mut self.painter, Scene { diagram, view, size: self.size, tooltip, loading }))
     }
@@ -139,19 +140,19 @@ impl Diagram {
     }
 }
 
-impl PanelState for Diagram {
-    fn look(&mut self, context: &mut Context, in_sight: bool) {
-        let Context { reach, timeline, .. } = context;
+impl PanelState for DiagramPanel {
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
+        let PanelContext { run, timeline, .. } = context;
         if !in_sight {
             // A hidden panel keeps no memory.
-            self.cache = Weaver::default();
+            self.cache = ChartCache::default();
             self.painter.reset();
             return;
         }
-        self.catch_up(reach, timeline);
-        self.tooltip = self.find_tooltip(reach, timeline);
-        self.screen_reader_lines = self.describe_latest(reach, timeline).unwrap_or_default();
-        self.labels = controls::lane_labels(reach, self.visible(reach, timeline), self.size.1);
+        self.catch_up(run, timeline);
+        self.tooltip = self.find_tooltip(run, timeline);
+        self.screen_reader_lines = self.describe_latest(run, timeline).unwrap_or_default();
+        self.labels = controls::lane_labels(run, self.visible(run, timeline), self.size.1);
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
@@ -170,40 +171,40 @@ impl PanelState for Diagram {
         }
     }
 
-    fn paint(&mut self, context: &mut Context) {
-        let Context { reach, timeline, .. } = context;
-        if !reach.layout.in_sight(Panel::Diagram) {
+    fn paint(&mut self, context: &mut PanelContext) {
+        let PanelContext { run, timeline, .. } = context;
+        if !run.layout.in_sight(Panel::Diagram) {
             return;
         }
-        if reach.playback.playing {
-            self.catch_up(reach, timeline);
+        if run.playback.playing {
+            self.catch_up(run, timeline);
         }
-        self.painter.attach(reach.on);
-        let Some((painter, scene)) = self.scene(reach, timeline) else { return };
-        painter.paint(reach, &scene);
+        self.painter.attach(run.on);
+        let Some((painter, scene)) = self.scene(run, timeline) else { return };
+        painter.paint(run, &scene);
     }
 
-    fn retell(&mut self, _: &mut Context) {
+    fn retranslate(&mut self, _: &mut PanelContext) {
         self.painter.stale = true;
     }
 }
 
 fn chart_or_overview<'a>(
-    reach: &Reach,
+    run: &RunState,
     timeline: &'a Timeline,
-    cache: &'a Weaver,
-    view: &View,
+    cache: &'a ChartCache,
+    view: &Viewport,
 ) -> Option<DiagramView<'a>> {
     if !view.is_far() {
         return cache.chart().map(DiagramView::Near);
     }
-    let head = timeline.way().head(reach.session);
+    let head = timeline.past_access().head(run.session);
     let (servers, now) = (head.members().len(), head.now());
     Some(DiagramView::Far(Overview { track: timeline.track()?, servers, now }))
 }
 
 /// Zooms or pans. A viewport stops following when the current time leaves it.
-fn move_viewport(view: &mut View, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
+fn move_viewport(view: &mut Viewport, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
     match msg {
         DiagramMsg::Zoom { percent, x } => {
             let middle = if view.window.shows(now) { now } else { view.window.at(0.5, 1.0) };

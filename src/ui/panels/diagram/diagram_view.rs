@@ -1,9 +1,9 @@
 //! One interface for both zoom levels of the diagram: the chart with each message, and the overview.
 
-use super::chart::{Chart, Sign, State};
+use super::chart::{Chart, MarkKind, State};
 use super::draw::{self, class_of};
 use super::drawing_area::DrawingArea;
-use super::hit_test::{Item, Key, Targets, all};
+use super::hit_test::{HitTargets, Item, Key, all};
 use super::overview::{Overview, OverviewMark};
 use super::visible_items::VisibleItems;
 use super::{draw_overview, tooltips};
@@ -47,9 +47,9 @@ impl DiagramItem<'_> {
 pub struct Drawing {
     /// The content of an `<svg>`.
     pub svg: String,
-    pub targets: Targets,
+    pub targets: HitTargets,
     /// The kinds of marks in it, for the legend.
-    pub signs: Vec<Sign>,
+    pub signs: Vec<MarkKind>,
     /// Whether it shows lost messages, for the legend.
     pub loses: bool,
 }
@@ -84,7 +84,7 @@ impl<'a> DiagramView<'a> {
                 let visible = VisibleItems::new(chart, area, (area.window.from, area.window.to), folds);
                 Drawing {
                     svg: draw::content(chart, area, &visible, selected),
-                    targets: Targets::new(chart, area, &visible),
+                    targets: HitTargets::new(chart, area, &visible),
                     signs: visible.marks.iter().map(|drawn| drawn.what.sign).collect(),
                     loses: visible.arrows.iter().any(|drawn| drawn.what.is_lost()),
                 }
@@ -97,7 +97,7 @@ impl<'a> DiagramView<'a> {
                 Drawing {
                     loses: svg.contains("dg-traffic lost"),
                     svg,
-                    targets: Targets::of_overview(area, &marks),
+                    targets: HitTargets::of_overview(area, &marks),
                     signs: marks.iter().map(|merged| merged.sign).collect(),
                 }
             }
@@ -173,7 +173,8 @@ impl<'a> DiagramView<'a> {
                 let marks = overview.marks(area);
                 let count =
                     |sign| marks.iter().filter(|it| it.sign == sign).map(|it| u64::from(it.count)).sum();
-                let [elections, crashes, commits] = [Sign::Elected, Sign::Crash, Sign::Commit].map(count);
+                let [elections, crashes, commits] =
+                    [MarkKind::Elected, MarkKind::Crash, MarkKind::Commit].map(count);
                 text::summary_from_afar(from, to.min(overview.now), elections, crashes, commits)
             }
         }

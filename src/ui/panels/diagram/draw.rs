@@ -1,6 +1,6 @@
 //! Renders lanes, arrows and marks as SVG, for the page and the exported file. Style sheets colour them by class.
 
-use super::chart::{Arrow, Chart, End, Lane, Sign, State, Stretch};
+use super::chart::{Arrow, Chart, End, Lane, MarkKind, State, Stretch};
 use super::drawing_area::{DrawingArea, MessageLine};
 use super::hit_test::Item;
 use super::visible_items::{MergedItem, VisibleItems};
@@ -270,7 +270,7 @@ fn write_marks(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &Vi
     let mut taken: Vec<(Option<ServerId>, f64)> = Vec::new();
     svg.push_str("<g class=\"dg-marks\">");
     // The most important are drawn last, on top.
-    for sign in Sign::ALL.into_iter().rev() {
+    for sign in MarkKind::ALL.into_iter().rev() {
         for MergedItem { what: mark, .. } in visible.marks.iter().filter(|drawn| drawn.what.sign == sign) {
             let stretch = mark.server.and_then(|server| chart.stretch(server, mark.at));
             let term = stretch.map_or(Term::ZERO, |stretch| stretch.term);
@@ -299,7 +299,7 @@ fn write_marks(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &Vi
 pub(super) fn write_sign(
     svg: &mut String,
     area: &DrawingArea,
-    sign: Sign,
+    sign: MarkKind,
     at: Micros,
     server: Option<ServerId>,
     term: Term,
@@ -316,23 +316,25 @@ pub(super) fn write_sign(
 }
 
 /// An icon's class, and its path around the origin.
-pub(super) fn shape(sign: Sign) -> (&'static str, &'static str) {
+pub(super) fn shape(sign: MarkKind) -> (&'static str, &'static str) {
     match sign {
-        Sign::Violation => ("violation", "M0-8 8 0 0 8-8 0ZM0-4V1M0 3V4"),
-        Sign::Crash => ("crash", "M-6-6 6 6M6-6-6 6"),
-        Sign::Restart => ("restart", "M5-2A5.4 5.4 0 1 0 4.4 3.3M5.8-6.4V-1.6H1"),
-        Sign::Elected => ("elected", "M-6 4V-3.5L-3 0 0-5 3 0 6-3.5V4Z"),
-        Sign::TimedOut => ("timed-out", "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1-5 0ZM0-3V0L2 1.6"),
-        Sign::Granted => ("granted", "M-5.5 0A5.5 5.5 0 1 1 5.5 0A5.5 5.5 0 1 1-5.5 0ZM-2.6 0.2-0.8 2 2.6-2"),
-        Sign::Refused => ("refused", "M-5.5 0A5.5 5.5 0 1 1 5.5 0A5.5 5.5 0 1 1-5.5 0ZM-2-2 2 2M2-2-2 2"),
-        Sign::Deposed => ("deposed", "M-4-3 0 2 4-3"),
-        Sign::CutOff => ("cut-off", "M-6 0H-2M2 0H6M-2-5 2 5"),
-        Sign::Connected => ("connected", "M-6 0H6M-3-3V3M3-3V3"),
-        Sign::Done => ("done", "M-4-3H4L0 4Z"),
-        Sign::Proposed => ("proposed", "M-4-4H4L0 3Z"),
-        Sign::Commit => ("commit", "M0-9V-18"),
-        Sign::Durable => ("durable", "M-3-3H3V3H-3Z"),
-        Sign::Beat => ("beat", "M0-8V8"),
+        MarkKind::Violation => ("violation", "M0-8 8 0 0 8-8 0ZM0-4V1M0 3V4"),
+        MarkKind::Crash => ("crash", "M-6-6 6 6M6-6-6 6"),
+        MarkKind::Restart => ("restart", "M5-2A5.4 5.4 0 1 0 4.4 3.3M5.8-6.4V-1.6H1"),
+        MarkKind::Elected => ("elected", "M-6 4V-3.5L-3 0 0-5 3 0 6-3.5V4Z"),
+        MarkKind::TimedOut => ("timed-out", "M-5 0A5 5 0 1 1 5 0A5 5 0 1 1-5 0ZM0-3V0L2 1.6"),
+        MarkKind::Granted => {
+            ("granted", "M-5.5 0A5.5 5.5 0 1 1 5.5 0A5.5 5.5 0 1 1-5.5 0ZM-2.6 0.2-0.8 2 2.6-2")
+        }
+        MarkKind::Refused => ("refused", "M-5.5 0A5.5 5.5 0 1 1 5.5 0A5.5 5.5 0 1 1-5.5 0ZM-2-2 2 2M2-2-2 2"),
+        MarkKind::Deposed => ("deposed", "M-4-3 0 2 4-3"),
+        MarkKind::CutOff => ("cut-off", "M-6 0H-2M2 0H6M-2-5 2 5"),
+        MarkKind::Connected => ("connected", "M-6 0H6M-3-3V3M3-3V3"),
+        MarkKind::Done => ("done", "M-4-3H4L0 4Z"),
+        MarkKind::Proposed => ("proposed", "M-4-4H4L0 3Z"),
+        MarkKind::Commit => ("commit", "M0-9V-18"),
+        MarkKind::Durable => ("durable", "M-3-3H3V3H-3Z"),
+        MarkKind::Beat => ("beat", "M0-8V8"),
     }
 }
 
@@ -349,7 +351,7 @@ pub fn outline(chart: &Chart, area: &DrawingArea, item: &Item) -> String {
 }
 
 /// The path that highlights a mark.
-pub(super) fn circle(area: &DrawingArea, at: Micros, server: Option<ServerId>, sign: Sign) -> String {
+pub(super) fn circle(area: &DrawingArea, at: Micros, server: Option<ServerId>, sign: MarkKind) -> String {
     let (x, y) = area.sign(sign, at, server);
     format!("M{:.1} {y:.1}a10 10 0 1 1 20 0a10 10 0 1 1 -20 0Z", x - 10.0)
 }

@@ -1,6 +1,6 @@
 //! The zoomed-out overview as SVG, with the same classes as `draw.rs`.
 
-use super::chart::{Sign, State};
+use super::chart::{MarkKind, State};
 use super::draw::{class_of, write_axis, write_highlight, write_leader_terms, write_sign};
 use super::drawing_area::DrawingArea;
 use super::overview::{Column, LanePiece, Overview, OverviewMark};
@@ -42,7 +42,7 @@ pub(super) fn write(
         svg.push_str("</g>");
     }
     svg.push_str("<g class=\"dg-marks\">");
-    for sign in Sign::ALL.into_iter().rev() {
+    for sign in MarkKind::ALL.into_iter().rev() {
         for merged in marks.iter().filter(|merged| merged.sign == sign) {
             write_mark(svg, overview, area, merged)?;
         }
@@ -60,12 +60,14 @@ fn write_mark(
     let (at, server) = (merged.mark.place.at, merged.server);
     match (merged.sign, server) {
         // A tick on the bar.
-        (Sign::Commit, Some(server)) => {
+        (MarkKind::Commit, Some(server)) => {
             let (x, y) = (area.x(at), area.y(server) - BAR);
             write!(svg, "<path class=\"dg-mark commit\" data-mark=\"commit\" d=\"M{x:.1} {y:.1}v-4\"/>")
         }
         // No crown on a bar that is narrower than the crown.
-        (Sign::Elected, Some(leader)) if area.x(overview.until(leader, at)) - area.x(at) < CROWN => Ok(()),
+        (MarkKind::Elected, Some(leader)) if area.x(overview.until(leader, at)) - area.x(at) < CROWN => {
+            Ok(())
+        }
         (sign, server) => write_sign(svg, area, sign, at, server, overview.term(server, at)),
     }
 }

@@ -1,6 +1,6 @@
 //! Coordinates of lanes, arrows and marks: CSS pixels from the drawing's upper left corner.
 
-use super::chart::{Arrow, Chart, End, Sign, State};
+use super::chart::{Arrow, Chart, End, MarkKind, State};
 use crate::raft::ServerId;
 use crate::sim::{LossReason, Micros};
 use crate::ui::timeline::Window;
@@ -87,14 +87,14 @@ impl DrawingArea {
 
     /// The position of a mark. A mark without a server is at the top.
     #[must_use]
-    pub fn sign(&self, sign: Sign, at: Micros, server: Option<ServerId>) -> (f64, f64) {
+    pub fn sign(&self, sign: MarkKind, at: Micros, server: Option<ServerId>) -> (f64, f64) {
         let above = match sign {
-            Sign::TimedOut | Sign::Deposed | Sign::Proposed => 16.0,
-            Sign::Durable => -13.0,
+            MarkKind::TimedOut | MarkKind::Deposed | MarkKind::Proposed => 16.0,
+            MarkKind::Durable => -13.0,
             _ => 0.0,
         };
         // The crown is inside the leader's bar.
-        let right = if sign == Sign::Elected { 11.0 } else { 0.0 };
+        let right = if sign == MarkKind::Elected { 11.0 } else { 0.0 };
         (self.x(at) + right, server.map_or(7.0, |server| self.y(server) - above))
     }
 }

@@ -1,10 +1,10 @@
 //! Exports the diagram as a standalone SVG file with a legend: for slides and exam sheets, dark on white.
 
-use super::chart::Sign;
+use super::chart::MarkKind;
 use super::diagram_view::{DiagramView, Drawing};
 use super::draw;
 use super::drawing_area::DrawingArea;
-use super::viewport::View;
+use super::viewport::Viewport;
 use crate::raft::Term;
 use crate::sim::Micros;
 use crate::text::diagram as text;
@@ -34,14 +34,14 @@ const STYLE: &str = include_str!("export.css");
 
 /// The visible range as a standalone SVG file. Its `width` and `height` are in CSS pixels.
 #[must_use]
-pub fn export(diagram: &DiagramView, view: &View, origin: &Origin) -> String {
+pub fn export(diagram: &DiagramView, view: &Viewport, origin: &Origin) -> String {
     let mut svg = String::with_capacity(65_536);
     // Writing to a string never fails.
     let _ = write_file(&mut svg, diagram, view, origin);
     svg
 }
 
-fn write_file(svg: &mut String, diagram: &DiagramView, view: &View, origin: &Origin) -> fmt::Result {
+fn write_file(svg: &mut String, diagram: &DiagramView, view: &Viewport, origin: &Origin) -> fmt::Result {
     let lanes = diagram.lanes();
     let area = DrawingArea::new(view.window, WIDTH, LANE * lanes as f64 + DrawingArea::AXIS, lanes);
     let drawing = diagram.draw(&area, view.folds, None);
@@ -97,9 +97,9 @@ fn write_present(svg: &mut String, now: Micros, area: &DrawingArea) -> fmt::Resu
 
 /// The legend: pairs of an SVG sample, 32 px wide, and its label. `far` and `near` select the zoom levels.
 #[must_use]
-pub fn keys(
+pub fn legend_rows(
     (far, near): (bool, bool),
-    has: impl Fn(Sign) -> bool,
+    has: impl Fn(MarkKind) -> bool,
     loses: bool,
 ) -> Vec<(String, &'static str)> {
     let line = |class: &str| {
@@ -109,7 +109,7 @@ pub fn keys(
     };
     let cross = "<path class=\"dg-arrow append asks\" d=\"M0 0H26\"/><path class=\"dg-heads append\" d=\"M22 -4l8 8m0 -8l-8 8\"/>";
     let bar = |class: &str, shape: &str| format!("<g class=\"{class} term-1\">{shape}</g>");
-    let sign = |sign: Sign| {
+    let sign = |sign: MarkKind| {
         let (class, shape) = draw::shape(sign);
         format!("<path class=\"dg-mark {class} term-1\" transform=\"translate(16 0)\" d=\"{shape}\"/>")
     };
@@ -126,11 +126,11 @@ pub fn keys(
         (true, bar("dg-leads", "<rect y=\"-7\" width=\"32\" height=\"14\" rx=\"3\"/>"), Key::Leader),
         (true, bar("dg-runs", "<rect x=\"1\" y=\"-6\" width=\"30\" height=\"12\" rx=\"3\"/>"), Key::Candidate),
         (true, bar("dg-follows", "<path d=\"M0 0H32\"/>"), Key::Follower),
-        (has(Sign::Crash), bar("dg-stands", "<path d=\"M2 0H32\"/>"), Key::Stopped),
-        (has(Sign::TimedOut), sign(Sign::TimedOut), Key::Timeout),
-        (has(Sign::Durable), sign(Sign::Durable), Key::Durable),
+        (has(MarkKind::Crash), bar("dg-stands", "<path d=\"M2 0H32\"/>"), Key::Stopped),
+        (has(MarkKind::TimedOut), sign(MarkKind::TimedOut), Key::Timeout),
+        (has(MarkKind::Durable), sign(MarkKind::Durable), Key::Durable),
         (
-            has(Sign::Commit),
+            has(MarkKind::Commit),
             "<path class=\"dg-mark commit\" d=\"M14 -5V5\"/><text class=\"dg-index\" x=\"18\" y=\"4\">3</text>".to_owned(),
             Key::Commit,
         ),
@@ -141,7 +141,7 @@ pub fn keys(
 /// Lists only what the drawing has.
 fn write_legend(svg: &mut String, y: f64, drawing: &Drawing, far: bool) -> fmt::Result {
     let mut x = 16.0;
-    for (shape, label) in keys((far, !far), |sign| drawing.signs.contains(&sign), drawing.loses) {
+    for (shape, label) in legend_rows((far, !far), |sign| drawing.signs.contains(&sign), drawing.loses) {
         write!(
             svg,
             "<g transform=\"translate({x:.0} {y:.1})\">{shape}<text x=\"40\" y=\"4\">{label}</text></g>"

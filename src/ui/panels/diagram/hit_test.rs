@@ -60,28 +60,28 @@ const ARROW_RADIUS: f64 = 7.0;
 
 /// The positions of all drawn items. Computed with the drawing, so that a pointer move is cheap.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Targets {
+pub struct HitTargets {
     marks: Vec<((f64, f64), Key)>,
     arrows: Vec<(MessageLine, Key)>,
 }
 
-impl Targets {
+impl HitTargets {
     #[must_use]
-    pub fn new(chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> Targets {
+    pub fn new(chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> HitTargets {
         let mark = |mark: &Mark| (area.sign(mark.sign, mark.at, mark.server), Item::Mark(mark).key());
         let arrow = |arrow: &Arrow| (area.line(arrow, chart), Item::Arrow(arrow).key());
-        Targets {
+        HitTargets {
             marks: visible.marks.iter().map(|drawn| mark(drawn.what)).collect(),
             arrows: visible.arrows.iter().map(|drawn| arrow(drawn.what)).collect(),
         }
     }
 
     #[must_use]
-    pub fn of_overview(area: &DrawingArea, marks: &[OverviewMark]) -> Targets {
+    pub fn of_overview(area: &DrawingArea, marks: &[OverviewMark]) -> HitTargets {
         let merged = |merged: &OverviewMark| {
             (area.sign(merged.sign, merged.mark.place.at, merged.server), merged.key())
         };
-        Targets { marks: marks.iter().map(merged).collect(), arrows: Vec::new() }
+        HitTargets { marks: marks.iter().map(merged).collect(), arrows: Vec::new() }
     }
 
     /// The nearest mark at a point, or else the nearest arrow.

@@ -1,12 +1,12 @@
 //! The zoomed-out overview, for time ranges that are too long for arrows: roles, message histograms and marks. Its cost
 //! depends on the drawing's width, not on the run's length.
 
-use super::chart::{Sign, State, Stretch};
+use super::chart::{MarkKind, State, Stretch};
 use super::drawing_area::DrawingArea;
 use super::hit_test::Key;
 use crate::raft::{ServerId, Term};
 use crate::sim::Micros;
-use crate::ui::timeline::{About, Counts, Kind, Mark, Track};
+use crate::ui::timeline::{Counts, Kind, Mark, MarkTarget, Track};
 
 /// A whole run, as the timeline has summarized it.
 #[derive(Clone, Copy, Debug)]
@@ -22,7 +22,7 @@ pub struct Overview<'a> {
 pub struct OverviewMark {
     /// The first of them.
     pub mark: Mark,
-    pub sign: Sign,
+    pub sign: MarkKind,
     /// `None` for the whole cluster.
     pub server: Option<ServerId>,
     pub count: u32,
@@ -75,13 +75,13 @@ impl Overview<'_> {
 
     #[must_use]
     pub fn at(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
-        self.track.standings().at(server, at)
+        self.track.role_history().at(server, at)
     }
 
     /// The end of a server's stretch at `at`, or of the summarized part.
     #[must_use]
     pub fn until(&self, server: ServerId, at: Micros) -> Micros {
-        let all = self.track.standings().of(server);
+        let all = self.track.role_history().of(server);
         let next = all.get(all.partition_point(|stretch| stretch.from <= at));
         next.map_or(self.known(), |next| next.from)
     }
@@ -89,7 +89,7 @@ impl Overview<'_> {
     /// A server's lane: no more pieces than there are pixels.
     #[must_use]
     pub fn pieces(&self, server: ServerId, area: &DrawingArea) -> Vec<LanePiece> {
-        let all = self.track.standings().of(server);
+        let all = self.track.role_history().of(server);
         let first = all.partition_point(|stretch| stretch.from <= area.window.from).saturating_sub(1);
         let ends = all.iter().skip(first + 1).map(|next| next.from).chain([self.known()]);
         let mut pieces: Vec<LanePiece> = Vec::new();
@@ -171,9 +171,9 @@ impl Overview<'_> {
     /// The lane of a mark: a commit is the leader's.
     fn lane(&self, mark: &Mark) -> Option<ServerId> {
         match mark.about {
-            About::Server(server) | About::Leader(server, _) => Some(server),
-            About::Index(_) => self.track.standings().leader(mark.place.at),
-            About::Action(_) | About::Nothing => None,
+            MarkTarget::Server(server) | MarkTarget::Leader(server, _) => Some(server),
+            MarkTarget::Index(_) => self.track.role_history().leader(mark.place.at),
+            MarkTarget::Action(_) | MarkTarget::Nothing => None,
         }
     }
 
@@ -184,13 +184,13 @@ impl Overview<'_> {
 }
 
 /// The kinds of marks in the overview, the most important last.
-const SIGNS: [(Kind, Sign); 6] = [
-    (Kind::Commit, Sign::Commit),
-    (Kind::Action, Sign::Done),
-    (Kind::Restart, Sign::Restart),
-    (Kind::Election, Sign::Elected),
-    (Kind::Crash, Sign::Crash),
-    (Kind::Violation, Sign::Violation),
+const SIGNS: [(Kind, MarkKind); 6] = [
+    (Kind::Commit, MarkKind::Commit),
+    (Kind::Action, MarkKind::Done),
+    (Kind::Restart, MarkKind::Restart),
+    (Kind::Election, MarkKind::Elected),
+    (Kind::Crash, MarkKind::Crash),
+    (Kind::Violation, MarkKind::Violation),
 ];
 
 fn importance(state: State) -> u8 {

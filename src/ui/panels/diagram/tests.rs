@@ -6,7 +6,7 @@ mod drawing;
 mod overviews;
 mod viewport;
 
-use super::{Arrow, Chart, Gatherer, Mark, Sign};
+use super::{Arrow, Chart, ChartBuilder, Mark, MarkKind};
 use crate::raft::ServerId;
 use crate::sim::{Action, BranchId, History, Journal, Micros, Setup, Source, World};
 use crate::ui::kit::views;
@@ -18,7 +18,7 @@ fn server(number: u8) -> ServerId {
 /// A run whose chart is updated after each step.
 struct Run {
     world: World,
-    builder: Gatherer,
+    builder: ChartBuilder,
     journal: Journal,
     history: History,
 }
@@ -26,7 +26,7 @@ struct Run {
 impl Run {
     fn new(setup: Setup) -> Run {
         let world = World::new(setup).expect("a world");
-        let (builder, history) = (Gatherer::new(&world), History::new(&world));
+        let (builder, history) = (ChartBuilder::new(&world), History::new(&world));
         let mut run = Run { builder, journal: Journal::default(), history, world };
         run.catch_up();
         run
@@ -93,7 +93,7 @@ impl Run {
         arrows(self.chart())
     }
 
-    fn marks(&self, sign: Sign) -> Vec<Mark> {
+    fn marks(&self, sign: MarkKind) -> Vec<Mark> {
         let all = self.chart().marks(Micros::ZERO, self.world.now());
         all.filter(|mark| mark.sign == sign).cloned().collect()
     }

@@ -4,7 +4,7 @@ use crate::sim::Micros;
 use crate::ui::timeline::Window;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct View {
+pub struct Viewport {
     pub window: Window,
     /// Whether it scrolls with the current time.
     pub follows: bool,
@@ -14,7 +14,7 @@ pub struct View {
     pub whole: bool,
 }
 
-impl View {
+impl Viewport {
     /// The shortest time range: one message is as wide as a screen.
     pub const SHORTEST: Micros = Micros::from_millis(2);
     /// The longest time range with arrows: more would be solid black.
@@ -26,10 +26,10 @@ impl View {
 
     /// The initial viewport for a drawing of `width` CSS pixels.
     #[must_use]
-    pub fn new(now: Micros, width: f64) -> View {
-        let length = Micros((width.max(200.0) / View::INITIAL_SCALE * 1_000.0) as u64);
+    pub fn new(now: Micros, width: f64) -> Viewport {
+        let length = Micros((width.max(200.0) / Viewport::INITIAL_SCALE * 1_000.0) as u64);
         let window = Window { from: Micros::ZERO, to: length };
-        let mut view = View { window, follows: true, folds: false, whole: false };
+        let mut view = Viewport { window, follows: true, folds: false, whole: false };
         view.follow(now);
         view
     }
@@ -42,13 +42,13 @@ impl View {
     /// Whether the overview is drawn instead of arrows.
     #[must_use]
     pub fn is_far(&self) -> bool {
-        self.length() > View::NEAR
+        self.length() > Viewport::NEAR
     }
 
     /// The zoom limit for a run that ends at `end`.
     #[must_use]
     pub fn longest(end: Micros) -> Micros {
-        Micros(end.0.saturating_mul(100).div_ceil(View::PRESENT)).max(View::NEAR)
+        Micros(end.0.saturating_mul(100).div_ceil(Viewport::PRESENT)).max(Viewport::NEAR)
     }
 
     /// Keeps `now` visible, if the viewport follows.
@@ -57,7 +57,7 @@ impl View {
             // Grow in large steps: each one redraws everything.
             return self.fit(Micros(now.0.saturating_add(now.0 / 4)));
         }
-        let ahead = Micros(self.length().0.saturating_mul(View::PRESENT) / 100);
+        let ahead = Micros(self.length().0.saturating_mul(Viewport::PRESENT) / 100);
         if self.follows && !self.whole && (now > self.window.from.plus(ahead) || now < self.window.from) {
             self.scroll_to(Micros(now.0.saturating_sub(ahead.0)));
         }
@@ -75,7 +75,7 @@ impl View {
     pub fn zoom(&mut self, percent: u64, anchor: Micros, end: Micros) {
         self.whole = false;
         let length = self.length().0.saturating_mul(percent) / 100;
-        let length = length.clamp(View::SHORTEST.0, View::longest(end).0.max(self.length().0));
+        let length = length.clamp(Viewport::SHORTEST.0, Viewport::longest(end).0.max(self.length().0));
         let anchor = anchor.clamp(self.window.from, self.window.to);
         let before = u128::from(anchor.since(self.window.from).0) * u128::from(length);
         // A share of `length`, so within a u64.
@@ -94,8 +94,8 @@ impl View {
 
     /// Zooms to the whole run.
     pub fn fit(&mut self, end: Micros) {
-        let whole = end.0.saturating_mul(100).div_ceil(View::PRESENT);
-        let length = Micros(whole.max(View::SHORTEST.0 * 50));
+        let whole = end.0.saturating_mul(100).div_ceil(Viewport::PRESENT);
+        let length = Micros(whole.max(Viewport::SHORTEST.0 * 50));
         self.window = Window { from: Micros::ZERO, to: length };
         self.whole = true;
     }

@@ -1,6 +1,6 @@
 //! Selects the items to draw: arrows or marks that would overlap are merged into one.
 
-use super::chart::{Arrow, Chart, Mark, Sign};
+use super::chart::{Arrow, Chart, Mark, MarkKind};
 use super::drawing_area::DrawingArea;
 use crate::sim::Micros;
 
@@ -41,7 +41,7 @@ impl<'a> VisibleItems<'a> {
             arrows = merge(gap);
             gap *= 2.0;
         }
-        let marks = chart.marks(from, to).filter(|mark| folds || mark.sign != Sign::Beat);
+        let marks = chart.marks(from, to).filter(|mark| folds || mark.sign != MarkKind::Beat);
         let group = |mark: &Mark| (mark.server, mark.sign);
         let marks = merged(marks, group, |mark| area.x(mark.at), |mark| min_gap(mark.sign));
         VisibleItems { arrows, marks }
@@ -49,11 +49,11 @@ impl<'a> VisibleItems<'a> {
 }
 
 /// The minimum distance of two marks of one kind on a lane, in CSS pixels.
-fn min_gap(sign: Sign) -> f64 {
+fn min_gap(sign: MarkKind) -> f64 {
     match sign {
-        Sign::Commit => 3.0,
-        Sign::Beat => 4.0,
-        Sign::Durable => 8.0,
+        MarkKind::Commit => 3.0,
+        MarkKind::Beat => 4.0,
+        MarkKind::Durable => 8.0,
         _ => 12.0,
     }
 }

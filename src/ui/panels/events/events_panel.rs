@@ -8,20 +8,20 @@ mod list;
 mod rows;
 
 use super::why::Card;
-use super::{EventLine, Filter, Occurrence, Side, Window, about};
+use super::{EventLine, EventWindow, Filter, Occurrence, Side, about};
 use crate::browser::PageSession;
 use crate::embed::Panel;
 use crate::raft::ServerId;
 use crate::sim::{BranchId, HappeningKind, Journal, World};
 use crate::text::language;
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::panels::EventsMsg;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::part::part;
 use crate::ui::kit::keys::Command;
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use crate::ui::timeline::timeline_view::{Past, Timeline};
 use card::WhyCard;
 use list::EventList;
@@ -32,9 +32,9 @@ use yew::{Callback, Html, html};
 /// A window that is this many happenings behind restarts at the present instead of loading them.
 const MAX_LAG: u64 = 4_000;
 
-pub struct Events {
-    list: Window,
-    decisions: Window,
+pub struct EventsPanel {
+    list: EventWindow,
+    decisions: EventWindow,
     branch: BranchId,
     newest_first: bool,
     kinds_open: bool,
@@ -57,11 +57,11 @@ pub struct Events {
     paused: bool,
 }
 
-impl Events {
-    pub fn new(world: &World) -> Events {
-        Events {
-            list: Window::at(&Journal::default(), 0, Filter::default()),
-            decisions: Window::at(&Journal::default(), 0, Filter::decisions_of(None)),
+impl EventsPanel {
+    pub fn new(world: &World) -> EventsPanel {
+        EventsPanel {
+            list: EventWindow::at(&Journal::default(), 0, Filter::default()),
+            decisions: EventWindow::at(&Journal::default(), 0, Filter::decisions_of(None)),
             branch: BranchId(1),
             newest_first: true,
             kinds_open: false,
@@ -80,13 +80,13 @@ impl Events {
         }
     }
 
-    pub fn react(&mut self, context: &mut Context, msg: &EventsMsg) {
-        let Context { reach, timeline, .. } = context;
+    pub fn react(&mut self, context: &mut PanelContext, msg: &EventsMsg) {
+        let PanelContext { run, timeline, .. } = context;
         let mut change_filter = |change: &dyn Fn(&mut Filter)| {
             let mut filter = self.list.filter().clone();
             change(&mut filter);
-            let journal = timeline.past(reach.session).journal;
-            self.list = Window::at(journal, reach.session.world().happened(), filter);
+            let journal = timeline.past(run.session).journal;
+            self.list = EventWindow::at(journal, run.session.world().happened(), filter);
             self.model.generation += 1;
         };
         let mut seek = None;
@@ -102,18 +102,18 @@ impl Events {
                 self.load_list = Some(if *newer { Side::Newer } else { Side::Older })
             }
             EventsMsg::Present => self.model.reveal += 1,
-            EventsMsg::Go(key) => seek = self.choose_row(reach, *key),
-            EventsMsg::Decision { onward } => seek = self.step_decision(reach, *onward, timeline),
+            EventsMsg::Go(key) => seek = self.choose_row(run, *key),
+            EventsMsg::Decision { onward } => seek = self.step_decision(run, *onward, timeline),
         }
         if let Some(seek) = seek {
-            timeline.react(reach, &seek);
+            timeline.react(run, &seek);
         }
     }
 
     /// Handles the shortcuts for the previous and next decision; returns where to seek.
     pub fn key(
         &mut self,
-        reach: &mut Reach,
+        run: &mut RunState,
         command: Command,
         timeline: &mut Timeline,
     ) -> Option<TimelineMsg> {
@@ -124,18 +124,18 @@ impl Events {
         };
         if !self.visible {
             self.why_open = true;
-            reach.on.emit(Msg::Show(Panel::Events));
-            self.refresh(reach, timeline);
+            run.on.emit(Msg::Show(Panel::Events));
+            self.refresh(run, timeline);
         }
-        self.step_decision(reach, onward, timeline)
+        self.step_decision(run, onward, timeline)
     }
 
     /// Selects a row's server or message; returns where to seek.
-    fn choose_row(&mut self, reach: &mut Reach, key: u64) -> Option<TimelineMsg> {
+    fn choose_row(&mut self, run: &mut RunState, key: u64) -> Option<TimelineMsg> {
         let line = self.list.lines().iter().find(|line| line.key() == key)?;
-        *reach.selection = match &line.occurrence {
+        *run.selection = match &line.occurrence {
             Occurrence::Happened(HappeningKind::Sent(trip)) => Selection::Message(trip.id),
-            Occurrence::Happened(what) => about(what).0.map_or(*reach.selection, Selection::Server),
+            Occurrence::Happened(what) => about(what).0.map_or(*run.selection, Selection::Server),
             Occurrence::Broken(violation) => Selection::Server(violation.server),
         };
         self.chosen = Some(line.clone());
@@ -143,9 +143,14 @@ impl Events {
     }
 
     /// Steps to the next or previous decision; returns where to seek. If it is not loaded, the step is repeated later.
-    fn step_decision(&mut self, reach: &mut Reach, onward: bool, timeline: &Timeline) -> Option<TimelineMsg> {
-        let journal = timeline.past(reach.session).journal;
-        let here = self.shown_decision(reach.session.world()).map_or(0, |line| line.number);
+    fn step_decision(
+        &mut self,
+        run: &mut RunState,
+        onward: bool,
+        timeline: &Timeline,
+    ) -> Option<TimelineMsg> {
+        let journal = timeline.past(run.session).journal;
+        let here = self.shown_decision(run.session.world()).map_or(0, |line| line.number);
         let lines = self.decisions.lines();
         let index = if onward {
             Some(lines.partition_point(|line| line.number <= here))
@@ -175,30 +180,30 @@ impl Events {
         })
     }
 
-    fn refresh(&mut self, reach: &mut Reach, timeline: &mut Timeline) {
-        timeline.keep_journal(reach.session);
-        let past = timeline.past(reach.session);
-        let now = reach.session.world().happened();
-        let decider = reach.selection.server();
+    fn refresh(&mut self, run: &mut RunState, timeline: &mut Timeline) {
+        timeline.keep_journal(run.session);
+        let past = timeline.past(run.session);
+        let now = run.session.world().happened();
+        let decider = run.selection.server();
         if !self.visible || self.decider != decider {
             self.decider = decider;
-            self.decisions = Window::at(past.journal, now, Filter::decisions_of(decider));
+            self.decisions = EventWindow::at(past.journal, now, Filter::decisions_of(decider));
         }
         if !self.visible {
             self.visible = true;
-            self.list = Window::at(past.journal, now, self.list.filter().clone());
+            self.list = EventWindow::at(past.journal, now, self.list.filter().clone());
             self.model.generation += 1;
         }
-        self.keep_up(reach.session, past);
-        self.load(reach, timeline);
-        self.paused = !reach.playback.playing;
-        let world = reach.session.world();
+        self.keep_up(run.session, past);
+        self.load(run, timeline);
+        self.paused = !run.playback.playing;
+        let world = run.session.world();
         self.card = self.shown_decision(world).and_then(|line| match &line.occurrence {
             Occurrence::Happened(what) => Card::of(what).map(Rc::new),
             Occurrence::Broken(_) => None,
         });
         self.servers = world.setup().servers;
-        self.model = EventRows::new(self, world, timeline.past(reach.session));
+        self.model = EventRows::new(self, world, timeline.past(run.session));
     }
 
     /// Moves both windows so that they are on the viewed branch and include the current moment.
@@ -214,7 +219,7 @@ impl Events {
             while !far && now > list.to().number && list.grow(Side::Newer, past.journal) {}
             let missed = now > list.to().number;
             if other_branch || far || missed && session.is_past() {
-                *list = Window::at(past.journal, now, list.filter().clone());
+                *list = EventWindow::at(past.journal, now, list.filter().clone());
                 restarted = true;
             } else if missed {
                 // The head ran faster than the journal could follow.
@@ -233,31 +238,31 @@ impl Events {
     }
 
     /// Loads one slice of what the windows lack: a few milliseconds of work.
-    fn load(&mut self, reach: &Reach, timeline: &mut Timeline) {
-        let Events { list, decisions, load_list, load_decisions, .. } = self;
+    fn load(&mut self, run: &RunState, timeline: &mut Timeline) {
+        let EventsPanel { list, decisions, load_list, load_decisions, .. } = self;
         for (list, load) in [(list, load_list), (decisions, load_decisions)] {
-            let journal = timeline.past(reach.session).journal;
+            let journal = timeline.past(run.session).journal;
             let Some(side) = load.take().filter(|side| list.has_more(*side, journal)) else { continue };
             if list.grow(side, journal) {
-                timeline.look_again();
+                timeline.request_work();
             } else {
                 let missing = list.missing(side, journal);
-                timeline.read(reach.session, missing);
+                timeline.read(run.session, missing);
                 *load = Some(side);
             }
         }
         if self.load_decisions.is_none()
             && let Some(onward) = self.pending_step.take()
         {
-            reach.on.emit(EventsMsg::Decision { onward }.into());
+            run.on.emit(EventsMsg::Decision { onward }.into());
         }
     }
 }
 
-impl PanelState for Events {
-    fn look(&mut self, context: &mut Context, in_sight: bool) {
+impl PanelState for EventsPanel {
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if in_sight {
-            self.refresh(context.reach, context.timeline);
+            self.refresh(context.run, context.timeline);
         }
         self.visible = in_sight;
     }

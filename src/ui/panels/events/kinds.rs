@@ -29,7 +29,7 @@ impl Kinds {
 }
 
 /// Pairs happenings with their kinds. Pass whole events: only its request tells whether a reply is about a heartbeat.
-pub fn sorted<'a>(happenings: &'a [&'a Happening]) -> impl Iterator<Item = (Kind, &'a Happening)> {
+pub fn classified<'a>(happenings: &'a [&'a Happening]) -> impl Iterator<Item = (Kind, &'a Happening)> {
     let events = happenings.chunk_by(|one, other| one.event == other.event);
     events.flat_map(|event| event.iter().map(move |happening| (kind(&happening.what, event), *happening)))
 }
@@ -175,7 +175,7 @@ mod tests {
     fn counted(world: &World, into: &mut BTreeMap<Kind, usize>) {
         let last: Vec<&Happening> =
             world.recent().iter().filter(|happening| happening.event == world.events()).collect();
-        for (kind, _) in sorted(&last) {
+        for (kind, _) in classified(&last) {
             *into.entry(kind).or_default() += 1;
         }
     }

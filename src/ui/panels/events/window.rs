@@ -2,7 +2,7 @@
 //! has in memory.
 
 use super::filter::Filter;
-use super::kinds::{Kind, sorted};
+use super::kinds::{Kind, classified};
 use crate::sim::{Happening, HappeningKind, Journal, Micros, Violation};
 use crate::text::{self, Sentence};
 use std::collections::VecDeque;
@@ -41,7 +41,7 @@ impl EventLine {
 
     /// The line of a violation; `None` if it is outside the window.
     #[must_use]
-    pub fn broken(violation: &Violation, window: &Window) -> Option<EventLine> {
+    pub fn broken(violation: &Violation, window: &EventWindow) -> Option<EventLine> {
         let (from, to) = (window.from(), window.to());
         let inside = (from.event..=to.event).contains(&violation.event)
             || from.number <= 1 && to.event >= violation.event;
@@ -103,14 +103,14 @@ pub enum Side {
 
 /// The loaded part of a branch. Beyond [`Self::MAX_LINES`], new lines at one end push out those at the other.
 #[derive(Clone, Debug)]
-pub struct Window {
+pub struct EventWindow {
     filter: Filter,
     lines: VecDeque<Rc<EventLine>>,
     from: JournalPosition,
     to: JournalPosition,
 }
 
-impl Window {
+impl EventWindow {
     pub const MAX_LINES: usize = 1_500;
     /// How many happenings a new window scans.
     const FIRST: usize = 256;
@@ -119,11 +119,11 @@ impl Window {
 
     /// A window that ends with the happening of number `now`.
     #[must_use]
-    pub fn at(journal: &Journal, now: u64, filter: Filter) -> Window {
+    pub fn at(journal: &Journal, now: u64, filter: Filter) -> EventWindow {
         let event = journal.before(now + 1).next().map_or(0, |last| last.event);
         let (from, to) = (JournalPosition { number: now + 1, event }, JournalPosition { number: now, event });
-        let mut window = Window { filter, lines: VecDeque::new(), from, to };
-        window.grow_older(journal, Window::FIRST);
+        let mut window = EventWindow { filter, lines: VecDeque::new(), from, to };
+        window.grow_older(journal, EventWindow::FIRST);
         window
     }
 
@@ -178,7 +178,7 @@ impl Window {
     /// Scans more happenings at an end; `false` if they are not in memory.
     pub fn grow(&mut self, side: Side, journal: &Journal) -> bool {
         match side {
-            Side::Older => self.grow_older(journal, Window::SLICE),
+            Side::Older => self.grow_older(journal, EventWindow::SLICE),
             Side::Newer => self.grow_newer(journal),
         }
     }
@@ -195,22 +195,22 @@ impl Window {
         for line in lines(older, &self.filter).into_iter().rev() {
             self.lines.push_front(line);
         }
-        if self.lines.len() > Window::MAX_LINES {
-            self.lines.truncate(Window::MAX_LINES);
+        if self.lines.len() > EventWindow::MAX_LINES {
+            self.lines.truncate(EventWindow::MAX_LINES);
             self.to = self.lines.back().map_or(self.to, |line| line.position());
         }
         true
     }
 
     fn grow_newer(&mut self, journal: &Journal) -> bool {
-        let newer: Vec<&Happening> = journal.since(self.to.number).take(Window::SLICE).collect();
+        let newer: Vec<&Happening> = journal.since(self.to.number).take(EventWindow::SLICE).collect();
         let cut = newer.last().filter(|last| last.number < journal.last()).map(|last| last.event);
         let whole = newer.partition_point(|happening| cut.is_none_or(|cut| happening.event < cut));
-        let newer = if whole == 0 && newer.len() == Window::SLICE { &newer } else { &newer[..whole] };
+        let newer = if whole == 0 && newer.len() == EventWindow::SLICE { &newer } else { &newer[..whole] };
         let Some(last) = newer.last() else { return false };
         self.to = JournalPosition::of(last);
         self.lines.extend(lines(newer, &self.filter));
-        let over = self.lines.len().saturating_sub(Window::MAX_LINES);
+        let over = self.lines.len().saturating_sub(EventWindow::MAX_LINES);
         if over > 0 {
             self.lines.drain(..over);
             self.from = self.lines.front().map_or(self.from, |line| line.position());
@@ -221,7 +221,7 @@ impl Window {
 
 /// The lines that pass the filter, oldest first.
 fn lines(happenings: &[&Happening], filter: &Filter) -> Vec<Rc<EventLine>> {
-    let lines = sorted(happenings).map(|(kind, happening)| EventLine::new(kind, happening));
+    let lines = classified(happenings).map(|(kind, happening)| EventLine::new(kind, happening));
     lines.filter(|line| filter.admits(line)).map(Rc::new).collect()
 }
 

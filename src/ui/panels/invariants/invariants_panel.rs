@@ -2,7 +2,7 @@
 
 mod highlight;
 
-use super::promises::{Broken, Pointer, Promises as Status};
+use super::promises::{Highlight, Promises as Status, ViolatedProperty};
 use crate::embed::Panel;
 use crate::sim::{Invariant, Setup, Violation, World};
 use crate::text::{self, promises as words};
@@ -14,10 +14,10 @@ use crate::ui::kit::elements::message::panels::InvariantsMsg;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::part::{Part, part};
 use crate::ui::kit::elements::safety_stop::SafetyStop;
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use yew::{AttrValue, Callback, Html, html};
 
-pub struct Promises {
+pub struct SafetyPanel {
     status: Status,
     /// Whether the simulator checks the properties.
     checks: bool,
@@ -29,23 +29,23 @@ pub struct Promises {
     modified: Option<AttrValue>,
 }
 
-impl Promises {
-    pub fn new(world: &World) -> Promises {
+impl SafetyPanel {
+    pub fn new(world: &World) -> SafetyPanel {
         let (checks, modified) = (world.checks_invariants(), modified(world.setup()));
-        Promises { status: Status::default(), checks, stopped_by: None, highlighted: false, modified }
+        SafetyPanel { status: Status::default(), checks, stopped_by: None, highlighted: false, modified }
     }
 
-    pub fn react(&mut self, context: &mut Context, InvariantsMsg::Continue: &InvariantsMsg) {
-        context.safety.before_time(context.reach);
-        context.reach.playback.playing = true;
+    pub fn react(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
+        context.safety.before_time(context.run);
+        context.run.playback.playing = true;
     }
 }
 
-impl PanelState for Promises {
-    fn look(&mut self, context: &mut Context, in_sight: bool) {
+impl PanelState for SafetyPanel {
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         self.stopped_by = context.safety.violation().copied();
         if in_sight {
-            let world = context.reach.session.world();
+            let world = context.run.session.world();
             self.checks = world.checks_invariants();
             self.status.refresh(world);
         }
@@ -56,16 +56,16 @@ impl PanelState for Promises {
         part(List { status, checks: self.checks, modified, on: on.clone() })
     }
 
-    fn paint(&mut self, _: &mut Context) {
+    fn paint(&mut self, _: &mut PanelContext) {
         // In every frame: the elements may have been rendered again.
         if self.highlighted || self.stopped_by.is_some() {
-            highlight::set(self.stopped_by.and_then(|violation| Pointer::at(&[violation])));
+            highlight::set(self.stopped_by.and_then(|violation| Highlight::at(&[violation])));
         }
         self.highlighted = self.stopped_by.is_some();
     }
 
-    fn retell(&mut self, context: &mut Context) {
-        self.modified = modified(context.reach.session.world().setup());
+    fn retranslate(&mut self, context: &mut PanelContext) {
+        self.modified = modified(context.run.session.world().setup());
     }
 }
 
@@ -118,7 +118,7 @@ impl Part for List {
                 <h2>{ words::PROMISES_TITLE }</h2>
                 if self.checks {
                     <p class={if broken == 0 { "sum good" } else { "sum bad" }} role="status">
-                        { words::promises_hold(broken, all) }
+                        { words::properties_hold(broken, all) }
                     </p>
                 } else {
                     <p class="sum">{ words::UNCHECKED }</p>
@@ -149,10 +149,10 @@ impl List {
     }
 }
 
-fn property_row(invariant: Invariant, broken: Option<&Broken>, checks: bool) -> Html {
+fn property_row(invariant: Invariant, broken: Option<&ViolatedProperty>, checks: bool) -> Html {
     let (sentence, section) = words::promise(invariant);
     let (class, sign, state) = match broken {
-        Some(Broken { first, times }) => {
+        Some(ViolatedProperty { first, times }) => {
             ("broken", "✕", html! { <span class="state">{ words::broken_at(first, *times) }</span> })
         }
         // Only screen readers need the word.
@@ -169,7 +169,7 @@ fn property_row(invariant: Invariant, broken: Option<&Broken>, checks: bool) -> 
 }
 
 /// A property's first violation, with a button that seeks to it.
-fn violation_row(broken: &Broken, on: &Callback<Msg>) -> Html {
+fn violation_row(broken: &ViolatedProperty, on: &Callback<Msg>) -> Html {
     let explanation = text::violation(&broken.first);
     let seek = TimelineMsg::Event(broken.first.event);
     html! {

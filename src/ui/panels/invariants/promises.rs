@@ -7,14 +7,14 @@ use std::rc::Rc;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Promises {
     /// The violated properties, in the order of their first violations.
-    pub broken: Rc<[Broken]>,
+    pub broken: Rc<[ViolatedProperty]>,
     /// The violations that `broken` was made from.
     violations: Rc<[Violation]>,
 }
 
 /// A violated property: its first violation, and how many there are.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Broken {
+pub struct ViolatedProperty {
     pub first: Violation,
     pub times: usize,
 }
@@ -26,11 +26,11 @@ impl Promises {
         if *self.violations == *violations {
             return false;
         }
-        let mut broken: Vec<Broken> = Vec::new();
+        let mut broken: Vec<ViolatedProperty> = Vec::new();
         for violation in violations {
             match broken.iter_mut().find(|broken| broken.first.invariant == violation.invariant) {
                 Some(known) => known.times += 1,
-                None => broken.push(Broken { first: *violation, times: 1 }),
+                None => broken.push(ViolatedProperty { first: *violation, times: 1 }),
             }
         }
         *self = Promises { broken: broken.into(), violations: violations.into() };
@@ -39,14 +39,14 @@ impl Promises {
 
     /// `None` if the property holds.
     #[must_use]
-    pub fn of(&self, invariant: Invariant) -> Option<&Broken> {
+    pub fn of(&self, invariant: Invariant) -> Option<&ViolatedProperty> {
         self.broken.iter().find(|broken| broken.first.invariant == invariant)
     }
 }
 
 /// The servers and the log entry to highlight for a violation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Pointer {
+pub struct Highlight {
     /// The server that violated the property.
     pub server: ServerId,
     /// The servers that it conflicts with.
@@ -55,12 +55,12 @@ pub struct Pointer {
     pub index: Index,
 }
 
-impl Pointer {
+impl Highlight {
     /// For the gravest violation of the last event; those of Figure 3 come first.
     #[must_use]
-    pub fn at(violations: &[Violation]) -> Option<Pointer> {
+    pub fn at(violations: &[Violation]) -> Option<Highlight> {
         let &Violation { server, others, index, .. } = Violation::gravest(violations)?;
-        Some(Pointer { server, others, index })
+        Some(Highlight { server, others, index })
     }
 
     #[must_use]
@@ -104,10 +104,10 @@ mod tests {
         while world.violations().is_empty() {
             assert!(performance.run(1, &mut world));
         }
-        let highlight = Pointer::at(world.violations()).unwrap();
+        let highlight = Highlight::at(world.violations()).unwrap();
         let (s1, s5) = (ServerId::new(1).unwrap(), ServerId::new(5).unwrap());
         assert_eq!((highlight.server, highlight.index), (s1, Index(1)));
         assert!(highlight.includes(s1) && !highlight.includes(s5));
-        assert_eq!(Pointer::at(&[]), None);
+        assert_eq!(Highlight::at(&[]), None);
     }
 }

@@ -6,15 +6,15 @@ mod row_layout;
 
 use super::cell::{self, Cell};
 use super::walk;
-use super::window::{self, Elements, Extent, Window};
+use super::window::{self, ColumnKeys, Extent, Window};
 use crate::raft::{Index, Payload, ServerId, Term};
 use crate::text::{self, Language};
-use crate::ui::kit::elements::measure::Measured;
+use crate::ui::kit::elements::measure::SizeObserver;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{keyed_part, tell, tell_if};
+use crate::ui::kit::elements::part::{keyed_part, on_click, on_event};
 use crate::ui::kit::elements::{Msg, icons, log_marks};
 use crate::ui::kit::names::Names;
-use crate::ui::kit::quorum::{Holds, Quorum};
+use crate::ui::kit::quorum::{EntryPresence, Quorum};
 use crate::ui::kit::views::{KvView, LogView, ServerView, term_colour};
 use row::{InspectedEntry, LogRow, STRIP};
 use row_layout::RowLayout;
@@ -50,7 +50,7 @@ pub struct Logs {
     /// A hidden sample text, to measure the width of a letter in this browser.
     sample: NodeRef,
     /// Resize observers of the scroller and of the browser window.
-    measured: [Option<Measured>; 2],
+    size_observer: [Option<SizeObserver>; 2],
     /// Matches where the window is high, or the page scrolls.
     roomy: Option<MediaQueryList>,
     extent: Extent,
@@ -59,7 +59,7 @@ pub struct Logs {
     letter: f64,
     /// Whether commands are letters, as in the figures of the paper: no key has a value then.
     letters: bool,
-    elements: Elements,
+    elements: ColumnKeys,
     /// The scroll position, in pixels.
     scrolled: f64,
     /// The scroll position while following.
@@ -88,13 +88,13 @@ impl Component for Logs {
         let mut logs = Logs {
             scroller: NodeRef::default(),
             sample: NodeRef::default(),
-            measured: [None, None],
+            size_observer: [None, None],
             roomy: web_sys::window().and_then(|window| window.match_media(ROOMY).ok().flatten()),
             extent: Extent::default(),
             layout: RowLayout::default(),
             letter: cell::LETTER,
             letters: false,
-            elements: Elements::default(),
+            elements: ColumnKeys::default(),
             scrolled: 0.0,
             follow_position: 0.0,
             follows: true,
@@ -145,8 +145,10 @@ impl Component for Logs {
             let width = ctx.link().callback(|(width, _)| Change::Width(width));
             let window = scroller.owner_document().and_then(|document| document.document_element());
             let resized = ctx.link().callback(|_| Change::WindowResized);
-            self.measured =
-                [Measured::new(&scroller, width), window.and_then(|window| Measured::new(&window, resized))];
+            self.size_observer = [
+                SizeObserver::new(&scroller, width),
+                window.and_then(|window| SizeObserver::new(&window, resized)),
+            ];
         }
         let end = self.follow_position;
         if self.follows && self.scrolled != end && !self.user_scrolled_back(&scroller, end) {
@@ -174,9 +176,9 @@ impl Component for Logs {
                 </div>
                 <div class="log-scroller" ref={self.scroller.clone()} onscroll={ctx.link().callback(|_| Change::Scrolled)} tabindex="0"
                     role="listbox" aria-label={text::LOGS_SCROLL} aria-activedescendant={active}
-                    onkeydown={ctx.link().batch_callback(input::on_key)} onblur={on.reform(|_: FocusEvent| Msg::Point(None))}>
+                    onkeydown={ctx.link().batch_callback(input::on_key)} onblur={on.reform(|_: FocusEvent| Msg::Hover(None))}>
                     <div class="log-window" onmouseover={on.reform(input::on_mouse_over)} onmouseout={on.reform(input::on_mouse_out)}
-                        onclick={tell_if(on, input::on_click)}>
+                        onclick={on_event(on, input::on_click)}>
                         <svg class="log-indexes" width={width.to_string()} height="24" aria-hidden="true">
                             { indexes(&window) }
                             <g class="entry log-letters"><text class="entry-command" ref={self.sample.clone()}>{ SAMPLE_TEXT }</text></g>
@@ -197,7 +199,7 @@ impl Component for Logs {
                     { for states.iter().zip(servers.iter()).map(|(state, server)| html! {
                         // The inspector shows this in full.
                         <span class="log-state" hidden={!applied} title={AttrValue::from(state.summary.clone())}
-                            onclick={tell(on, Msg::Select(Selection::Server(server.id)))}>{ AttrValue::from(state.summary.clone()) }</span>
+                            onclick={on_click(on, Msg::Select(Selection::Server(server.id)))}>{ AttrValue::from(state.summary.clone()) }</span>
                     }) }
                 </div>
                 if !self.follows {
@@ -272,7 +274,7 @@ impl Logs {
         let Some((server, index)) = walk::beside(&ends, at, key) else { return };
         self.scroll_to(index.0);
         self.key_cursor = Some((server, index));
-        on.emit(Msg::Point(self.key_cursor));
+        on.emit(Msg::Hover(self.key_cursor));
     }
 
     /// Scrolls to an index, and selects the entry there.
@@ -293,7 +295,9 @@ impl Logs {
 /// The heading of the state column. While an entry is inspected: on how many disks it is.
 fn state_heading(quorum: Option<&Quorum>, applied: bool) -> AttrValue {
     match quorum {
-        Some(quorum) => text::quorum_in_short(quorum.holders(Holds::OnDisk).len(), quorum.holds.len()).into(),
+        Some(quorum) => {
+            text::quorum_in_short(quorum.holders(EntryPresence::OnDisk).len(), quorum.holds.len()).into()
+        }
         None if applied => text::DATA.into(),
         None => AttrValue::default(),
     }
@@ -346,7 +350,7 @@ fn row_name(view: &ServerView, selected: bool, names: &Names, on: &Callback<Msg>
     let class = format!("log-name {} term-{}{selected}", view.class(), term_colour(view.term));
     html! {
         <button {class} type="button" tabindex="-1" aria-label={names.say(text::inspect(view.id))}
-            onclick={tell(on, Msg::Select(Selection::Server(view.id)))}>
+            onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}>
             <span class="log-dot" aria-hidden="true"></span>{ names.say(view.id.to_string()) }
         </button>
     }

@@ -55,7 +55,7 @@ impl Window {
 /// The yew keys of the columns. A column keeps its key while it is visible. After a jump to entirely different columns
 /// the keys are reused, since new DOM elements cost far more.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct Elements {
+pub struct ColumnKeys {
     window: Window,
     /// The index whose key is 0, modulo 2⁶⁴.
     origin: u64,
@@ -63,7 +63,7 @@ pub struct Elements {
     pub reused: bool,
 }
 
-impl Elements {
+impl ColumnKeys {
     pub fn show(&mut self, window: Window) {
         self.reused = window.is_apart_from(&self.window);
         if self.reused {
@@ -186,7 +186,7 @@ mod tests {
     #[test]
     fn a_column_keeps_its_element_in_sight_and_a_jump_uses_all_again() {
         let at = |first| Window { first, columns: 10, cut: 0.0, column: COLUMN };
-        let mut elements = Elements::default();
+        let mut elements = ColumnKeys::default();
         elements.show(at(1));
         let before = elements.key(5);
         for first in [3, 10, 2] {

@@ -13,7 +13,7 @@ use crate::raft::ServerSet;
 use crate::sim::chaos::{Unrest, healing};
 use crate::sim::{Action, Dials, Micros, World};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
 use crate::ui::kit::elements::message::timeline::Gesture;
@@ -21,7 +21,7 @@ use crate::ui::kit::elements::part::part;
 use crate::ui::kit::geometry::Ring;
 use crate::ui::kit::knobs::{self, Knob};
 use crate::ui::kit::views::{self, LinkState, LinkView};
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use crate::ui::stage::stage_view::ring::Overlay;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
@@ -29,7 +29,7 @@ use yew::{AttrValue, Callback, Html, html};
 /// Seeds of chaos are short enough to say aloud.
 const SEEDS: u64 = 1_000_000;
 
-pub struct Network {
+pub struct NetworkPanel {
     model: Rc<NetworkView>,
     /// Whether a drag on the stage draws a partition.
     draw_mode: bool,
@@ -79,9 +79,9 @@ impl NetworkView {
     }
 }
 
-impl Network {
-    pub fn new(world: &World) -> Network {
-        Network {
+impl NetworkPanel {
+    pub fn new(world: &World) -> NetworkPanel {
+        NetworkPanel {
             model: Rc::new(NetworkView::of(world)),
             draw_mode: false,
             stroke: None,
@@ -95,21 +95,21 @@ impl Network {
     }
 
     /// Advances the run by a frame's time with random faults; `false` if chaos is off.
-    pub fn advance(&mut self, reach: &mut Reach, passed: f64) -> bool {
+    pub fn advance(&mut self, run: &mut RunState, passed: f64) -> bool {
         let Some(chaos) = &mut self.chaos else { return false };
-        reach.session.advance_with(chaos, passed, reach.playback.speed.millionths());
+        run.session.advance_with(chaos, passed, run.playback.speed.millionths());
         true
     }
 
     /// Steps to the next event or random fault; `false` if chaos is off.
-    pub fn step(&mut self, reach: &mut Reach) -> bool {
+    pub fn step(&mut self, run: &mut RunState) -> bool {
         let Some(chaos) = &mut self.chaos else { return false };
-        reach.session.step_with(chaos);
+        run.session.step_with(chaos);
         true
     }
 
-    pub fn react(&mut self, context: &mut Context, msg: &NetworkMsg) {
-        let (reach, world) = (&*context.reach, context.reach.session.world());
+    pub fn react(&mut self, context: &mut PanelContext, msg: &NetworkMsg) {
+        let (run, world) = (&*context.run, context.run.session.world());
         let whole = Groups::whole(world.members());
         self.input_error = None;
         match *msg {
@@ -120,23 +120,23 @@ impl Network {
                 }
             }
             NetworkMsg::Split => {
-                partition(reach, &whole.split(std::mem::replace(&mut self.plan, ServerSet::EMPTY)));
+                partition(run, &whole.split(std::mem::replace(&mut self.plan, ServerSet::EMPTY)));
             }
             NetworkMsg::IsolateLeader => {
                 if let Some((leader, _)) = views::leader(world) {
-                    partition(reach, &whole.moved(leader, None));
+                    partition(run, &whole.moved(leader, None));
                 }
             }
-            NetworkMsg::CycleLink(from, to) => act(reach, LinkState::of(world, from, to).next(from, to)),
+            NetworkMsg::CycleLink(from, to) => act(run, LinkState::of(world, from, to).next(from, to)),
             NetworkMsg::PreviewDial(knob, value) => self.preview = Some((knob, value)),
-            NetworkMsg::SetDial(knob, value) => self.set_dial(reach, knob, value),
+            NetworkMsg::SetDial(knob, value) => self.set_dial(run, knob, value),
             NetworkMsg::TypeDial(knob, ref text) => match knob.typed(text, knob.most_beside(world.dials())) {
-                Ok(value) => self.set_dial(reach, knob, value),
-                Err(why) => self.input_error = Some((knob, why.said(knob, text).into())),
+                Ok(value) => self.set_dial(run, knob, value),
+                Err(why) => self.input_error = Some((knob, why.message(knob, text).into())),
             },
             NetworkMsg::ResetDials => {
-                let dials = knobs::as_it_began(world.dials(), &world.setup().dials);
-                act(reach, dials.into_iter().map(|dial| Action::Turn { dial }).collect());
+                let dials = knobs::reset_dials(world.dials(), &world.setup().dials);
+                act(run, dials.into_iter().map(|dial| Action::Turn { dial }).collect());
             }
             NetworkMsg::Chaos(level) => {
                 self.chaos = level.map(|level| Unrest::new(self.chaos_seed, level, world.now()));
@@ -146,15 +146,15 @@ impl Network {
                 self.chaos_seed = seed;
                 self.chaos = self.chaos.as_ref().map(|chaos| Unrest::new(seed, chaos.dose(), world.now()));
             }
-            NetworkMsg::HealEverything => act(reach, healing(world)),
+            NetworkMsg::HealEverything => act(run, healing(world)),
         }
     }
 
-    fn set_dial(&mut self, reach: &Reach, knob: Knob, value: u64) {
-        let dials = reach.session.world().dials();
+    fn set_dial(&mut self, run: &RunState, knob: Knob, value: u64) {
+        let dials = run.session.world().dials();
         self.preview = None;
         if value != knob.value(dials) {
-            act(reach, vec![Action::Turn { dial: knob.turned(dials, value) }]);
+            act(run, vec![Action::Turn { dial: knob.turned(dials, value) }]);
         }
     }
 
@@ -166,7 +166,7 @@ impl Network {
     }
 
     /// Handles a pointer gesture on the stage.
-    pub fn draw(&mut self, reach: &Reach, gesture: &Gesture) {
+    pub fn draw(&mut self, run: &RunState, gesture: &Gesture) {
         match gesture {
             Gesture::Begin(ring, at, drags) => self.stroke = Some(Stroke::new(ring.clone(), *at, *drags)),
             Gesture::Go(at) => {
@@ -179,7 +179,7 @@ impl Network {
                 // After a partition is drawn, clicks select servers again.
                 self.draw_mode &= !stroke.divides();
                 if let Some(groups) = stroke.groups(&self.model.groups) {
-                    partition(reach, &groups);
+                    partition(run, &groups);
                 }
             }
             Gesture::Cancel => self.stroke = None,
@@ -218,9 +218,9 @@ impl Network {
     }
 }
 
-impl PanelState for Network {
-    fn look(&mut self, context: &mut Context, _: bool) {
-        let world = context.reach.session.world();
+impl PanelState for NetworkPanel {
+    fn refresh(&mut self, context: &mut PanelContext, _: bool) {
+        let world = context.run.session.world();
         // A seek backwards turns chaos off: it would start another branch.
         if world.now() < self.last_time {
             self.chaos = None;
@@ -247,16 +247,16 @@ impl PanelState for Network {
     }
 }
 
-fn act(reach: &Reach, actions: Vec<Action>) {
+fn act(run: &RunState, actions: Vec<Action>) {
     if !actions.is_empty() {
-        reach.on.emit(Msg::ActAll(actions.into()));
+        run.on.emit(Msg::ActAll(actions.into()));
     }
 }
 
 /// Partitions the network into these groups, unless it has them already.
-fn partition(reach: &Reach, groups: &Groups) {
-    let world = reach.session.world();
+fn partition(run: &RunState, groups: &Groups) {
+    let world = run.session.world();
     if Groups::of(world) != *groups {
-        act(reach, groups.actions(world));
+        act(run, groups.actions(world));
     }
 }

@@ -4,17 +4,17 @@ use crate::sim::{Dials, Micros};
 
 /// A warning that the settings prevent a leader from being elected or from staying; the worst first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Hint {
+pub enum TimingWarning {
     /// The network loses everything.
     NothingArrives,
     /// Votes come later than any candidate waits for them.
-    NoElection(Compared),
+    NoElection(TimeoutConflict),
     /// Even the longest election timeout runs out between two heartbeats.
-    NoLeaderLasts(Compared),
+    NoLeaderLasts(TimeoutConflict),
     /// Votes may come later than a candidate waits for them.
-    ElectionsRepeat(Compared),
+    ElectionsRepeat(TimeoutConflict),
     /// The shortest election timeout may run out between two heartbeats.
-    LeadersDeposed(Compared),
+    LeadersDeposed(TimeoutConflict),
     /// All servers time out together, and each votes for itself (§5.2).
     VotesSplit {
         /// By how much election timeouts differ at most.
@@ -33,18 +33,21 @@ pub enum Hint {
 
 /// A duration, and the election timeout that it should stay well below.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Compared {
+pub struct TimeoutConflict {
     /// The worst case.
     pub takes: Micros,
     /// The longest timeout if no leader is possible, else the shortest.
     pub timeout: Micros,
 }
 
-impl Hint {
+impl TimingWarning {
     /// Whether a stable leader is impossible, not just unlikely.
     #[must_use]
     pub fn is_fatal(self) -> bool {
-        matches!(self, Hint::NothingArrives | Hint::NoElection(_) | Hint::NoLeaderLasts(_))
+        matches!(
+            self,
+            TimingWarning::NothingArrives | TimingWarning::NoElection(_) | TimingWarning::NoLeaderLasts(_)
+        )
     }
 }
 
@@ -53,17 +56,18 @@ const WARN_BELOW: f64 = 30_000_000.0;
 
 /// The warnings for these dials; none for a single server.
 #[must_use]
-pub fn hints(dials: &Dials, servers: usize) -> Vec<Hint> {
+pub fn hints(dials: &Dials, servers: usize) -> Vec<TimingWarning> {
     if servers < 2 {
         return Vec::new();
     }
     if dials.loss_ppm >= MILLION {
-        return vec![Hint::NothingArrives];
+        return vec![TimingWarning::NothingArrives];
     }
-    let mut hints: Vec<Hint> = [elections(dials), heartbeats(dials), splits(dials), losses(dials, servers)]
-        .into_iter()
-        .flatten()
-        .collect();
+    let mut hints: Vec<TimingWarning> =
+        [elections(dials), heartbeats(dials), splits(dials), losses(dials, servers)]
+            .into_iter()
+            .flatten()
+            .collect();
     hints.sort_unstable();
     hints
 }
@@ -89,34 +93,36 @@ fn jitter(dials: &Dials) -> Micros {
     dials.latency.max.since(dials.latency.min)
 }
 
-fn elections(dials: &Dials) -> Option<Hint> {
+fn elections(dials: &Dials) -> Option<TimingWarning> {
     let quickest = Micros(2 * (dials.disk.min.0 + dials.latency.min.0));
     let (takes, timeout) = (time_to_elect(dials), dials.election_timeout);
     if quickest >= timeout.max {
-        Some(Hint::NoElection(Compared { takes, timeout: timeout.max }))
+        Some(TimingWarning::NoElection(TimeoutConflict { takes, timeout: timeout.max }))
     } else {
-        (takes >= timeout.min).then_some(Hint::ElectionsRepeat(Compared { takes, timeout: timeout.min }))
+        (takes >= timeout.min)
+            .then_some(TimingWarning::ElectionsRepeat(TimeoutConflict { takes, timeout: timeout.min }))
     }
 }
 
-fn heartbeats(dials: &Dials) -> Option<Hint> {
+fn heartbeats(dials: &Dials) -> Option<TimingWarning> {
     let (takes, timeout) = (between_heartbeats(dials), dials.election_timeout);
     if dials.heartbeat >= timeout.max {
-        Some(Hint::NoLeaderLasts(Compared { takes, timeout: timeout.max }))
+        Some(TimingWarning::NoLeaderLasts(TimeoutConflict { takes, timeout: timeout.max }))
     } else {
-        (takes >= timeout.min).then_some(Hint::LeadersDeposed(Compared { takes, timeout: timeout.min }))
+        (takes >= timeout.min)
+            .then_some(TimingWarning::LeadersDeposed(TimeoutConflict { takes, timeout: timeout.min }))
     }
 }
 
-fn splits(dials: &Dials) -> Option<Hint> {
+fn splits(dials: &Dials) -> Option<TimingWarning> {
     let range = dials.election_timeout.max.since(dials.election_timeout.min);
     let request = dials.disk.max.plus(dials.latency.max);
-    (range < request).then_some(Hint::VotesSplit { range, request })
+    (range < request).then_some(TimingWarning::VotesSplit { range, request })
 }
 
 /// A follower starts an election if it loses all k heartbeats within its timeout. With a loss of p, that follows one
 /// heartbeat in 1/((1 − p) pᵏ). k depends on the timeout, which is uniformly distributed.
-fn losses(dials: &Dials, servers: usize) -> Option<Hint> {
+fn losses(dials: &Dials, servers: usize) -> Option<TimingWarning> {
     let loss = f64::from(dials.loss_ppm) / f64::from(MILLION);
     let timeout = dials.election_timeout;
     let within = |micros: u64| u32::try_from(micros / dials.heartbeat.0.max(1)).unwrap_or(u32::MAX).max(1);
@@ -126,7 +132,8 @@ fn losses(dials: &Dials, servers: usize) -> Option<Hint> {
     let followers = servers.saturating_sub(1) as f64;
     let every = dials.heartbeat.0 as f64 * SAMPLES as f64 / (missed * (1.0 - loss) * followers);
     // Below half a minute in microseconds, which is a u64.
-    let hint = || Hint::HeartbeatsLost { in_a_row: within(timeout.min.0), every: Micros(every as u64) };
+    let hint =
+        || TimingWarning::HeartbeatsLost { in_a_row: within(timeout.min.0), every: Micros(every as u64) };
     (every < WARN_BELOW).then(hint)
 }
 
@@ -173,32 +180,32 @@ mod tests {
     fn settings_that_cannot_keep_a_leader_say_why_and_lose_it() {
         let worst = |dials: &Dials| hints(dials, 5).first().copied();
         let slow_heart = dials(|dials| dials.heartbeat = Micros::from_millis(400));
-        let compared = |takes, timeout| Compared {
+        let compared = |takes, timeout| TimeoutConflict {
             takes: Micros::from_millis(takes),
             timeout: Micros::from_millis(timeout),
         };
-        assert_eq!(worst(&slow_heart), Some(Hint::NoLeaderLasts(compared(410, 300))));
+        assert_eq!(worst(&slow_heart), Some(TimingWarning::NoLeaderLasts(compared(410, 300))));
         assert!(terms(&slow_heart) > 20.0, "{}", terms(&slow_heart));
 
         let doubtful = dials(|dials| dials.heartbeat = Micros::from_millis(180));
-        assert_eq!(worst(&doubtful), Some(Hint::LeadersDeposed(compared(190, 150))));
+        assert_eq!(worst(&doubtful), Some(TimingWarning::LeadersDeposed(compared(190, 150))));
         assert!(terms(&doubtful) > 5.0, "{}", terms(&doubtful));
 
         let far = dials(|dials| dials.latency = Span::millis(200, 220));
-        assert_eq!(worst(&far), Some(Hint::NoElection(compared(450, 300))));
+        assert_eq!(worst(&far), Some(TimingWarning::NoElection(compared(450, 300))));
         assert!(terms(&far) > 20.0, "{}", terms(&far));
 
         let slow_disk = dials(|dials| dials.disk = Span::millis(60, 100));
-        assert_eq!(worst(&slow_disk), Some(Hint::ElectionsRepeat(compared(230, 150))));
+        assert_eq!(worst(&slow_disk), Some(TimingWarning::ElectionsRepeat(compared(230, 150))));
         let deaf = dials(|dials| dials.loss_ppm = 1_000_000);
-        assert_eq!(worst(&deaf), Some(Hint::NothingArrives));
+        assert_eq!(worst(&deaf), Some(TimingWarning::NothingArrives));
     }
 
     #[test]
     fn timeouts_all_alike_split_the_vote() {
         let alike = dials(|dials| dials.election_timeout = Span::millis(150, 150));
         let request = Micros::from_millis(20);
-        assert_eq!(hints(&alike, 5), [Hint::VotesSplit { range: Micros::ZERO, request }]);
+        assert_eq!(hints(&alike, 5), [TimingWarning::VotesSplit { range: Micros::ZERO, request }]);
         assert!(terms(&alike) > 5.0, "{}", terms(&alike));
     }
 
@@ -206,7 +213,7 @@ mod tests {
     fn heartbeats_are_lost_as_often_as_the_hint_says() {
         for loss_ppm in [300_000, 500_000] {
             let lossy = dials(|dials| dials.loss_ppm = loss_ppm);
-            let [Hint::HeartbeatsLost { in_a_row: found, every }] = hints(&lossy, 5)[..] else {
+            let [TimingWarning::HeartbeatsLost { in_a_row: found, every }] = hints(&lossy, 5)[..] else {
                 panic!("{:?}", hints(&lossy, 5))
             };
             assert_eq!(found, 3);

@@ -11,7 +11,7 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::files::{Content, File};
 use crate::ui::kit::elements::message::panels::{ExportFormat, QuestionMsg, RulesMsg};
-use crate::ui::kit::elements::part::{on_enter, tell_if};
+use crate::ui::kit::elements::part::{on_enter, on_event};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -177,7 +177,7 @@ impl QuestionForm {
     }
 
     fn fields(&self, on: &Callback<Msg>) -> Html {
-        let typed = tell_if(on, move |event: InputEvent| {
+        let typed = on_event(on, move |event: InputEvent| {
             let field = event.target_dyn_into::<HtmlInputElement>()?;
             // The text is no longer one of the examples.
             if let Some(list) = field.previous_element_sibling()?.dyn_ref::<HtmlSelectElement>() {
@@ -185,7 +185,7 @@ impl QuestionForm {
             }
             Some(QuestionMsg::Typed(field.value()))
         });
-        let chosen = tell_if(on, move |event: Event| {
+        let chosen = on_event(on, move |event: Event| {
             Some(QuestionMsg::Typed(event.target_dyn_into::<HtmlSelectElement>()?.value()))
         });
         let pressed = on_enter(&on.reform(|()| QuestionMsg::Ask.into()));
@@ -212,7 +212,7 @@ impl QuestionForm {
         let (from, to) = self.timeouts;
         let field = |name, value: u64, timeouts: fn(u64, (u64, u64)) -> QuestionMsg| {
             let both = self.timeouts;
-            let changed = tell_if(on, move |event: Event| {
+            let changed = on_event(on, move |event: Event| {
                 let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
                 Some(timeouts(value, both))
             });

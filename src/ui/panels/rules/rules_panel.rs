@@ -15,8 +15,8 @@ use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::cited::cited;
 use crate::ui::kit::elements::files;
 use crate::ui::kit::elements::message::panels::{QuestionMsg, RulesMsg};
-use crate::ui::kit::elements::part::{Part, part, tell};
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::kit::elements::part::{Part, on_click, part};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
@@ -112,14 +112,14 @@ impl RulesPanel {
         }
     }
 
-    fn react_to_question(&mut self, context: &Context, msg: &QuestionMsg) {
-        let (question, on) = (&mut self.model.question, context.reach.on);
+    fn react_to_question(&mut self, context: &PanelContext, msg: &QuestionMsg) {
+        let (question, on) = (&mut self.model.question, context.run.on);
         if !matches!(msg, QuestionMsg::Report(..) | QuestionMsg::Watch(_) | QuestionMsg::Save(_)) {
             self.question_workers.stop();
         }
         match msg {
             QuestionMsg::Typed(text) => {
-                question.set_text(text, &Surroundings::of(context.reach.session.world()))
+                question.set_text(text, &Surroundings::of(context.run.session.world()))
             }
             QuestionMsg::Timeouts(from, to) => question.set_timeouts(*from, *to),
             QuestionMsg::Ask => {
@@ -145,7 +145,7 @@ impl RulesPanel {
         }
     }
 
-    pub fn react(&mut self, context: &mut Context, msg: &RulesMsg) {
+    pub fn react(&mut self, context: &mut PanelContext, msg: &RulesMsg) {
         match msg {
             RulesMsg::Toggle(index) => {
                 self.model.expanded = Some(*index).filter(|index| self.model.expanded != Some(*index));
@@ -160,7 +160,7 @@ impl RulesPanel {
                 self.go_to_gap(RULES.len());
             }
             RulesMsg::Fill => self.edit_figure(|figure| *figure = Figure::PAPER),
-            RulesMsg::Search => self.search(context.reach.on),
+            RulesMsg::Search => self.search(context.run.on),
             RulesMsg::Stop => {
                 self.search_workers.stop();
                 self.model.progress = None;
@@ -264,7 +264,7 @@ impl View {
             let msg = RulesMsg::Choose { index, choice };
             html! {
                 <li>
-                    <button type="button" aria-pressed={(line == Some(choice)).to_string()} onclick={tell(&self.on, msg.into())}>
+                    <button type="button" aria-pressed={(line == Some(choice)).to_string()} onclick={on_click(&self.on, msg.into())}>
                         { rule.line(choice) }
                     </button>
                 </li>
@@ -275,7 +275,7 @@ impl View {
         let choices = (0..choices).map(|choice| (choice + index) % choices);
         html! {
             <li class={classes!(line.is_none().then_some("gap"), is_open.then_some("open"))}>
-                <button type="button" class="rules-line" aria-expanded={is_open.to_string()} onclick={tell(&self.on, RulesMsg::Toggle(index).into())}>
+                <button type="button" class="rules-line" aria-expanded={is_open.to_string()} onclick={on_click(&self.on, RulesMsg::Toggle(index).into())}>
                     <b>{ rule.topic }</b>
                     <span>{ line.map_or(words::GAP, |line| rule.line(line)) }</span>
                 </button>

@@ -22,7 +22,7 @@ impl Size {
 
 /// A line with a parse error, drawn behind the textarea. The text around the error only takes up space.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Marked {
+pub struct ErrorMark {
     /// The line breaks since the previous mark, and this line up to the error.
     pub before: String,
     /// The text to underline; a space where something is missing.
@@ -32,7 +32,7 @@ pub struct Marked {
     pub hint: String,
 }
 
-impl Marked {
+impl ErrorMark {
     /// The width of the line and its hint.
     #[must_use]
     pub fn columns(&self) -> usize {
@@ -56,7 +56,7 @@ const HINT_GAP: usize = 2;
 
 /// The marks for a text's errors, to be drawn one after the other.
 #[must_use]
-pub fn marked(text: &str, mistakes: &[ScriptError]) -> Vec<Marked> {
+pub fn error_marks(text: &str, mistakes: &[ScriptError]) -> Vec<ErrorMark> {
     let lines: Vec<&str> = text.split('\n').collect();
     let mut drawn = 1;
     let mut marks = Vec::new();
@@ -65,7 +65,7 @@ pub fn marked(text: &str, mistakes: &[ScriptError]) -> Vec<Marked> {
         let (at, end) = byte_range(line, mistake);
         let ends = "\n".repeat(mistake.line.saturating_sub(drawn));
         let wrong = &line[at..end];
-        marks.push(Marked {
+        marks.push(ErrorMark {
             before: ends + &line[..at],
             wrong: if wrong.is_empty() { " ".to_owned() } else { wrong.to_owned() },
             rest: line[end..].to_owned(),
@@ -120,7 +120,7 @@ mod tests {
     fn what_is_drawn_behind_stands_at_the_same_lines_and_columns() {
         let mistakes = mistakes(TEXT);
         assert_eq!(mistakes.len(), 3);
-        let marks = marked(TEXT, &mistakes);
+        let marks = error_marks(TEXT, &mistakes);
         let mut drawn = String::new();
         for (mark, mistake) in marks.iter().zip(&mistakes) {
             drawn += &mark.before;
@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn a_mistake_at_a_lines_end_is_a_space() {
-        let marks = marked("crash", &mistakes("crash"));
+        let marks = error_marks("crash", &mistakes("crash"));
         assert_eq!((marks[0].before.as_str(), marks[0].wrong.as_str()), ("crash", " "));
     }
 

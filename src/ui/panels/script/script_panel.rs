@@ -12,10 +12,10 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::learning::TaskMsg;
 use crate::ui::kit::elements::message::panels::{ScriptMsg, ScriptTab};
-use crate::ui::kit::elements::part::tell;
+use crate::ui::kit::elements::part::on_click;
 use crate::ui::kit::elements::script_start::ScriptStart;
-use crate::ui::learn::page::{PlayedScript, Player};
-use crate::ui::panels::panel::{Context, PanelState};
+use crate::ui::learn::page::{Player, PlayerView};
+use crate::ui::panels::panel::{PanelContext, PanelState};
 use editor::Editor;
 use listing::{Listing, Source};
 use std::rc::Rc;
@@ -24,7 +24,7 @@ use yew::{Callback, Html, html};
 pub struct ScriptPanel {
     active_tab: ScriptTab,
     /// The script that is playing, or has played.
-    played: Option<PlayedScript>,
+    played: Option<PlayerView>,
     /// Whether the editor replaces the played script.
     editing: bool,
     /// The line for the editor's cursor, from 1.
@@ -46,16 +46,16 @@ impl ScriptPanel {
         self.played = player.map(|player| player.view(now));
     }
 
-    pub fn react(&mut self, context: &mut Context, msg: &ScriptMsg) {
-        let reach = &mut *context.reach;
+    pub fn react(&mut self, context: &mut PanelContext, msg: &ScriptMsg) {
+        let run = &mut *context.run;
         match msg {
             ScriptMsg::Show(tab) => {
                 self.active_tab = *tab;
                 // A script that is still playing replaces the editor again.
-                self.editing &= self.played.as_ref().is_none_or(PlayedScript::is_over);
+                self.editing &= self.played.as_ref().is_none_or(PlayerView::is_over);
             }
             ScriptMsg::EditRecord => {
-                let script = Script::of(reach.session.world().record());
+                let script = Script::of(run.session.world().record());
                 draft::replace(script.to_string());
                 (self.active_tab, self.editing, self.line) = (ScriptTab::Script, true, None);
             }
@@ -64,20 +64,20 @@ impl ScriptPanel {
                 self.line = self.played.as_ref().map(|played| played.line + 1);
             }
             ScriptMsg::Run { script, mode } => {
-                let before = reach.session.run().cloned();
-                let start = ScriptStart { way: *mode, ..ScriptStart::watch(script.clone(), before) };
-                reach.on.emit(start.order().into());
+                let before = run.session.run().cloned();
+                let start = ScriptStart { mode: *mode, ..ScriptStart::watch(script.clone(), before) };
+                run.on.emit(start.order().into());
             }
         }
     }
 }
 
 impl PanelState for ScriptPanel {
-    fn look(&mut self, context: &mut Context, in_sight: bool) {
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if !in_sight {
             return;
         }
-        let world = context.reach.session.world();
+        let world = context.run.session.world();
         let actions = world.record().actions();
         match &mut self.record {
             Some((_, known)) if known.len() == actions.len() && known.last() == actions.last() => {}
@@ -90,7 +90,7 @@ impl PanelState for ScriptPanel {
         let tab = |label: Label, tab: ScriptTab| {
             html! {
                 <button type="button" aria-pressed={(tab == self.active_tab).to_string()}
-                    onclick={tell(on, ScriptMsg::Show(tab).into())}>{ label }</button>
+                    onclick={on_click(on, ScriptMsg::Show(tab).into())}>{ label }</button>
             }
         };
         let content = match (self.active_tab, &self.played) {
@@ -127,8 +127,8 @@ fn record_view(panel: &ScriptPanel, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn player_view(played: &PlayedScript, on: &Callback<Msg>) -> Html {
-    let PlayedScript { lines, line, standing, met, .. } = played;
+fn player_view(played: &PlayerView, on: &Callback<Msg>) -> Html {
+    let PlayerView { lines, line, standing, met, .. } = played;
     let (over, failed) = (played.is_over(), matches!(standing, PerformanceState::Failed(_)));
     let current = (*standing != PerformanceState::Done).then_some(*line);
     let done = if *standing == PerformanceState::Done { lines.len() } else { *line };
@@ -164,7 +164,7 @@ fn with_tooltip(label: Label, tooltip: Label, msg: Msg) -> Button {
 }
 
 /// The script's result, unless the card above the cluster shows it.
-fn result_card(played: &PlayedScript) -> Html {
+fn result_card(played: &PlayerView) -> Html {
     match played.standing {
         PerformanceState::Broken if !played.left => {
             html! { <p class="card bad">{ words::SCRIPT_BROKEN }</p> }

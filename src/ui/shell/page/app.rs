@@ -13,7 +13,7 @@ use super::loading::Loading;
 use super::notices::Notices;
 use super::open_run::OpenRun;
 use super::opening;
-use super::runs::Stored;
+use super::runs::SavedRun;
 use super::theme::Theme;
 use super::{languages, remembered};
 use crate::browser::{AnimationLoop, Leaving, NextFrame};
@@ -68,7 +68,7 @@ pub struct App {
     language: Ticket,
     /// The seed that the dialog for a new run suggests, and its fields.
     seed: u64,
-    stored: Rc<[Stored]>,
+    stored: Rc<[SavedRun]>,
     fields: (NodeRef, NodeRef),
     root: NodeRef,
     on: Callback<Msg>,
@@ -115,7 +115,7 @@ impl Component for App {
             run_notices: Vec::new(),
             theme: Theme::new(remembered::theme(&options)),
             _keyboard: window.map(|window| keyboard::listen(&window, on.clone(), keys_on.clone())),
-            _leaving: Leaving::new(move || leaving.emit(Msg::Leave)),
+            _leaving: Leaving::new(move || leaving.emit(Msg::Unload)),
             outdated: false,
             keys_on,
             loading: Loading::default(),

@@ -10,7 +10,7 @@ use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _
 
 /// The status of the last command.
 #[derive(Clone, PartialEq)]
-pub struct Answer {
+pub struct CommandStatus {
     pub standing: CommandState,
     pub sentence: AttrValue,
 }
@@ -20,7 +20,7 @@ pub struct CommandLine {
     pub servers: u8,
     /// The server that gets the command; `None` for the leader.
     pub target: Option<ServerId>,
-    pub answer: Option<Answer>,
+    pub answer: Option<CommandStatus>,
     pub field: NodeRef,
     pub on: Callback<Msg>,
 }
@@ -82,7 +82,7 @@ fn propose(field: &NodeRef, on: &Callback<Msg>) -> Callback<()> {
     })
 }
 
-fn class(answer: &Answer) -> &'static str {
+fn class(answer: &CommandStatus) -> &'static str {
     match answer.standing {
         CommandState::Waiting => "answer waiting",
         CommandState::Done => "answer done",

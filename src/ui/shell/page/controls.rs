@@ -3,7 +3,7 @@
 use crate::text;
 use crate::ui::kit::elements::buttons::picture_button;
 use crate::ui::kit::elements::context::Playback;
-use crate::ui::kit::elements::part::{Part, tell_if};
+use crate::ui::kit::elements::part::{Part, on_event};
 use crate::ui::kit::elements::{Msg, icons};
 use crate::ui::shell::dial;
 use web_sys::HtmlInputElement;
@@ -20,14 +20,14 @@ impl Part for Controls {
     fn view(&self) -> Html {
         let Controls { playback, on } = self;
         let speed = playback.speed.to_string();
-        let oninput = tell_if(on, |event: InputEvent| {
+        let oninput = on_event(on, |event: InputEvent| {
             let position = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
             Some(Msg::Speed(dial::speed_at(position)))
         });
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
                 { time_button("play", playback.playing, on) }
-                { picture_button("step", text::finding::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepOn) }
+                { picture_button("step", text::finding::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
                 { picture_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
                 <input class="dial" type="range" min="0" max={dial::LAST.to_string()} step="1"
                     value={dial::position_of(playback.speed).to_string()}

@@ -3,7 +3,7 @@
 use super::arranging::Arranging;
 use super::debugging;
 use super::open_run::introduction;
-use super::runs::{NewRunDialog, Stored};
+use super::runs::{NewRunDialog, SavedRun};
 use super::write_raft::WriteRaft;
 use crate::embed::Layout;
 use crate::text;
@@ -19,14 +19,14 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, NodeRef, TargetCast as _, html};
 
 /// What the app hands to the dialogs.
-pub struct Choices {
+pub struct DialogProps {
     /// Whether single-key shortcuts are on.
     pub keys_on: bool,
     /// The number of servers of the run that is open.
     pub servers: u8,
     /// The seed that is suggested for a new run.
     pub seed: u64,
-    pub stored: Rc<[Stored]>,
+    pub stored: Rc<[SavedRun]>,
     /// The new run's `select` for the number of servers, and its `input` for the seed.
     pub fields: (NodeRef, NodeRef),
     pub layout: Layout,
@@ -35,7 +35,7 @@ pub struct Choices {
     pub on: Callback<Msg>,
 }
 
-pub fn dialog(which: Dialog, choices: &Choices) -> Html {
+pub fn dialog(which: Dialog, choices: &DialogProps) -> Html {
     match which {
         Dialog::Help => help(choices),
         Dialog::NewRun => part(NewRunDialog {
@@ -55,7 +55,7 @@ pub fn dialog(which: Dialog, choices: &Choices) -> Html {
 }
 
 /// The list of keyboard shortcuts. Single letters can be turned off, for those whose speech or hands press them by chance.
-fn help(Choices { keys_on, on, .. }: &Choices) -> Html {
+fn help(DialogProps { keys_on, on, .. }: &DialogProps) -> Html {
     let onchange = on.reform(|event: Event| {
         Msg::KeysOn(event.target_dyn_into::<HtmlInputElement>().is_none_or(|checkbox| checkbox.checked()))
     });

@@ -4,7 +4,7 @@ use crate::embed::{Dock, Layout, Panel};
 use crate::text;
 use crate::ui::kit::elements::buttons::picture_button;
 use crate::ui::kit::elements::message::Dialog;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use crate::ui::kit::elements::{Msg, icons};
 use yew::{Callback, Html, html};
 
@@ -22,7 +22,7 @@ impl Part for Tabs {
             let front = layout.front(*dock) == Some(panel);
             html! {
                 <button type="button" class="tab" aria-pressed={if front { "true" } else { "false" }}
-                    title={panel.title()} data-panel={panel.name()} onclick={tell(on, Msg::Show(panel))}>
+                    title={panel.title()} data-panel={panel.name()} onclick={on_click(on, Msg::Show(panel))}>
                     { icons::icon(panel.icon()) }<span>{ panel.title() }</span>
                 </button>
             }

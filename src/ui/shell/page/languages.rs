@@ -27,7 +27,7 @@ pub fn say(catalogue: Option<Catalogue>) {
 }
 
 pub fn remember(language: Language) {
-    browser::prefer(PREFERENCE_KEY, language.tag());
+    browser::set_preference(PREFERENCE_KEY, language.tag());
 }
 
 fn root() -> Option<Element> {
@@ -46,7 +46,7 @@ pub fn menu(on: &Callback<Msg>) -> Html {
         // The next key is meant for the cluster.
         menu.blur().ok();
         if let Some(language) = chosen {
-            on.emit(Msg::Speak(language));
+            on.emit(Msg::Language(language));
         }
     };
     // An option that the user has picked ignores `selected`, so the key replaces it with a new element.

@@ -12,12 +12,12 @@
 //! `tools/split.mjs` cuts there. Until it is loaded, [`Loading`](super::loading::Loading) stands in its place.
 
 use super::arrivals::{inbox, traces};
-use super::dialogs::{self, Choices};
+use super::dialogs::{self, DialogProps};
 use super::empty_state::EmptyState;
-use super::runs::{self, Stored};
+use super::runs::{self, SavedRun};
 use super::tools::{Tools, closed, toolbox};
 use super::{opening, style_sheet, write_raft};
-use crate::browser::{self, Parcel};
+use crate::browser::{self, ImportSource};
 use crate::embed::Options;
 use crate::run::RunId;
 use crate::script::Script;
@@ -27,7 +27,7 @@ use crate::ui::kit::elements::message::{Dialog, ScriptProblem};
 use crate::ui::kit::elements::order::{Fetching, OrderResult, Ticket};
 use crate::ui::kit::elements::script_start::ScriptStart;
 use crate::ui::learn::page::orders;
-use crate::ui::panels::panel::Context;
+use crate::ui::panels::panel::PanelContext;
 use crate::ui::panels::rules::worker;
 use std::cell::Cell;
 use std::pin::Pin;
@@ -35,7 +35,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::{Callback, Html};
 
-type MakeTools = fn(&mut Context, Option<Script>, Option<Rc<ScriptStart>>) -> Box<dyn Tools>;
+type MakeTools = fn(&mut PanelContext, Option<Script>, Option<Rc<ScriptStart>>) -> Box<dyn Tools>;
 
 /// What the part `later` makes and draws.
 #[derive(Clone, Copy)]
@@ -43,9 +43,9 @@ pub struct Views {
     /// The tools of a run that is open: see [`toolbox::tools`].
     pub tools: MakeTools,
     /// The inside of a dialog.
-    pub dialog: fn(Dialog, &Choices) -> Html,
+    pub dialog: fn(Dialog, &DialogProps) -> Html,
     /// The runs that this browser keeps; the argument is the one that is open.
-    pub stored: fn(Option<&RunId>) -> Rc<[Stored]>,
+    pub stored: fn(Option<&RunId>) -> Rc<[SavedRun]>,
     /// Why no run is open, unless one is being opened. The page in whose frame this one stands is told.
     pub closed: fn(&EmptyState, &Callback<Msg>) -> Option<ScriptProblem>,
 }
@@ -55,7 +55,7 @@ const VIEWS: Views = Views { tools: toolbox::tools, dialog: dialogs::dialog, sto
 browser::fetched_with!(later, fetch_views() -> Views { VIEWS });
 browser::fetched_with!(later, fetch_search() -> () { worker::serve() });
 browser::fetched_with!(later, read_address(options: Options) -> Fetching { orders::read(&options) });
-browser::fetched_with!(later, open_parcel(parcel: Parcel, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+browser::fetched_with!(later, open_parcel(parcel: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     inbox::open(parcel, ticket, on)
 });
 browser::fetched_with!(trace, fetch_trace() -> traces::TraceReader { traces::read });
@@ -119,10 +119,10 @@ pub fn addressed(options: Options, on: Callback<Msg>) -> Fetching {
 }
 
 /// Opens the run or trace in a link or file.
-pub fn open(parcel: Parcel, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+pub fn open(parcel: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         if views().is_none() {
-            let doing = if let Parcel::File(_) = parcel { text::ARRIVING_FILE } else { text::ARRIVING };
+            let doing = if let ImportSource::File(_) = parcel { text::ARRIVING_FILE } else { text::ARRIVING };
             on.emit(Msg::Progress(ticket.clone(), doing, (0, 0)));
         }
         match (load(&on).await, open_parcel(parcel, ticket, on).await) {

@@ -23,7 +23,7 @@ impl Loading {
     pub fn view(self, on: &Callback<Msg>) -> Html {
         let Loading::Missing { outdated } = self else { return progress(text::FETCHING, (0, 0)) };
         let why = if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED };
-        html! { <><p role="alert">{ why }</p>{ try_again(outdated, Msg::Fetch, on) }</> }
+        html! { <><p role="alert">{ why }</p>{ try_again(outdated, Msg::LoadViews, on) }</> }
     }
 
     pub fn panel(self, on: &Callback<Msg>) -> Html {

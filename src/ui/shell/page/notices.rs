@@ -22,7 +22,7 @@ impl Part for Notices {
                     if *sentence == text::OUTDATED.say() {
                         { Button::new(text::RELOAD, Msg::Reload).view(&self.on) }
                     } else if *sentence == text::LATER_NOT_FETCHED.say() {
-                        { Button::new(text::TRY_AGAIN, Msg::Fetch).view(&self.on) }
+                        { Button::new(text::TRY_AGAIN, Msg::LoadViews).view(&self.on) }
                     }
                     { picture_button("quiet bare", text::DISMISS, icons::CLOSE, None, &self.on, Msg::Dismiss(sentence.clone())) }
                 </p>

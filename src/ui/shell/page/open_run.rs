@@ -10,7 +10,7 @@ use super::dock_sizes::DockSizes;
 use super::lazy::Views;
 use super::opening;
 use super::snapshot::Snapshot;
-use super::tools::{RunEvent, Slot, Tools, look_as};
+use super::tools::{RunEvent, Slot, Tools, restore_shared_view};
 use crate::browser::PageSession;
 use crate::embed::{Layout, Speed};
 use crate::raft::{Index, ServerId};
@@ -18,13 +18,13 @@ use crate::run::{Keeping, OpenResult, RunId};
 use crate::script::Script;
 use crate::sim::{Happening, World};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::{Playback, Reach};
-use crate::ui::kit::elements::measure::Measured;
+use crate::ui::kit::elements::context::{Playback, RunState};
+use crate::ui::kit::elements::measure::SizeObserver;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::safety_stop::SafetyStop;
 use crate::ui::kit::elements::script_start::ScriptStart;
 use crate::ui::kit::geometry::Ring;
-use crate::ui::panels::panel::Context;
+use crate::ui::panels::panel::PanelContext;
 use crate::ui::stage::narration::Narrator;
 use crate::ui::stage::stage_view::motion::Painter;
 use crate::ui::timeline::timeline_view::Timeline;
@@ -69,7 +69,7 @@ pub struct OpenRun {
     /// Whether the resize handles have to measure the docks again.
     docks_changed: bool,
     stage: NodeRef,
-    measured: Option<Measured>,
+    size_observer: Option<SizeObserver>,
     /// The command line's input.
     field: NodeRef,
     /// Shared with the callback of [`while_open`].
@@ -102,8 +102,8 @@ struct Reason {
 }
 
 impl Reason {
-    fn is_about(&self, told: Option<&Happening>) -> bool {
-        told.is_some_and(|told| told.number == self.number)
+    fn is_about(&self, event: Option<&Happening>) -> bool {
+        event.is_some_and(|event| event.number == self.number)
     }
 }
 
@@ -125,7 +125,7 @@ impl OpenRun {
         let (mut playback, mut selection) = (Playback { playing, speed }, Selection::Nothing);
         let mut arrival = session.take_arrival();
         let made_by = arrival.as_mut().and_then(|arrival| arrival.script.take());
-        let mut reach = Reach {
+        let mut run = RunState {
             session: &mut session,
             playback: &mut playback,
             selection: &mut selection,
@@ -133,8 +133,8 @@ impl OpenRun {
             jumped: false,
             on: &on,
         };
-        arrival.iter().for_each(|arrival| look_as(arrival, &mut reach));
-        let timeline = Timeline::new(&mut reach, arrival);
+        arrival.iter().for_each(|arrival| restore_shared_view(arrival, &mut run));
+        let timeline = Timeline::new(&mut run, arrival);
         let mut run = OpenRun {
             snapshot: Snapshot::new(session.world()),
             keeping: session.keeping(),
@@ -160,12 +160,12 @@ impl OpenRun {
             sizes: DockSizes::default(),
             docks_changed: true,
             stage: NodeRef::default(),
-            measured: None,
+            size_observer: None,
             field: NodeRef::default(),
             open,
             on,
         };
-        run.look(0.0);
+        run.refresh(0.0);
         run
     }
 
@@ -184,7 +184,7 @@ impl OpenRun {
         self.refresh_now();
     }
 
-    pub fn retell(&mut self) {
+    pub fn retranslate(&mut self) {
         self.snapshot.invalidate();
         // It holds the messages' labels.
         self.painter = None;
@@ -195,14 +195,14 @@ impl OpenRun {
     /// Calls `act` with the run's context and a function that notifies the tools.
     fn with<T>(
         &mut self,
-        act: impl FnOnce(&mut Context, &mut dyn FnMut(&mut Context, RunEvent) -> bool) -> T,
+        act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> bool) -> T,
     ) -> T {
         let OpenRun { session, playback, selection, layout, timeline, safety, tools, on, .. } = self;
-        let mut reach = Reach { session, playback, selection, layout, jumped: false, on };
-        let result = act(&mut Context { reach: &mut reach, timeline, safety }, &mut |context, event| {
+        let mut run = RunState { session, playback, selection, layout, jumped: false, on };
+        let result = act(&mut PanelContext { run: &mut run, timeline, safety }, &mut |context, event| {
             tools.as_mut().is_some_and(|tools| tools.handle(context, event))
         });
-        if reach.jumped {
+        if run.jumped {
             self.jumped();
         }
         result
@@ -237,7 +237,7 @@ impl OpenRun {
     /// The answer to *Why?*, as long as the run is paused at its event.
     fn reason(&self) -> Option<&Reason> {
         let still = !self.playback.playing;
-        self.reason.as_ref().filter(|reason| still && reason.is_about(self.narrator.told()))
+        self.reason.as_ref().filter(|reason| still && reason.is_about(self.narrator.current()))
     }
 
     /// Its name in the browser's storage; `None` for one in memory.

@@ -104,7 +104,7 @@ pub async fn open(start: Start, at: Option<Micros>, goes_on: ProgressCallback) -
         Start::Disks(run) => run.start_from_disks(goes_on).await,
     };
     if let (Opened::Ready(session), Some(at)) = (&mut opened, at) {
-        browser::go_ahead(session, at, progress).await;
+        browser::fast_forward(session, at, progress).await;
     }
     opened
 }

@@ -15,7 +15,7 @@ fn remembered(name: &str, options: &Options) -> Option<Arc<str>> {
 
 fn remember(name: &str, choice: &str, options: &Options) {
     if !options.embed {
-        browser::prefer(name, choice);
+        browser::set_preference(name, choice);
     }
 }
 

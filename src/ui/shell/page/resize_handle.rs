@@ -5,7 +5,7 @@ use crate::embed::{Dock, Layout};
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::key_press::KeyPress;
-use crate::ui::kit::elements::part::{Part, part, tell_if};
+use crate::ui::kit::elements::part::{Part, on_event, part};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -65,8 +65,8 @@ impl Part for ResizeHandle {
                 moved.set(Some(Drag { size: Some(edge.resize(drag.start_size + by)), ..drag }));
             }
         };
-        let release = tell_if(on, move |_: PointerEvent| Some(resized(Some(drag.take()?.size?))));
-        let onkeydown = tell_if(on, move |event: KeyboardEvent| {
+        let release = on_event(on, move |_: PointerEvent| Some(resized(Some(drag.take()?.size?))));
+        let onkeydown = on_event(on, move |event: KeyboardEvent| {
             Edge::of(&event, dock)?.size_after_key(&event).map(resized)
         });
         html! {

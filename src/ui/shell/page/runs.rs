@@ -9,7 +9,7 @@ use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::order::{Order, RunSource};
-use crate::ui::kit::elements::part::{Part, on_enter, tell_if};
+use crate::ui::kit::elements::part::{Part, on_enter, on_event};
 use crate::ui::learn::page::progress_storage;
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -20,7 +20,7 @@ use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _
 
 /// A row in the list of saved runs.
 #[derive(Clone, PartialEq)]
-pub struct Stored {
+pub struct SavedRun {
     id: RunId,
     name: AttrValue,
     /// Its length, its size, and when it was last open.
@@ -29,9 +29,9 @@ pub struct Stored {
 }
 
 /// The saved runs, most recently used first.
-pub fn stored(open: Option<&RunId>) -> Rc<[Stored]> {
+pub fn stored(open: Option<&RunId>) -> Rc<[SavedRun]> {
     let Ok(storage) = WebStorage::local() else { return Rc::default() };
-    let mut runs: Vec<(Option<f64>, Stored)> = browser::runs()
+    let mut runs: Vec<(Option<f64>, SavedRun)> = browser::runs()
         .into_iter()
         .map(|run| (header(&storage, &run.id), run))
         .filter(|(header, run)| Some(&run.id) == open || !is_leftover(&run.id, header.as_ref(), true))
@@ -44,7 +44,7 @@ pub fn stored(open: Option<&RunId>) -> Rc<[Stored]> {
     runs.into_iter().map(|(_, run)| run).collect()
 }
 
-fn describe(run: StoredRun, header: Option<Header>, used: Option<f64>, open: Option<&RunId>) -> Stored {
+fn describe(run: StoredRun, header: Option<Header>, used: Option<f64>, open: Option<&RunId>) -> SavedRun {
     let (name, mut about) = match header {
         Some(header) => (
             progress_storage::title_of(&run.id)
@@ -56,7 +56,7 @@ fn describe(run: StoredRun, header: Option<Header>, used: Option<f64>, open: Opt
     if let Some(used) = used {
         about = text::run_used(&about, &browser::moment(used, text::language().tag()));
     }
-    Stored { name: name.into(), about: about.into(), open: Some(&run.id) == open, id: run.id }
+    SavedRun { name: name.into(), about: about.into(), open: Some(&run.id) == open, id: run.id }
 }
 
 fn header(storage: &WebStorage, run: &RunId) -> Option<Header> {
@@ -93,7 +93,7 @@ pub struct NewRunDialog {
     pub servers: u8,
     /// The seed that is suggested.
     pub seed: u64,
-    pub stored: Rc<[Stored]>,
+    pub stored: Rc<[SavedRun]>,
     /// The `select` for the number of servers, and the `input` for the seed.
     pub fields: (NodeRef, NodeRef),
     pub on: Callback<Msg>,
@@ -146,7 +146,7 @@ fn begin(count: &NodeRef, number: &NodeRef, on: &Callback<Msg>) -> Callback<()> 
     })
 }
 
-fn saved_list(stored: &[Stored], on: &Callback<Msg>) -> Html {
+fn saved_list(stored: &[SavedRun], on: &Callback<Msg>) -> Html {
     let several = stored.iter().filter(|run| !run.open).count() > 1;
     html! {
         <section class="saved">
@@ -159,13 +159,13 @@ fn saved_list(stored: &[Stored], on: &Callback<Msg>) -> Html {
                         <input type="checkbox" onchange={Callback::from(select_all)} />{ text::SELECT_ALL }
                     </label>
                 }
-                <button type="button" onclick={tell_if(on, delete_selected)}>{ text::DELETE_SELECTED }</button>
+                <button type="button" onclick={on_event(on, delete_selected)}>{ text::DELETE_SELECTED }</button>
             </footer>
         </section>
     }
 }
 
-fn stored_run(run: &Stored, on: &Callback<Msg>) -> Html {
+fn stored_run(run: &SavedRun, on: &Callback<Msg>) -> Html {
     let open = Button {
         name: text::run_button(text::OPEN, &run.name).into(),
         ..Button::new(text::OPEN, Order::of(RunSource::Saved(run.id.clone())).into())

@@ -1,6 +1,6 @@
 //! The view models of ring, logs and narration, recomputed only when the world has changed.
 
-use super::command_line::Answer;
+use super::command_line::CommandStatus;
 use crate::raft::{ServerId, Term};
 use crate::sim::{Digest, Happening, World};
 use crate::text::{self, Sentence};
@@ -19,7 +19,7 @@ pub struct Snapshot {
     /// The narration, and the number of its event.
     pub narration: Option<Rc<Sentence>>,
     narration_number: u64,
-    pub answer: Option<Answer>,
+    pub answer: Option<CommandStatus>,
 }
 
 impl Snapshot {

@@ -13,7 +13,7 @@ mod spoken;
 pub mod toolbox;
 
 pub use host::{closed, complain};
-pub use share::look_as;
+pub use share::restore_shared_view;
 
 use crate::embed::Panel;
 use crate::sim::HappeningKind;
@@ -22,7 +22,7 @@ use crate::ui::kit::elements::message::{Dialog, Selection, ToolMsg};
 use crate::ui::kit::elements::safety_stop::SafetyStop;
 use crate::ui::kit::geometry::Ring;
 use crate::ui::kit::keys::Command;
-use crate::ui::panels::panel::Context;
+use crate::ui::panels::panel::PanelContext;
 use crate::ui::stage::stage_view::ring::Overlay;
 use crate::ui::timeline::timeline_view::Timeline;
 use std::rc::Rc;
@@ -31,7 +31,7 @@ use yew::{Callback, Html};
 /// Keeps the code of the [`toolbox`] out of the first program: a direct call would bring it along.
 pub trait Tools {
     /// Returns the answer that [`RunEvent`] describes, else `false`.
-    fn handle(&mut self, context: &mut Context, event: RunEvent) -> bool;
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool;
 
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html;
 
@@ -84,21 +84,25 @@ pub enum Slot<'a> {
 }
 
 /// Lets so many milliseconds pass; a violated safety property stops the run.
-pub fn advance(context: &mut Context, passed: f64, mut notify: impl FnMut(&mut Context, RunEvent) -> bool) {
-    context.safety.before_time(context.reach);
+pub fn advance(
+    context: &mut PanelContext,
+    passed: f64,
+    mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool,
+) {
+    context.safety.before_time(context.run);
     if !notify(context, RunEvent::BeforeFrame(passed)) {
-        context.timeline.advance(context.reach, passed, false);
+        context.timeline.advance(context.run, passed, false);
     }
-    context.safety.after_change(context.reach);
+    context.safety.after_change(context.run);
     notify(context, RunEvent::AfterFrame(passed));
 }
 
 /// Goes to the next event; `false` if the run stops there.
-pub fn step(context: &mut Context, mut notify: impl FnMut(&mut Context, RunEvent) -> bool) -> bool {
-    context.safety.before_time(context.reach);
+pub fn step(context: &mut PanelContext, mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool) -> bool {
+    context.safety.before_time(context.run);
     if !notify(context, RunEvent::BeforeStep) {
-        context.timeline.step(context.reach);
+        context.timeline.step(context.run);
     }
-    context.safety.after_change(context.reach);
-    !context.reach.session.broken() && !notify(context, RunEvent::AfterStep)
+    context.safety.after_change(context.run);
+    !context.run.session.broken() && !notify(context, RunEvent::AfterStep)
 }

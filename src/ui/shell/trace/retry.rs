@@ -24,11 +24,11 @@ const TIMEOUT: u64 = 50_000;
 
 /// A script that replays a test up to the first divergence.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Retry {
+pub struct ReplayScript {
     pub script: String,
     /// The time at which the script ends.
     pub until: Micros,
-    pub parts: Divergence,
+    pub divergence: Divergence,
 }
 
 /// Where the trace and its replay first differ.
@@ -41,7 +41,7 @@ pub enum Divergence {
     Chance,
 }
 
-impl Retry {
+impl ReplayScript {
     /// Whether the page can simulate the test's cluster.
     #[must_use]
     pub fn is_possible(test: &Test) -> bool {
@@ -51,7 +51,7 @@ impl Retry {
 
     /// `None` for more servers than the page can have.
     #[must_use]
-    pub fn new(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<Retry> {
+    pub fn new(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<ReplayScript> {
         let members = members(trace, test);
         let mut replay = Replay::new(trace, test, &members)?;
         let names = &names_on_page(trace, test);
@@ -60,11 +60,15 @@ impl Retry {
         let ends = wrong.map_or(replay.ends, |(time, _)| time).min(replay.begins.saturating_add(LONGEST));
         if let Some((until, difference)) = replay.compare_until(test, ends) {
             replay.end_with_note(until, &names.rename(&difference));
-            return Some(Retry { script: replay.script, until, parts: Divergence::Chance });
+            return Some(ReplayScript { script: replay.script, until, divergence: Divergence::Chance });
         }
         let Some((time, fault)) = wrong else {
             replay.end_with_note(replay.waited, &words::ALIKE);
-            return Some(Retry { script: replay.script, until: replay.waited, parts: Divergence::Nowhere });
+            return Some(ReplayScript {
+                script: replay.script,
+                until: replay.waited,
+                divergence: Divergence::Nowhere,
+            });
         };
         let time = if let Fault::NobodyLeads { quiet, .. } = fault {
             replay.start_election(*quiet, time)?
@@ -79,7 +83,7 @@ impl Retry {
         let note = words::right_here(names, fault)
             .map_or_else(|| words::wrong_here(&note), |right| words::right_and_wrong(&right, &note));
         replay.end_with_note(until, &note);
-        Some(Retry { script: replay.script, until, parts: Divergence::Wrong })
+        Some(ReplayScript { script: replay.script, until, divergence: Divergence::Wrong })
     }
 }
 

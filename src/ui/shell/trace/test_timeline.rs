@@ -9,7 +9,8 @@ use crate::text::timeline::{Kind, mark_kind};
 use crate::text::{self, traces as words};
 use crate::trace::{EventKind, Judgement, Note, Test, Verdict};
 use crate::ui::panels::diagram::{
-    DiagramView, DrawingArea, Gatherer, Item, Lane, Overview, Sign, VisibleItems, content_with, outline,
+    ChartBuilder, DiagramView, DrawingArea, Item, Lane, MarkKind, Overview, VisibleItems, content_with,
+    outline,
 };
 use crate::ui::timeline::{State, Stretch, Track, Window};
 use std::collections::VecDeque;
@@ -206,7 +207,7 @@ impl TestTimeline {
         let at = |place: usize| Micros((place as u64 + AROUND) * APART);
         let begins = steps.first().map_or(0, |(time, ..)| *time);
         let mut converter = Converter::new(&self.members);
-        let mut gatherer = Gatherer::of(self.lanes(&mut converter, begins), Micros::ZERO);
+        let mut gatherer = ChartBuilder::of(self.lanes(&mut converter, begins), Micros::ZERO);
         for (place, (_, event, step)) in steps.iter().enumerate() {
             let converted = converter.convert(test, *event, *step, at(place));
             converted.iter().for_each(|happening| gatherer.fold(happening));
@@ -241,7 +242,7 @@ impl TestTimeline {
         let before = Micros(self.since(time).0.saturating_sub(1));
         let unknown = Stretch { from: Micros::ZERO, state: State::Follower, term: Term::ZERO };
         let begin = |server: ServerId| {
-            let stretch = self.track.standings().at(server, before).copied().unwrap_or(unknown);
+            let stretch = self.track.role_history().at(server, before).copied().unwrap_or(unknown);
             converter.set(server, stretch.state, stretch.term);
             Lane { server, stretches: VecDeque::from([Stretch { from: Micros::ZERO, ..stretch }]) }
         };
@@ -250,18 +251,23 @@ impl TestTimeline {
 }
 
 /// `None` for the signs that no trace has.
-fn tooltip(sign: Sign) -> Option<&'static str> {
+fn tooltip(sign: MarkKind) -> Option<&'static str> {
     Some(match sign {
-        Sign::Violation => words::WRONG.say(),
-        Sign::Crash => key(Key::Crash),
-        Sign::Restart => mark_kind(Kind::Restart),
-        Sign::Elected => key(Key::Elected),
-        Sign::TimedOut => key(Key::Timeout),
-        Sign::Deposed => words::STEPS_DOWN.say(),
-        Sign::CutOff => text::DISCONNECTED.say(),
-        Sign::Connected => words::CONNECTED_AGAIN.say(),
-        Sign::Commit => key(Key::Commit),
-        Sign::Granted | Sign::Refused | Sign::Done | Sign::Proposed | Sign::Durable | Sign::Beat => {
+        MarkKind::Violation => words::WRONG.say(),
+        MarkKind::Crash => key(Key::Crash),
+        MarkKind::Restart => mark_kind(Kind::Restart),
+        MarkKind::Elected => key(Key::Elected),
+        MarkKind::TimedOut => key(Key::Timeout),
+        MarkKind::Deposed => words::STEPS_DOWN.say(),
+        MarkKind::CutOff => text::DISCONNECTED.say(),
+        MarkKind::Connected => words::CONNECTED_AGAIN.say(),
+        MarkKind::Commit => key(Key::Commit),
+        MarkKind::Granted
+        | MarkKind::Refused
+        | MarkKind::Done
+        | MarkKind::Proposed
+        | MarkKind::Durable
+        | MarkKind::Beat => {
             return None;
         }
     })

@@ -3,7 +3,7 @@
 use crate::text::{self, Sentence};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::cited::cited;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
@@ -11,7 +11,7 @@ use yew::{AttrValue, Callback, Html, html};
 #[derive(PartialEq)]
 pub struct Narration {
     /// `None` if no remembered event is worth a sentence.
-    pub told: Option<Rc<Sentence>>,
+    pub text: Option<Rc<Sentence>>,
     /// Whether there has been an election.
     pub begun: bool,
     /// Whether its reason is shown; `None` if it has none.
@@ -24,14 +24,14 @@ impl Part for Narration {
         html! {
             <section class="narration" aria-label={text::NARRATION}>
                 <div>
-                    { match &self.told {
-                        Some(told) => sentence(told),
+                    { match &self.text {
+                        Some(text) => sentence(text),
                         None if self.begun => text::NOTHING_LATELY.into(),
                         None => text::NOTHING_YET.into(),
                     } }
                 </div>
                 if let Some(shown) = self.reason {
-                    <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={tell(&self.on, Msg::Why)}>
+                    <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::Why)}>
                         { text::finding::ASK_WHY }
                     </button>
                 }
@@ -44,7 +44,7 @@ impl Part for Narration {
 pub struct Item {
     pub number: u64,
     pub at: AttrValue,
-    pub told: Rc<Sentence>,
+    pub text: Rc<Sentence>,
 }
 
 /// What happened lately, the newest first.
@@ -60,7 +60,7 @@ impl Part for Feed {
                 <h2 id="feed-title">{ text::FEED }</h2>
                 <ol tabindex="0">
                     { for self.items.iter().map(|item| html! {
-                        <li key={item.number}><time>{ item.at.clone() }</time><span>{ sentence(&item.told) }</span></li>
+                        <li key={item.number}><time>{ item.at.clone() }</time><span>{ sentence(&item.text) }</span></li>
                     }) }
                 </ol>
             </section>
@@ -68,12 +68,12 @@ impl Part for Feed {
     }
 }
 
-fn sentence(told: &Sentence) -> Html {
+fn sentence(text: &Sentence) -> Html {
     html! {
         <>
-            { told.sentence.clone() }
-            if !told.section.is_empty() {
-                {" "}{ cited(told.section) }
+            { text.sentence.clone() }
+            if !text.section.is_empty() {
+                {" "}{ cited(text.section) }
             }
         </>
     }

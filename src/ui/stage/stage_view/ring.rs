@@ -8,11 +8,11 @@ use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::timeline::Gesture;
-use crate::ui::kit::elements::part::{AnyPart, Part, draw, keyed_part, tell_if};
+use crate::ui::kit::elements::part::{AnyPart, Part, draw, keyed_part, on_event};
 use crate::ui::kit::elements::shapes::shapes;
 use crate::ui::kit::geometry::{Caption, Point, Ring};
 use crate::ui::kit::names::Names;
-use crate::ui::kit::quorum::{Holds, Quorum};
+use crate::ui::kit::quorum::{EntryPresence, Quorum};
 use crate::ui::kit::views::{ServerView, term_colour};
 use crate::ui::stage::lines::{self, px};
 use std::rc::Rc;
@@ -120,11 +120,11 @@ fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
     let term = term_colour(quorum.entry.term);
     let marks = quorum.holds.iter().zip(&ring.servers).filter_map(|((server, holds), place)| {
         let state = match holds {
-            Holds::OnDisk if quorum.committed.contains(*server) => "committed",
-            Holds::OnDisk => "on-disk",
-            Holds::InMemory => "in-memory",
-            Holds::Another => "another",
-            Holds::Nothing => return None,
+            EntryPresence::OnDisk if quorum.committed.contains(*server) => "committed",
+            EntryPresence::OnDisk => "on-disk",
+            EntryPresence::InMemory => "in-memory",
+            EntryPresence::Another => "another",
+            EntryPresence::Nothing => return None,
         };
         // On a small disc a small one, on its rim: the term stays legible.
         let (lower, scale) = if ring.radius < SMALL { (2, "0.8") } else { (-4, "1") };
@@ -133,7 +133,7 @@ fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
             <g class={format!("entry-mark entry term-{term} {state}")} transform={format!("translate({x} {y}) scale({scale})")}>
                 <rect class="behind" x="-14" y="-10" width="28" height="20" rx="6" />
                 <rect x="-11.5" y="-7.5" width="23" height="15" rx="3" />
-                if *holds == Holds::Another {
+                if *holds == EntryPresence::Another {
                     <path class="crossed" d="M-4-4 4 4M-4 4 4-4" />
                 }
             </g>
@@ -144,7 +144,7 @@ fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
 
 /// Selects the message that was clicked.
 fn on_message_click(on: &Callback<Msg>) -> Callback<MouseEvent> {
-    tell_if(on, |event: MouseEvent| {
+    on_event(on, |event: MouseEvent| {
         // With Shift held, the click ends the drawing of a line.
         let target = event.target_dyn_into::<Element>().filter(|_| !event.shift_key())?;
         let id = target.closest(&format!("[{MESSAGE_ID}]")).ok()??.get_attribute(MESSAGE_ID)?;
@@ -156,7 +156,7 @@ fn on_message_click(on: &Callback<Msg>) -> Callback<MouseEvent> {
 /// the whole stage, because a line may begin on a message in flight.
 fn on_pointer_down(ring: &Rc<Ring>, drags: bool, on: &Callback<Msg>) -> Callback<PointerEvent> {
     let ring = ring.clone();
-    tell_if(on, move |event: PointerEvent| {
+    on_event(on, move |event: PointerEvent| {
         let starts = event.button() == 0 && (drags || event.shift_key()) && !on_button(&event);
         let stage = stage_of(&event).filter(|_| starts)?;
         // The drag continues outside the stage, and after the pressed element is gone.
@@ -167,11 +167,11 @@ fn on_pointer_down(ring: &Rc<Ring>, drags: bool, on: &Callback<Msg>) -> Callback
 }
 
 fn on_pointer_move(on: &Callback<Msg>) -> Callback<PointerEvent> {
-    tell_if(on, |event: PointerEvent| Some(Gesture::Go(position(&capturing_stage(&event)?, &event))))
+    on_event(on, |event: PointerEvent| Some(Gesture::Go(position(&capturing_stage(&event)?, &event))))
 }
 
 fn on_pointer_end(msg: Gesture, on: &Callback<Msg>) -> Callback<PointerEvent> {
-    tell_if(on, move |event: PointerEvent| capturing_stage(&event).map(|_| msg.clone()))
+    on_event(on, move |event: PointerEvent| capturing_stage(&event).map(|_| msg.clone()))
 }
 
 fn on_button(event: &PointerEvent) -> bool {

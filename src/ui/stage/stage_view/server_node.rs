@@ -3,7 +3,7 @@
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{Part, on_press, tell};
+use crate::ui::kit::elements::part::{Part, on_click, on_press};
 use crate::ui::kit::elements::shapes::shapes;
 use crate::ui::kit::geometry::Caption;
 use crate::ui::kit::names::Names;
@@ -45,7 +45,7 @@ impl Part for ServerNode {
                     data-term={view.term.to_string()}
                     data-commit-index={view.commit_index.to_string()}
                     data-last-index={view.last.index.to_string()}
-                    onclick={tell(on, Msg::Select(Selection::Server(view.id)))}
+                    onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}
                     onkeydown={on_press(on, Msg::Select(Selection::Server(view.id)))}
                 >
                     { shapes(&shape.disc()) }

@@ -6,9 +6,9 @@ use crate::script::print_action;
 use crate::sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
 use crate::text::{self as words, Label, timeline as text};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
-use crate::ui::kit::elements::part::{tell, tell_if};
+use crate::ui::kit::elements::part::{on_click, on_event};
 use crate::ui::kit::views::term_colour;
 use crate::ui::timeline::{Column, Row, rows};
 use web_sys::HtmlSelectElement;
@@ -40,7 +40,7 @@ const SLICE: u64 = 1_000;
 
 impl Timeline {
     /// Starts comparing the same branches as before, or else the viewed one and its parent.
-    pub(super) fn begin_comparison(&mut self, reach: &mut Reach) {
+    pub(super) fn begin_comparison(&mut self, run: &mut RunState) {
         let Some(travel) = self.access.open_mut() else { return };
         let (history, viewed) = (travel.history(), travel.viewed());
         let exists = |branch: &BranchId| history.branch(*branch).is_some();
@@ -50,15 +50,15 @@ impl Timeline {
         let branches = kept.or_else(|| Some([parent.or_else(other)?, viewed]));
         self.comparison = BranchComparison { branches, ..BranchComparison::default() };
         if let Some([one, other]) = branches {
-            self.comparison.search = travel.compare(reach.session, one, other);
+            self.comparison.search = travel.compare(run.session, one, other);
         }
     }
 
-    pub(super) fn set_compared_branch(&mut self, reach: &mut Reach, side: usize, branch: BranchId) {
+    pub(super) fn set_compared_branch(&mut self, run: &mut RunState, side: usize, branch: BranchId) {
         if let Some(place) = self.comparison.branches.as_mut().and_then(|branches| branches.get_mut(side)) {
             *place = branch;
         }
-        self.begin_comparison(reach);
+        self.begin_comparison(run);
     }
 
     pub(super) fn advance_comparison(&mut self) {
@@ -136,7 +136,7 @@ fn branch_select(
     branches: &[(BranchId, AttrValue)],
     on: &Callback<Msg>,
 ) -> Html {
-    let changed = tell_if(on, move |event: Event| {
+    let changed = on_event(on, move |event: Event| {
         let number = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
         Some(TimelineMsg::CompareBranch(side, BranchId(number)))
     });
@@ -154,7 +154,7 @@ fn differences_view(differences: &Differences, later: Micros, on: &Callback<Msg>
         let time = Micros::from_millis(millis);
         html! {
             <button type="button" class="quiet" aria-pressed={if time == later { "true" } else { "false" }}
-                onclick={tell(on, TimelineMsg::CompareAfter(time).into())}>{ text::later_by(time) }</button>
+                onclick={on_click(on, TimelineMsg::CompareAfter(time).into())}>{ text::later_by(time) }</button>
         }
     };
     html! {

@@ -7,10 +7,10 @@ use crate::sim::Place;
 use crate::text::{DISMISS, Label, timeline as text};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::picture_button;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::icons::{self, icon};
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use yew::{AttrValue, Callback, Html, classes, html};
 
 #[derive(Clone, PartialEq, Default)]
@@ -49,21 +49,21 @@ impl Timeline {
         html! {
             <p class="notice tl-notice" role="alert">
                 <span>{ notice.sentence.clone() }</span>
-                <button type="button" onclick={tell(on, notice.msg.clone())}>{ notice.button }</button>
+                <button type="button" onclick={on_click(on, notice.msg.clone())}>{ notice.button }</button>
                 { picture_button("quiet bare", DISMISS, icons::CLOSE, None, on, TimelineMsg::Dismiss.into()) }
             </p>
         }
     }
 
-    pub(super) fn controls_state(&self, reach: &Reach) -> Controls {
+    pub(super) fn controls_state(&self, run: &RunState) -> Controls {
         let Some(travel) = self.access.open() else { return Controls::default() };
-        let last = reach.session.world().record().actions().last();
+        let last = run.session.world().record().actions().last();
         let undo = last.map(|last| text::undo_what(&print_action(&last.action), last.at).into());
-        let head = self.access.head(reach.session);
-        let ago = head.now().since(reach.session.now());
+        let head = self.access.head(run.session);
+        let ago = head.now().since(run.session.now());
         let elsewhere = travel.viewed() != travel.active();
-        let past = reach.session.is_past().then(|| {
-            let behind = Place::of(reach.session.world()) < Place::of(head);
+        let past = run.session.is_past().then(|| {
+            let behind = Place::of(run.session.world()) < Place::of(head);
             if elsewhere || !behind { text::before_its_end(ago) } else { text::before_now(ago) }.into()
         });
         Controls {
@@ -127,9 +127,9 @@ impl Part for PlaceControls {
                     }
                 </div>
                 <button type="button" class="tl-now" disabled={past.is_none()} aria-label={text::BACK_TO_NOW}
-                    title={text::BACK_TO_NOW} onclick={tell(on, TimelineMsg::Now.into())}>{ text::NOW }</button>
+                    title={text::BACK_TO_NOW} onclick={on_click(on, TimelineMsg::Now.into())}>{ text::NOW }</button>
                 <button type="button" class={classes!("quiet", "tl-branches", (controls.branches < 2).then_some("only"))}
-                    aria-label={name.clone()} title={name} onclick={tell(on, TimelineMsg::Menu(true).into())}>
+                    aria-label={name.clone()} title={name} onclick={on_click(on, TimelineMsg::Menu(true).into())}>
                     { icon(FORK) }<span>{ controls.branches }</span>
                 </button>
             </div>
@@ -146,7 +146,7 @@ fn button(
     msg: TimelineMsg,
 ) -> Html {
     html! {
-        <button type="button" class="quiet bare" aria-label={name} {title} disabled={!enabled} onclick={tell(on, msg.into())}>
+        <button type="button" class="quiet bare" aria-label={name} {title} disabled={!enabled} onclick={on_click(on, msg.into())}>
             { icon(picture) }
         </button>
     }

@@ -6,14 +6,14 @@ use super::{Timeline, labels};
 use crate::sim::{Branch, BranchId, Micros, Place};
 use crate::text::{self as words, Label, timeline as text};
 use crate::ui::kit::elements::buttons::{Button, close_button};
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
-use crate::ui::kit::elements::part::{tell, tell_if};
+use crate::ui::kit::elements::part::{on_click, on_event};
 use crate::ui::kit::elements::{Msg, dialog};
-use crate::ui::timeline::{Kind, TreeLine, Twig, beside, tree};
+use crate::ui::timeline::{BranchNode, Kind, TreeLine, beside, tree};
 use web_sys::HtmlInputElement;
-use yew::{AttrValue, Callback, Event, Html, KeyboardEvent, MouseEvent, NodeRef, TargetCast as _, html};
+use yew::{AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, TargetCast as _, html};
 
 #[derive(Default)]
 pub struct BranchesDialog {
@@ -40,10 +40,10 @@ struct BranchRow {
 }
 
 impl Timeline {
-    pub(super) fn set_dialog_open(&mut self, reach: &mut Reach, open: bool) {
+    pub(super) fn set_dialog_open(&mut self, run: &mut RunState, open: bool) {
         self.dialog = open.then(BranchesDialog::default);
         if open {
-            self.begin_comparison(reach);
+            self.begin_comparison(run);
         } else {
             dialog::close();
             self.comparison = BranchComparison::default();
@@ -63,38 +63,39 @@ impl Timeline {
         }
     }
 
-    pub(super) fn delete(&mut self, reach: &mut Reach, branch: BranchId) {
+    pub(super) fn delete(&mut self, run: &mut RunState, branch: BranchId) {
         if let Some(travel) = self.access.open_mut() {
-            travel.delete(reach.session, branch);
+            travel.delete(run.session, branch);
         }
         self.edit_dialog(|dialog| dialog.deleting = None);
-        self.branches_changed(reach, None);
-        self.begin_comparison(reach);
+        self.branches_changed(run, None);
+        self.begin_comparison(run);
     }
 
-    pub(super) fn update_dialog(&mut self, reach: &mut Reach) {
+    pub(super) fn update_dialog(&mut self, run: &mut RunState) {
         if self.dialog.is_none() {
             return;
         }
-        let here = Place::of(reach.session.world());
+        let here = Place::of(run.session.world());
         let kinds = Kind::ALL.into_iter().map(|kind| {
             let marks = self.marks(kind);
             let count = marks.iter().map(|mark| mark.count as usize).sum();
             (kind, count, beside(marks, here, false).is_some(), beside(marks, here, true).is_some())
         });
         let kinds = kinds.filter(|(_, count, ..)| *count > 0).collect();
-        let (branches, zoomed) = (self.branch_rows(reach), self.zoom.is_some());
+        let (branches, zoomed) = (self.branch_rows(run), self.zoom.is_some());
         self.edit_dialog(|dialog| (dialog.kinds, dialog.branches, dialog.zoomed) = (kinds, branches, zoomed));
     }
 
-    fn branch_rows(&self, reach: &Reach) -> Vec<BranchRow> {
+    fn branch_rows(&self, run: &RunState) -> Vec<BranchRow> {
         let Some(travel) = self.access.open() else { return Vec::new() };
         let history = travel.history();
-        let twig = |branch: &Branch| Twig { id: branch.id(), parent: branch.parent().map(|(id, _)| id) };
-        let twigs: Vec<Twig> = history.branches().map(twig).collect();
+        let twig =
+            |branch: &Branch| BranchNode { id: branch.id(), parent: branch.parent().map(|(id, _)| id) };
+        let twigs: Vec<BranchNode> = history.branches().map(twig).collect();
         let line = |line: TreeLine| {
             let branch = history.branch(line.id)?;
-            let end = travel.head(reach.session, line.id).map_or(Micros::ZERO, |head| head.now());
+            let end = travel.head(run.session, line.id).map_or(Micros::ZERO, |head| head.now());
             let left = branch.parent().filter(|(parent, _)| history.branch(*parent).is_some());
             let parent = left.map(|(parent, _)| labels::branch_name(travel, parent));
             let active = line.id == travel.active();
@@ -107,7 +108,7 @@ impl Timeline {
                     left.map_or(Micros::ZERO, |(_, place)| place.at),
                     end,
                 ),
-                status: match (active, travel.is_saved(reach.session, line.id)) {
+                status: match (active, travel.is_saved(run.session, line.id)) {
                     (true, true) => text::ACTIVE,
                     (true, false) => text::ACTIVE_UNSAVED,
                     (false, true) => text::SAVED_BRANCH,
@@ -129,7 +130,7 @@ pub fn view(
 ) -> Html {
     html! {
         <dialog class="dialog tl-dialog" aria-labelledby="places-title" tabindex="-1" ref={place}
-            onclose={on.reform(|_: Event| TimelineMsg::Menu(false).into())}>
+            onclose={dialog::on_close(on, || TimelineMsg::Menu(false).into())}>
             <header>
                 <h2 id="places-title">{ text::BRANCHES_TITLE }</h2>
                 { close_button(on, TimelineMsg::Menu(false).into()) }
@@ -209,7 +210,7 @@ fn buttons(line: &BranchRow, on: &Callback<Msg>) -> Html {
 
 fn name_field(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> Html {
     let (id, field) = (line.id, dialog.field.clone());
-    let keyed = tell_if(on, move |event: KeyboardEvent| {
+    let keyed = on_event(on, move |event: KeyboardEvent| {
         match KeyPress::plain(&event).filter(|press| !press.repeat)?.key.as_str() {
             "Enter" => Some(TimelineMsg::SaveName(id, event.target_dyn_into::<HtmlInputElement>()?.value())),
             "Escape" => {
@@ -220,14 +221,14 @@ fn name_field(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> 
             _ => None,
         }
     });
-    let saved = tell_if(on, move |_: MouseEvent| {
+    let saved = on_event(on, move |_: MouseEvent| {
         Some(TimelineMsg::SaveName(id, field.cast::<HtmlInputElement>()?.value()))
     });
     html! {
         <div key="name" class="tl-actions">
             <input type="text" maxlength="40" ref={dialog.field.clone()} ~defaultValue={line.name.to_string()} aria-label={text::BRANCH_NAME} onkeydown={keyed} />
             <button type="button" class="main" onclick={saved}>{ text::SAVE_NAME }</button>
-            <button type="button" onclick={tell(on, TimelineMsg::Rename(None).into())}>{ words::CANCEL }</button>
+            <button type="button" onclick={on_click(on, TimelineMsg::Rename(None).into())}>{ words::CANCEL }</button>
         </div>
     }
 }
@@ -237,8 +238,8 @@ fn confirm_delete(line: &BranchRow, on: &Callback<Msg>) -> Html {
         <div key="question" class="tl-actions" role="alert">
             <span>{ text::delete_branch(&line.name) }</span>
             <button type="button" class="main" aria-label={text::branch_button(text::DELETE, &line.name)}
-                onclick={tell(on, TimelineMsg::ConfirmDelete(line.id).into())}>{ text::DELETE }</button>
-            <button type="button" onclick={tell(on, TimelineMsg::Delete(None).into())}>{ text::KEEP }</button>
+                onclick={on_click(on, TimelineMsg::ConfirmDelete(line.id).into())}>{ text::DELETE }</button>
+            <button type="button" onclick={on_click(on, TimelineMsg::Delete(None).into())}>{ text::KEEP }</button>
         </div>
     }
 }

@@ -4,8 +4,10 @@ use super::{Timeline, labels, soon};
 use crate::sim::Place;
 use crate::text::timeline as text;
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
-use crate::ui::timeline::{About, Band, Glyph, Kind, Lane, Mark, Track, Window, bands, glyphs, lanes, ticks};
+use crate::ui::kit::elements::context::RunState;
+use crate::ui::timeline::{
+    Band, Glyph, Kind, Lane, Mark, MarkTarget, Track, Window, bands, glyphs, lanes, ticks,
+};
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -37,45 +39,45 @@ const COMMITS_APART: i32 = 3;
 const SLICE: u64 = 1_500;
 
 impl Timeline {
-    pub(super) fn update_tracks(&mut self, reach: &Reach) {
-        self.keep_journal(reach.session);
+    pub(super) fn update_tracks(&mut self, run: &RunState) {
+        self.keep_journal(run.session);
         let Some(travel) = self.access.open() else { return };
-        self.stale |= self.tracks.look(travel.viewed(), &self.journal, self.access.head(reach.session));
-        if !reach.session.is_past() {
-            self.stale |= self.zoom.is_none() && !self.drawing.window.shows(reach.session.now());
+        self.stale |= self.tracks.refresh(travel.viewed(), &self.journal, self.access.head(run.session));
+        if !run.session.is_past() {
+            self.stale |= self.zoom.is_none() && !self.drawing.window.shows(run.session.now());
         }
     }
 
     /// Runs one slice of background work: opening the past, or replaying the journal for the track.
-    pub(super) fn work(&mut self, reach: &mut Reach) {
+    pub(super) fn work(&mut self, run: &mut RunState) {
         let opened = self.access.open().is_some();
-        self.access.work(reach.session);
+        self.access.work(run.session);
         if !opened && self.access.open().is_some() {
-            self.import_shared_branches(reach);
-            self.branches_changed(reach, None);
+            self.import_shared_branches(run);
+            self.branches_changed(run, None);
         }
-        self.update_tracks(reach);
+        self.update_tracks(run);
         if let Some(number) = self.tracks.missing(self.access.viewed()) {
-            self.with_journal(reach.session, |journal, source| journal.read(source, number, SLICE));
-            self.update_tracks(reach);
+            self.with_journal(run.session, |journal, source| journal.read(source, number, SLICE));
+            self.update_tracks(run);
         }
     }
 
     /// Schedules a slice of background work, if there is any.
-    pub fn ask_for_time(&mut self, reach: &Reach) {
+    pub fn schedule_work(&mut self, run: &RunState) {
         // While the run plays, each frame runs a slice.
         let wanted = std::mem::take(&mut self.reading) || self.is_at_work();
-        if wanted && !reach.playback.playing && !self.work_scheduled {
+        if wanted && !run.playback.playing && !self.work_scheduled {
             self.work_scheduled = true;
-            soon(reach.on, Msg::Replay);
+            soon(run.on, Msg::Replay);
         }
     }
 
     /// Runs the slice that was scheduled.
-    pub fn run_scheduled_work(&mut self, reach: &mut Reach) {
+    pub fn run_scheduled_work(&mut self, run: &mut RunState) {
         self.work_scheduled = false;
-        self.work(reach);
-        self.report_jumps(reach);
+        self.work(run);
+        self.report_jumps(run);
     }
 
     /// Whether background work remains.
@@ -85,13 +87,13 @@ impl Timeline {
             || self.comparison.search.is_some()
     }
 
-    pub(super) fn draw(&mut self, reach: &Reach) {
+    pub(super) fn draw(&mut self, run: &RunState) {
         self.stale = false;
-        let head = self.access.head(reach.session);
-        if let Some(window) = self.zoom.filter(|_| reach.playback.playing) {
-            self.zoom = Some(window.following(reach.session.now(), self.whole(reach)));
+        let head = self.access.head(run.session);
+        if let Some(window) = self.zoom.filter(|_| run.playback.playing) {
+            self.zoom = Some(window.following(run.session.now(), self.whole(run)));
         }
-        let (window, width) = (self.window(reach), self.width);
+        let (window, width) = (self.window(run), self.width);
         let branches = self.branch_marks();
         let none = Track::default();
         let track = self.track().unwrap_or(&none);
@@ -124,6 +126,6 @@ impl Timeline {
         let mut places: Vec<Place> = self.others.iter().map(|(_, leaves, _)| *leaves).collect();
         places.sort_by_key(|place| (place.events, place.at));
         places.dedup();
-        places.into_iter().map(|place| Mark::new(Kind::Branch, place, About::Nothing)).collect()
+        places.into_iter().map(|place| Mark::new(Kind::Branch, place, MarkTarget::Nothing)).collect()
     }
 }

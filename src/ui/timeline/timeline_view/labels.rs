@@ -4,7 +4,7 @@ use crate::raft::{Index, ServerId, Term};
 use crate::run::travel::{Differs, Title, Travel};
 use crate::sim::{BranchId, Record};
 use crate::text::{Label, timeline as text};
-use crate::ui::timeline::{About, Kind, Mark, Row};
+use crate::ui::timeline::{Kind, Mark, MarkTarget, Row};
 use crate::{script, text as words};
 
 pub fn branch_name(travel: &Travel, branch: BranchId) -> String {
@@ -15,16 +15,16 @@ pub fn branch_name(travel: &Travel, branch: BranchId) -> String {
 /// The tooltip of a mark that stands for `count` events.
 pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
     let what = match (mark.about, mark.kind) {
-        (About::Leader(leader, term), _) => text::elected(leader, term),
-        (About::Index(index), _) => text::committed_up_to(index),
-        (About::Action(number), _) => record
+        (MarkTarget::Leader(leader, term), _) => text::elected(leader, term),
+        (MarkTarget::Index(index), _) => text::committed_up_to(index),
+        (MarkTarget::Action(number), _) => record
             .actions()
             .get(number)
             .map_or_else(String::new, |placed| script::print_action(&placed.action)),
-        (About::Server(server), Kind::Restart) => text::restarted(server),
-        (About::Server(server), Kind::Violation) => text::broken(server),
-        (About::Server(server), _) => text::stopped(server),
-        (About::Nothing, _) => text::BRANCH_LEAVES.to_string(),
+        (MarkTarget::Server(server), Kind::Restart) => text::restarted(server),
+        (MarkTarget::Server(server), Kind::Violation) => text::broken(server),
+        (MarkTarget::Server(server), _) => text::stopped(server),
+        (MarkTarget::Nothing, _) => text::BRANCH_LEAVES.to_string(),
     };
     text::mark(&what, mark.place.at, count)
 }
@@ -37,10 +37,10 @@ pub fn first_difference(rows: &[Row]) -> Option<String> {
 }
 
 fn difference(server: ServerId, differs: &Differs) -> String {
-    let between = |what: &str, one: String, other: String| text::one_and_other(server, what, &one, &other);
+    let between = |what: &str, one: String, other: String| text::value_differs(server, what, &one, &other);
     match differs {
         Differs::Runs(one, _) => text::runs_on_one_side(server, *one),
-        Differs::Role(one, other) => text::is_and_is(server, title(*one), title(*other)),
+        Differs::Role(one, other) => text::role_differs(server, title(*one), title(*other)),
         Differs::Term(Term(one), Term(other)) => between("currentTerm", one.to_string(), other.to_string()),
         Differs::Vote(one, other) => between("votedFor", vote(*one), vote(*other)),
         Differs::Log { from, .. } => text::log_differs(server, *from),

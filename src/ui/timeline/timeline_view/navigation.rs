@@ -6,7 +6,7 @@ use crate::run::travel::Stride;
 use crate::script::Stage;
 use crate::sim::{Happening, Micros, Place, ReplayEnd};
 use crate::text::timeline as text;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::stage::narration::is_worth_telling;
 use crate::ui::timeline::{Glyph, Kind, Mark, Window, beside};
 
@@ -15,71 +15,71 @@ const SNAP_DISTANCE: f64 = 6.0;
 
 impl Timeline {
     /// Plays one frame. A `scripted` run stops replaying the past where the script has come to.
-    pub fn advance(&mut self, reach: &mut Reach, passed: f64, scripted: bool) {
-        let (speed, past) = (reach.playback.speed.millionths(), reach.session.is_past());
-        let switch = self.access.advance(reach.session, passed, speed, scripted);
-        self.on_switch(reach, switch);
-        if past && !reach.session.is_past() {
+    pub fn advance(&mut self, run: &mut RunState, passed: f64, scripted: bool) {
+        let (speed, past) = (run.playback.speed.millionths(), run.session.is_past());
+        let switch = self.access.advance(run.session, passed, speed, scripted);
+        self.on_switch(run, switch);
+        if past && !run.session.is_past() {
             self.announce(text::PAST_ENDS.to_string());
         }
-        self.update_tracks(reach);
+        self.update_tracks(run);
         if self.is_at_work() {
-            self.work(reach);
+            self.work(run);
         }
-        self.report_jumps(reach);
+        self.report_jumps(run);
     }
 
     /// Steps to the next event and pauses.
-    pub fn step(&mut self, reach: &mut Reach) {
-        self.stride(reach, true, Stride::Event);
-        self.report_jumps(reach);
+    pub fn step(&mut self, run: &mut RunState) {
+        self.stride(run, true, Stride::Event);
+        self.report_jumps(run);
     }
 
     /// Advances to a moment before which no event is due.
-    pub fn pass_to(&mut self, reach: &mut Reach, moment: Micros) {
-        if reach.session.is_past() {
-            let time = moment.since(reach.session.now());
-            let switch = self.access.open_mut().and_then(|travel| travel.pass(reach.session, time).turn);
-            self.on_switch(reach, switch);
-            self.report_jumps(reach);
+    pub fn pass_to(&mut self, run: &mut RunState, moment: Micros) {
+        if run.session.is_past() {
+            let time = moment.since(run.session.now());
+            let switch = self.access.open_mut().and_then(|travel| travel.pass(run.session, time).turn);
+            self.on_switch(run, switch);
+            self.report_jumps(run);
         } else {
-            Stage::wait_until(reach.session, moment);
+            Stage::wait_until(run.session, moment);
         }
     }
 
     /// Advances by this much virtual time, as a frame does.
-    pub fn pass(&mut self, reach: &mut Reach, time: Micros) {
+    pub fn pass(&mut self, run: &mut RunState, time: Micros) {
         let switch = match self.access.open_mut() {
-            Some(travel) => travel.pass(reach.session, time).turn,
+            Some(travel) => travel.pass(run.session, time).turn,
             None => {
-                reach.session.pass(time);
+                run.session.pass(time);
                 None
             }
         };
-        self.on_switch(reach, switch);
-        self.update_tracks(reach);
-        self.report_jumps(reach);
+        self.on_switch(run, switch);
+        self.update_tracks(run);
+        self.report_jumps(run);
     }
 
     /// Steps to the next event without pausing.
-    pub fn pass_event(&mut self, reach: &mut Reach) {
-        let switch = self.access.forward(reach.session, Stride::Event);
-        self.on_switch(reach, switch);
-        self.report_jumps(reach);
+    pub fn pass_event(&mut self, run: &mut RunState) {
+        let switch = self.access.forward(run.session, Stride::Event);
+        self.on_switch(run, switch);
+        self.report_jumps(run);
     }
 
     /// Sets `reach.jumped` if the shown world is no continuation of the previous one.
-    pub(super) fn report_jumps(&mut self, reach: &mut Reach) {
+    pub(super) fn report_jumps(&mut self, run: &mut RunState) {
         let Some(travel) = self.access.open() else { return };
         if travel.jumps() != self.jumps {
             self.jumps = travel.jumps();
-            reach.jumped = true;
+            run.jumped = true;
         }
     }
 
     /// Goes to a place of the viewed branch.
-    pub(super) fn seek(&mut self, reach: &mut Reach, until: ReplayEnd) {
-        self.go(reach, |access, session| {
+    pub(super) fn seek(&mut self, run: &mut RunState, until: ReplayEnd) {
+        self.go(run, |access, session| {
             if let Some(travel) = access.open_mut() {
                 travel.seek(session, travel.viewed(), until);
             }
@@ -87,21 +87,21 @@ impl Timeline {
     }
 
     /// Travels; pauses in the past, announces entering and leaving it, and keeps the playhead in the zoomed window.
-    fn go(&mut self, reach: &mut Reach, travel: impl FnOnce(&mut PastAccess, &mut PageSession)) {
-        let (past, playing) = (reach.session.is_past(), reach.playback.playing);
-        travel(&mut self.access, reach.session);
-        match (past, reach.session.is_past()) {
+    fn go(&mut self, run: &mut RunState, travel: impl FnOnce(&mut PastAccess, &mut PageSession)) {
+        let (past, playing) = (run.session.is_past(), run.playback.playing);
+        travel(&mut self.access, run.session);
+        match (past, run.session.is_past()) {
             (false, true) => {
                 self.was_playing = playing;
-                reach.playback.playing = false;
-                self.announce(text::past_begins(reach.session.now()));
+                run.playback.playing = false;
+                self.announce(text::past_begins(run.session.now()));
             }
             (true, false) => self.announce(text::PAST_ENDS.to_string()),
-            (true, true) => reach.playback.playing = false,
+            (true, true) => run.playback.playing = false,
             (false, false) => {}
         }
         if let Some(window) = self.zoom {
-            let followed = window.following(reach.session.now(), self.whole(reach));
+            let followed = window.following(run.session.now(), self.whole(run));
             self.stale |= followed != window;
             self.zoom = Some(followed);
         }
@@ -112,80 +112,80 @@ impl Timeline {
     }
 
     /// Returns to the head of the active branch, and plays if it did before.
-    pub(super) fn go_to_now(&mut self, reach: &mut Reach) {
-        let past = reach.session.is_past();
-        self.go(reach, |access, session| {
+    pub(super) fn go_to_now(&mut self, run: &mut RunState) {
+        let past = run.session.is_past();
+        self.go(run, |access, session| {
             if let Some(travel) = access.open_mut() {
                 travel.to_head(session);
             }
         });
         if past && self.was_playing {
-            reach.playback.playing = true;
+            run.playback.playing = true;
         }
-        self.branches_changed(reach, None);
+        self.branches_changed(run, None);
     }
 
-    pub(super) fn stride(&mut self, reach: &mut Reach, onward: bool, stride: Stride) {
+    pub(super) fn stride(&mut self, run: &mut RunState, onward: bool, stride: Stride) {
         let mut switch = None;
-        self.go(reach, |access, session| {
+        self.go(run, |access, session| {
             if onward {
                 switch = access.forward(session, stride);
             } else if let Some(travel) = access.open_mut() {
                 travel.back(session, stride);
             }
         });
-        reach.playback.playing = false;
-        self.on_switch(reach, switch);
+        run.playback.playing = false;
+        self.on_switch(run, switch);
     }
 
     /// Steps back to the previous notable event that the journal has in memory, or else by one event.
-    pub(super) fn step_back(&mut self, reach: &mut Reach) {
-        self.keep_journal(reach.session);
-        let world = reach.session.world();
+    pub(super) fn step_back(&mut self, run: &mut RunState) {
+        self.keep_journal(run.session);
+        let world = run.session.world();
         let (here, now) = (world.events(), world.happened() + 1);
         let notable = |happening: &&Happening| happening.event < here && is_worth_telling(&happening.what);
         let previous = self.journal.before(now).find(notable).map(|happening| happening.event);
-        let Some(events) = previous else { return self.stride(reach, false, Stride::Event) };
-        reach.playback.playing = false;
-        self.seek(reach, ReplayEnd::Steps { events, actions: usize::MAX });
+        let Some(events) = previous else { return self.stride(run, false, Stride::Event) };
+        run.playback.playing = false;
+        self.seek(run, ReplayEnd::Steps { events, actions: usize::MAX });
     }
 
     /// The window on all of the run.
-    pub(super) fn whole(&self, reach: &Reach) -> Window {
+    pub(super) fn whole(&self, run: &RunState) -> Window {
         let longest = self.others.iter().map(|(_, _, end)| *end).max().unwrap_or_default();
-        Window::whole(self.access.head(reach.session).now().max(longest))
+        Window::whole(self.access.head(run.session).now().max(longest))
     }
 
-    pub(super) fn window(&self, reach: &Reach) -> Window {
-        self.zoom.unwrap_or_else(|| self.whole(reach))
+    pub(super) fn window(&self, run: &RunState) -> Window {
+        self.zoom.unwrap_or_else(|| self.whole(run))
     }
 
     /// Seeks to the pointer; a press snaps to a nearby mark.
-    pub(super) fn point(&mut self, reach: &mut Reach, x: f64, pressed: bool) {
+    pub(super) fn point(&mut self, run: &mut RunState, x: f64, pressed: bool) {
         match self.drawing.glyphs.iter().find(|glyph| pressed && (glyph.x - x).abs() <= SNAP_DISTANCE) {
-            Some(&Glyph { mark, .. }) => self.go_to_mark(reach, &mark),
-            None => self.seek(reach, ReplayEnd::Time(self.drawing.window.at(x, self.width))),
+            Some(&Glyph { mark, .. }) => self.go_to_mark(run, &mark),
+            None => self.seek(run, ReplayEnd::Time(self.drawing.window.at(x, self.width))),
         }
     }
 
     /// The wheel moves the playhead by a hundredth of the strip.
-    pub(super) fn wheel(&mut self, reach: &mut Reach, notches: f64) {
-        let x = self.drawing.window.x(reach.session.now(), self.width);
+    pub(super) fn wheel(&mut self, run: &mut RunState, notches: f64) {
+        let x = self.drawing.window.x(run.session.now(), self.width);
         let at = self.drawing.window.at(x + notches * self.width / 100.0, self.width);
-        self.seek(reach, ReplayEnd::Time(at));
+        self.seek(run, ReplayEnd::Time(at));
     }
 
     /// Seeks by a tenth of the strip.
-    pub(super) fn page(&mut self, reach: &mut Reach, onward: bool) {
-        let tenth = Micros(self.window(reach).length().0 / 10);
-        let now = reach.session.now();
+    pub(super) fn page(&mut self, run: &mut RunState, onward: bool) {
+        let tenth = Micros(self.window(run).length().0 / 10);
+        let now = run.session.now();
         let at = if onward { now.plus(tenth) } else { now.since(tenth) };
-        self.seek(reach, ReplayEnd::Time(at));
+        self.seek(run, ReplayEnd::Time(at));
     }
 
-    pub(super) fn zoom(&mut self, reach: &mut Reach, percent: u64, x: Option<f64>) {
-        let (window, whole) = (self.window(reach), self.whole(reach));
-        let about = x.map_or(reach.session.now(), |x| window.at(x, self.width));
+    pub(super) fn zoom(&mut self, run: &mut RunState, percent: u64, x: Option<f64>) {
+        let (window, whole) = (self.window(run), self.whole(run));
+        let about = x.map_or(run.session.now(), |x| window.at(x, self.width));
         let scaled = window.scaled(percent, about, whole);
         self.zoom = (scaled != whole).then_some(scaled);
         self.stale = true;
@@ -199,8 +199,8 @@ impl Timeline {
     }
 
     /// Seeks to the next or previous mark; without a kind, to any but a commit.
-    pub(super) fn jump(&mut self, reach: &mut Reach, kind: Option<Kind>, onward: bool) {
-        let here = Place::of(reach.session.world());
+    pub(super) fn jump(&mut self, run: &mut RunState, kind: Option<Kind>, onward: bool) {
+        let here = Place::of(run.session.world());
         let kinds: &[Kind] = match &kind {
             Some(kind) => std::slice::from_ref(kind),
             None => &Kind::ALL[..Kind::ALL.len() - 1],
@@ -209,15 +209,15 @@ impl Timeline {
         let key = |mark: &&Mark| (mark.place.events, mark.place.at);
         let nearest = if onward { found.min_by_key(key) } else { found.max_by_key(key) };
         match nearest.copied() {
-            Some(mark) => self.go_to_mark(reach, &mark),
+            Some(mark) => self.go_to_mark(run, &mark),
             None => self.announce(text::no_more(kind, onward)),
         }
     }
 
-    fn go_to_mark(&mut self, reach: &mut Reach, mark: &Mark) {
-        let record = self.access.head(reach.session).record();
+    fn go_to_mark(&mut self, run: &mut RunState, mark: &Mark) {
+        let record = self.access.head(run.session).record();
         let (until, sentence) = (mark.until(record), labels::mark(mark, 1, record));
-        self.seek(reach, until);
+        self.seek(run, until);
         self.announce(sentence);
     }
 }

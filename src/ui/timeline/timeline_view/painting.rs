@@ -3,8 +3,8 @@
 use super::PastAccess;
 use super::drawing::Drawing;
 use crate::text::timeline as text;
-use crate::ui::kit::elements::context::Reach;
-use crate::ui::kit::elements::measure::Measured;
+use crate::ui::kit::elements::context::RunState;
+use crate::ui::kit::elements::measure::SizeObserver;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::wheel::{self, WheelTurn};
 use crate::ui::kit::views;
@@ -33,17 +33,16 @@ struct StripElements {
     strip: Element,
     page: Option<Element>,
     moving: [Element; 3],
-    _measured: Option<Measured>,
+    _measured: Option<SizeObserver>,
     _wheel: EventListener,
 }
 
 impl Painter {
-    pub fn paint(&mut self, reach: &Reach, access: &PastAccess, drawing: &Drawing) {
+    pub fn paint(&mut self, run: &RunState, access: &PastAccess, drawing: &Drawing) {
         self.show_dialog();
-        self.find(reach);
+        self.find(run);
         let Some(elements) = &self.elements else { return };
-        let (now, end, past) =
-            (reach.session.now(), access.head(reach.session).now(), reach.session.is_past());
+        let (now, end, past) = (run.session.now(), access.head(run.session).now(), run.session.is_past());
         // Whole pixels: a smaller step is invisible, but would repaint the strip.
         let pixels = |at| drawing.window.x(at, f64::from(drawing.width)).clamp(-20.0, 1e6).round() as i64;
         let drawn = (pixels(now), pixels(end), past);
@@ -52,14 +51,14 @@ impl Painter {
         }
         let millis = (now.0 / 1_000, end.0 / 1_000);
         let second = |millis: &(u64, u64)| millis.0 / 1_000;
-        let due = !reach.playback.playing || self.aria_values.as_ref().map(second) != Some(second(&millis));
+        let due = !run.playback.playing || self.aria_values.as_ref().map(second) != Some(second(&millis));
         if due && self.aria_values.replace(millis) != Some(millis) {
-            let term = views::latest_term(reach.session.world());
+            let term = views::latest_term(run.session.world());
             elements.set_aria_values(millis, &text::place(now, end, term, past));
         }
     }
 
-    fn find(&mut self, reach: &Reach) {
+    fn find(&mut self, run: &RunState) {
         let strip = self.strip.cast::<Element>();
         let same = |elements: &StripElements| strip.as_ref() == Some(&elements.strip);
         if self.elements.as_ref().is_some_and(same) {
@@ -72,12 +71,12 @@ impl Painter {
         else {
             return;
         };
-        let on_resize = reach.on.reform(|(width, _)| TimelineMsg::Resize(width).into());
-        let on = reach.on.clone();
+        let on_resize = run.on.reform(|(width, _)| TimelineMsg::Resize(width).into());
+        let on = run.on.clone();
         self.elements = Some(StripElements {
             page: strip.closest(".page").ok().flatten(),
             moving: [playhead, ahead, unlived],
-            _measured: Measured::new(&strip, on_resize),
+            _measured: SizeObserver::new(&strip, on_resize),
             _wheel: wheel::listen(&strip, move |turn| on.emit(wheel_msg(turn).into())),
             strip,
         });

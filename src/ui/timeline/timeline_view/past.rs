@@ -53,7 +53,7 @@ impl Timeline {
     }
 
     /// Requests another slice of background work.
-    pub fn look_again(&mut self) {
+    pub fn request_work(&mut self) {
         self.reading = true;
     }
 }

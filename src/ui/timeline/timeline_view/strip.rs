@@ -9,7 +9,7 @@ use crate::text::timeline as text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
-use crate::ui::kit::elements::part::{Part, tell_if};
+use crate::ui::kit::elements::part::{Part, on_event};
 use crate::ui::kit::views::term_colour;
 use crate::ui::timeline::{Band, Glyph, Kind, Lane, Sign};
 use wasm_bindgen::JsCast as _;
@@ -159,7 +159,7 @@ pub fn legend_icon(kind: Kind) -> Html {
 }
 
 fn on_pointer_down(on: &Callback<Msg>) -> Callback<PointerEvent> {
-    tell_if(on, |event: PointerEvent| {
+    on_event(on, |event: PointerEvent| {
         let strip = strip_of(&event).filter(|_| event.button() == 0)?;
         // Fails if the pointer is gone already; then there is no drag.
         strip.set_pointer_capture(event.pointer_id()).ok();
@@ -169,7 +169,7 @@ fn on_pointer_down(on: &Callback<Msg>) -> Callback<PointerEvent> {
 }
 
 fn on_pointer_move(on: &Callback<Msg>) -> Callback<PointerEvent> {
-    tell_if(on, |event: PointerEvent| {
+    on_event(on, |event: PointerEvent| {
         let strip = strip_of(&event).filter(|_| event.buttons() & 1 == 1)?;
         Some(TimelineMsg::Pointer { x: offset_x(&strip, event.client_x()), pressed: false })
     })
@@ -185,7 +185,7 @@ fn offset_x(strip: &Element, client_x: i32) -> f64 {
 }
 
 fn on_key_down(on: &Callback<Msg>) -> Callback<KeyboardEvent> {
-    tell_if(on, |event: KeyboardEvent| {
+    on_event(on, |event: KeyboardEvent| {
         let press = KeyPress::plain(&event)?;
         let stride = if press.shift { Stride::Action } else { Stride::Event };
         let step = |onward: bool| TimelineMsg::Step { onward, stride };

@@ -25,7 +25,7 @@ fn read(track: &mut Track, journal: &mut Journal, source: Source<'_>) -> u32 {
     track.listen(journal, source.head);
     while track.is_behind() {
         slices += 1;
-        assert_ne!(journal.read(source, track.heard() + 1, 100), Progress::Lost);
+        assert_ne!(journal.read(source, track.last_number() + 1, 100), Progress::Lost);
         track.listen(journal, source.head);
     }
     slices
@@ -34,7 +34,7 @@ fn read(track: &mut Track, journal: &mut Journal, source: Source<'_>) -> u32 {
 /// Everything that is drawn.
 fn all(track: &Track) -> (Vec<Mark>, String) {
     let marks = Kind::ALL.iter().flat_map(|kind| track.marks(*kind).to_vec()).collect();
-    (marks, format!("{:?} {:?}", track.spans(), track.standings()))
+    (marks, format!("{:?} {:?}", track.spans(), track.role_history()))
 }
 
 #[test]
@@ -75,11 +75,11 @@ fn of_a_run_that_cannot_be_made_again_it_has_what_is() {
     journal.follow(source);
     track.listen(&journal, &world);
     assert!(track.is_behind());
-    assert_eq!(journal.read(source, track.heard() + 1, 100), Progress::Lost);
+    assert_eq!(journal.read(source, track.last_number() + 1, 100), Progress::Lost);
     track.listen(&journal, &world);
     assert!(!track.is_behind());
     assert_eq!(track.spans().term(), often.spans().term());
-    assert_eq!(track.standings().leader(world.now()), often.standings().leader(world.now()));
+    assert_eq!(track.role_history().leader(world.now()), often.role_history().leader(world.now()));
 }
 
 #[test]
@@ -106,17 +106,17 @@ fn a_branch_shares_what_was_before_it_and_hears_the_rest_itself() {
         (Tracks::default(), Journal::default(), History::new(&world));
     let mut run = |world: &mut World, history: &History, tracks: &mut Tracks, millis: u64| {
         let end = world.now().plus(Micros::from_millis(millis));
-        let mut look = |world: &World| {
+        let mut refresh = |world: &World| {
             let source = Source { history: Some(history), branch: history.active(), head: world };
             journal.follow(source);
-            tracks.look(source.branch, &journal, world);
+            tracks.refresh(source.branch, &journal, world);
         };
         while world.next_event_at().is_some_and(|at| at <= end) {
             world.step();
-            look(world);
+            refresh(world);
         }
         world.advance_to(end);
-        look(world);
+        refresh(world);
     };
     let crash = |world: &mut World, number: u8| {
         let server = ServerId::new(number).expect("a server");
@@ -141,7 +141,7 @@ fn a_branch_shares_what_was_before_it_and_hears_the_rest_itself() {
     read(&mut expected, &mut Journal::default(), Source { history: None, branch, head: &other });
     assert_eq!(all(track).0, all(&expected).0);
     assert_eq!(track.spans().all(), expected.spans().all());
-    assert_eq!(track.marks(Kind::Crash)[0].about, About::Server(ServerId::new(2).expect("S2")));
+    assert_eq!(track.marks(Kind::Crash)[0].about, MarkTarget::Server(ServerId::new(2).expect("S2")));
     tracks.keep(|_| false);
     assert!(tracks.of(branch).is_none());
 }

@@ -4,7 +4,7 @@ use super::super::clipboard::CopyResult;
 use super::super::files::File;
 use super::super::take_once::TakeOnce;
 use super::Selection;
-use crate::browser::Shelf;
+use crate::browser::RunSlot;
 use crate::store::StorageError;
 use crate::ui::kit::embedding::Embedding;
 use crate::ui::kit::first_things::FirstThing;
@@ -22,7 +22,7 @@ pub struct EmbedMsg(pub Rc<Embedding>);
 pub struct FileMsg(pub Rc<File>);
 
 #[derive(Clone, Copy, Debug)]
-pub enum FirstMsg {
+pub enum FirstThingsMsg {
     Try(FirstThing),
     /// Hides the list, also for later visits.
     Dismiss,
@@ -85,5 +85,5 @@ pub enum ShareMsg {
     /// Keeps a run from a link or file in this browser's storage.
     Keep,
     /// The storage for `Keep` is ready, or has failed.
-    Shelf(TakeOnce<Result<Shelf, StorageError>>),
+    RunSlot(TakeOnce<Result<RunSlot, StorageError>>),
 }

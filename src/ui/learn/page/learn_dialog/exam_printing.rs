@@ -8,7 +8,7 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::files::{self, Content, File};
 use crate::ui::kit::elements::message::learning::{LearnMsg, PrintMsg};
-use crate::ui::kit::elements::part::tell_if;
+use crate::ui::kit::elements::part::on_event;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
@@ -45,7 +45,7 @@ impl PrintableExam {
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         let number = |word, value: usize, most: usize, msg: fn(usize) -> PrintMsg| {
-            let types = tell_if(on, move |event: InputEvent| {
+            let types = on_event(on, move |event: InputEvent| {
                 let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
                 Some(LearnMsg::Print(msg(typed)))
             });

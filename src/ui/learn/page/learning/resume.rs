@@ -6,24 +6,24 @@ use crate::sim::{Micros, Setup, Span, World};
 use crate::text::challenges::ChallengeCard;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::address::options;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::learning::TaskMsg;
 use crate::ui::learn::page::{orders, progress_storage, question_orders};
 use crate::ui::learn::progress::TaskNote;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
-pub(super) fn resume_task(run: &RunId, reach: &mut Reach) {
-    let order = match progress_storage::open_task(run) {
-        Some(TaskNote::Challenge(card)) => return reload_challenge(card, reach.on),
+pub(super) fn resume_task(id: &RunId, run: &mut RunState) {
+    let order = match progress_storage::open_task(id) {
+        Some(TaskNote::Challenge(card)) => return reload_challenge(card, run.on),
         // If the URL asks for the Learn dialog, that stays open.
-        _ if options().learn => return recover_if_abandoned(run, reach),
-        Some(TaskNote::Lesson(mark)) => orders::lesson(mark, None, Some(run.clone())),
-        Some(TaskNote::Questions(series, length)) => question_orders::ask_again(series, length, run.clone()),
-        _ => return recover_if_abandoned(run, reach),
+        _ if options().learn => return recover_if_abandoned(id, run),
+        Some(TaskNote::Lesson(mark)) => orders::lesson(mark, None, Some(id.clone())),
+        Some(TaskNote::Questions(series, length)) => question_orders::ask_again(series, length, id.clone()),
+        _ => return recover_if_abandoned(id, run),
     };
-    reach.playback.playing = false;
-    reach.on.emit(order.into());
+    run.playback.playing = false;
+    run.on.emit(order.into());
 }
 
 pub(super) fn reload_challenge(card: &'static ChallengeCard, on: &Callback<Msg>) {
@@ -38,12 +38,12 @@ pub(super) fn reload_challenge(card: &'static ChallengeCard, on: &Callback<Msg>)
 
 /// A resumed run without a task note may be an abandoned lesson or exam question, whose timers take a minute.
 /// If it is, its cluster is restored.
-fn recover_if_abandoned(run: &RunId, reach: &Reach) {
-    let world = reach.session.world();
-    if *reach.session.how() != OpenResult::Resumed || world.dials().election_timeout.min < Setup::LONGEST {
+fn recover_if_abandoned(id: &RunId, run: &RunState) {
+    let world = run.session.world();
+    if *run.session.how() != OpenResult::Resumed || world.dials().election_timeout.min < Setup::LONGEST {
         return;
     }
-    let (run, record, on) = (run.clone(), world.record().clone(), reach.on.clone());
+    let (id, record, on) = (id.clone(), world.record().clone(), run.on.clone());
     let mut found = is_exam_question(world);
     spawn_local(async move {
         for mark in progress_storage::progress().read_so_far() {
@@ -51,7 +51,7 @@ fn recover_if_abandoned(run: &RunId, reach: &Reach) {
             found = found || orders::fetch_script(&mark.lesson.path()).await.is_ok_and(led_here);
         }
         if found {
-            on.emit(TaskMsg::Recover(run).into());
+            on.emit(TaskMsg::Recover(id).into());
         }
     });
 }

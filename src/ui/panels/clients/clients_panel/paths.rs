@@ -6,12 +6,12 @@ use crate::text as words;
 use crate::text::{CommandState, clients as text};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{Part, keyed_part, tell};
-use crate::ui::panels::clients::{Copy, EntryFate, Path, Stop, WhyAsked};
+use crate::ui::kit::elements::part::{Part, keyed_part, on_click};
+use crate::ui::panels::clients::{CommandPath, Copy, Delivery, EntryFate, WhyAsked};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
-pub fn row(path: &Rc<Path>, on: &Callback<Msg>) -> Html {
+pub fn row(path: &Rc<CommandPath>, on: &Callback<Msg>) -> Html {
     // Client and serial number identify a command, and clients' numbers are small.
     let key = path.tag.client.0.rotate_left(40) ^ path.tag.serial;
     keyed_part(key, Row { path: path.clone(), on: on.clone() })
@@ -28,7 +28,7 @@ pub fn state_class(state: CommandState) -> &'static str {
 
 #[derive(PartialEq)]
 struct Row {
-    path: Rc<Path>,
+    path: Rc<CommandPath>,
     on: Callback<Msg>,
 }
 
@@ -58,7 +58,7 @@ impl Part for Row {
 }
 
 /// Why the server was asked, what it did, and whether its reply arrived.
-fn delivery(delivery: &Stop, on: &Callback<Msg>) -> Html {
+fn delivery(delivery: &Delivery, on: &Callback<Msg>) -> Html {
     let reason = match delivery.reason {
         WhyAsked::First => sign("", "", text::ASKED_FIRST.say()),
         WhyAsked::SentOn => sign("↪", "", text::SENT_ON.say()),
@@ -103,7 +103,7 @@ fn sign(sign: &'static str, class: &'static str, label: &str) -> Html {
 }
 
 pub fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
-    let select = tell(on, Msg::Select(Selection::Server(server)));
+    let select = on_click(on, Msg::Select(Selection::Server(server)));
     html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }
 }
 
@@ -127,7 +127,7 @@ pub fn entry_badge(Copy { id: entry, fate, holder }: Copy, on: &Callback<Msg>) -
     };
     match holder {
         Some(holder) => {
-            let select = tell(on, Msg::Select(Selection::Entry(holder, entry.index)));
+            let select = on_click(on, Msg::Select(Selection::Entry(holder, entry.index)));
             html! { <button type="button" {class} {title} onclick={select}>{ content }</button> }
         }
         None => html! { <span {class} {title}>{ content }</span> },

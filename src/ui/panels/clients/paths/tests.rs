@@ -13,8 +13,8 @@ const ONCE: &str = include_str!("../../../../../tests/scripts/retried_command_co
 const TWICE: &str = include_str!("../../../../../tests/scripts/retried_command_counts_twice.raft");
 const REDIRECTED: &str = include_str!("../../../../../tests/scripts/client_finds_the_leader.raft");
 
-fn paths(world: &World) -> Vec<Path> {
-    let copies = Copies::of(world);
+fn paths(world: &World) -> Vec<CommandPath> {
+    let copies = CommandEntries::of(world);
     world.journeys().map(|journey| copies.path(journey)).collect()
 }
 
@@ -25,8 +25,8 @@ fn id(number: u8) -> ServerId {
 /// Server, reason, and the index and fate of the entry.
 type Summary = (u8, WhyAsked, Option<(u64, EntryFate)>);
 
-fn summary(path: &Path) -> Vec<Summary> {
-    let entry = |one: &Stop| one.entry.map(|entry| (entry.id.index.0, entry.fate));
+fn summary(path: &CommandPath) -> Vec<Summary> {
+    let entry = |one: &Delivery| one.entry.map(|entry| (entry.id.index.0, entry.fate));
     path.deliveries.iter().map(|one| (one.server.number(), one.reason, entry(one))).collect()
 }
 
@@ -66,7 +66,7 @@ fn a_server_that_does_not_lead_says_who_does() {
         [(1, WhyAsked::First, None), (2, WhyAsked::SentOn, Some((4, EntryFate::Done)))],
         "S1 ↪ S2 ✓"
     );
-    let Stop { fate, reply_received, .. } = second.deliveries[0];
+    let Delivery { fate, reply_received, .. } = second.deliveries[0];
     assert_eq!((fate, reply_received), (Fate::Redirected { leader: Some(id(2)) }, Some(true)));
     assert_eq!(second.repeated, None);
 }
@@ -99,7 +99,7 @@ fn a_number_that_was_typed_by_hand_counts_as_well() {
     let begin = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
     let line = "propose S1 \"c7#1 incr x\"\nwait 100ms\n";
     let world = world(&format!("{begin}{line}{line}propose S1 \"incr x\"\nwait 100ms"));
-    let copies = Copies::of(&world);
+    let copies = CommandEntries::of(&world);
     let fates: Vec<EntryFate> =
         world.requests().iter().map(|request| copies.of_request(request).fate).collect();
     assert_eq!(fates, [EntryFate::Done, EntryFate::Suppressed, EntryFate::Done]);

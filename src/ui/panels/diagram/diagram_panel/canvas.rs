@@ -4,7 +4,7 @@ use crate::text::diagram as text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::panels::DiagramMsg;
-use crate::ui::kit::elements::part::{Part, tell_if};
+use crate::ui::kit::elements::part::{Part, on_event};
 use crate::ui::kit::elements::wheel::WheelTurn;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -40,7 +40,7 @@ impl Part for Canvas {
         let pointers = Rc::new(Pointers::default());
         let listen = |handle: fn(&Pointers, &PointerEvent) -> Option<DiagramMsg>| {
             let pointers = pointers.clone();
-            tell_if(on, move |event: PointerEvent| handle(&pointers, &event))
+            on_event(on, move |event: PointerEvent| handle(&pointers, &event))
         };
         let focus = |focused: bool| on.reform(move |_| DiagramMsg::Focus(focused).into());
         html! {
@@ -48,7 +48,7 @@ impl Part for Canvas {
                 aria-description={text::KEYS}
                 onpointerdown={listen(Pointers::on_down)} onpointermove={listen(Pointers::on_move)}
                 onpointerup={listen(Pointers::on_up)} onpointercancel={listen(Pointers::on_cancel)}
-                onpointerleave={listen(|_, _| Some(DiagramMsg::Point(None)))} onkeydown={tell_if(on, on_key)}
+                onpointerleave={listen(|_, _| Some(DiagramMsg::Point(None)))} onkeydown={on_event(on, on_key)}
                 onfocus={focus(true)} onblur={focus(false)}>
                 <svg class="dg-picture" ref={refs.picture.clone()} role="img" aria-label={text::DIAGRAM}>
                     <g ref={refs.content.clone()}></g>

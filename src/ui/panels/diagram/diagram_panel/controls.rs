@@ -1,6 +1,6 @@
 //! The diagram's toolbar, and the labels of its lanes.
 
-use super::Reach;
+use super::RunState;
 use crate::raft::{ServerId, Term};
 use crate::text::{Label, diagram as text};
 use crate::ui::kit::elements::Msg;
@@ -8,7 +8,7 @@ use crate::ui::kit::elements::buttons::picture_button;
 use crate::ui::kit::elements::icons::icon;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::panels::DiagramMsg;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use crate::ui::kit::views::term_colour;
 use crate::ui::panels::diagram::{DiagramView, DrawingArea};
 use std::rc::Rc;
@@ -38,12 +38,12 @@ impl Part for Toolbar {
         let switch = |name: Label, path: &'static str, title: Label, pressed: bool, msg: DiagramMsg| {
             html! {
                 <button type="button" class="quiet dg-switch" aria-pressed={if pressed { "true" } else { "false" }}
-                    {title} onclick={tell(on, msg.into())}>{ icon(path) }<span>{ name }</span></button>
+                    {title} onclick={on_click(on, msg.into())}>{ icon(path) }<span>{ name }</span></button>
             }
         };
         let save = |name: Label, word: &'static str, msg: DiagramMsg| {
             html! {
-                <button type="button" class="quiet" aria-label={name} title={name} onclick={tell(on, msg.into())}>{ word }</button>
+                <button type="button" class="quiet" aria-label={name} title={name} onclick={on_click(on, msg.into())}>{ word }</button>
             }
         };
         html! {
@@ -77,16 +77,16 @@ pub struct LaneLabel {
 const TWO_LINES: f64 = 32.0;
 
 pub fn lane_labels(
-    reach: &Reach,
+    run: &RunState,
     visible: Option<(DiagramView, DrawingArea)>,
     height: f64,
 ) -> Rc<[LaneLabel]> {
-    let members = reach.session.world().members();
+    let members = run.session.world().members();
     let tight = height - 32.0 < TWO_LINES * members.len() as f64;
     let label = |server| {
         let state = visible.map(|(diagram, area)| diagram.lane_label(server, area.window));
         let (class, term) = state.unwrap_or(("", Term::ZERO));
-        LaneLabel { server, class, term, selected: reach.selection.server() == Some(server), tight }
+        LaneLabel { server, class, term, selected: run.selection.server() == Some(server), tight }
     };
     members.iter().map(label).collect()
 }
@@ -105,7 +105,7 @@ impl Part for LaneLabels {
                 classes!("dg-name", tight.then_some("tight"), class, format!("term-{}", term_colour(term)));
             html! {
                 <button type="button" {class} aria-pressed={if selected { "true" } else { "false" }}
-                    onclick={tell(&self.on, Msg::Select(Selection::Server(server)))}>
+                    onclick={on_click(&self.on, Msg::Select(Selection::Server(server)))}>
                     <b>{ server.to_string() }</b>
                     <span>{ if tight { crate::text::term_in_short(term) } else { text::term(term) } }</span>
                 </button>

@@ -1,6 +1,6 @@
 //! Downloads the diagram as an SVG or PNG file.
 
-use super::{Diagram, Reach};
+use super::{DiagramPanel, RunState};
 use crate::browser::pause;
 use crate::sim::ENGINE;
 use crate::text::{diagram as text, promises as words};
@@ -16,11 +16,11 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, win
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: u32 = 2;
 
-impl Diagram {
+impl DiagramPanel {
     /// The exported SVG, and its file name without extension.
-    fn picture(&self, reach: &Reach, timeline: &Timeline) -> Option<(String, String)> {
-        let ((diagram, _), view) = (self.visible(reach, timeline)?, self.view.as_ref()?);
-        let world = reach.session.world();
+    fn picture(&self, run: &RunState, timeline: &Timeline) -> Option<(String, String)> {
+        let ((diagram, _), view) = (self.visible(run, timeline)?, self.view.as_ref()?);
+        let world = run.session.world();
         let setup = world.setup();
         let actions = world.record().actions().len();
         let origin = Origin {
@@ -31,17 +31,17 @@ impl Diagram {
         Some((export(&diagram, view, &origin), name))
     }
 
-    pub(super) fn save_svg(&self, reach: &Reach, timeline: &Timeline) {
-        let Some((svg, name)) = self.picture(reach, timeline) else { return };
+    pub(super) fn save_svg(&self, run: &RunState, timeline: &Timeline) {
+        let Some((svg, name)) = self.picture(run, timeline) else { return };
         let file = File { name: format!("{name}.svg"), content: Content::Text(svg.into(), "image/svg+xml") };
-        if files::save(file, reach.on).is_none() {
-            reach.notice(text::NOT_SAVED.to_string());
+        if files::save(file, run.on).is_none() {
+            run.notice(text::NOT_SAVED.to_string());
         }
     }
 
-    pub(super) fn save_png(&self, reach: &Reach, timeline: &Timeline) {
-        let Some((svg, name)) = self.picture(reach, timeline) else { return };
-        let on = reach.on.clone();
+    pub(super) fn save_png(&self, run: &RunState, timeline: &Timeline) {
+        let Some((svg, name)) = self.picture(run, timeline) else { return };
+        let on = run.on.clone();
         spawn_local(async move {
             pause().await;
             let made = png(&svg).await;

@@ -7,12 +7,12 @@ use crate::sim::Micros;
 use crate::text::{Sentence, diagram as text};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::clock::clock;
-use crate::ui::kit::elements::context::Reach;
-use crate::ui::kit::elements::measure::Measured;
+use crate::ui::kit::elements::context::RunState;
+use crate::ui::kit::elements::measure::SizeObserver;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::panels::DiagramMsg;
 use crate::ui::kit::elements::wheel;
-use crate::ui::panels::diagram::{DiagramItem, DiagramView, DrawingArea, Item, Key, Targets, View};
+use crate::ui::panels::diagram::{DiagramItem, DiagramView, DrawingArea, HitTargets, Item, Key, Viewport};
 use crate::ui::timeline::Window;
 use gloo_events::EventListener;
 use web_sys::{Element, HtmlElement, SvgElement};
@@ -41,7 +41,7 @@ pub struct Painter {
     /// The x of the picture and of the current time, in tenths of a pixel; and whether the past is shown.
     offsets: Option<(i64, i64, bool)>,
     highlight: String,
-    targets: Targets,
+    targets: HitTargets,
     caption: Option<Caption>,
 }
 
@@ -69,13 +69,13 @@ struct CanvasElements {
     present: HtmlElement,
     caption: Element,
     inside: HtmlElement,
-    _measured: Option<Measured>,
+    _measured: Option<SizeObserver>,
     _wheel: EventListener,
 }
 
 pub struct Scene<'a> {
     pub diagram: DiagramView<'a>,
-    pub view: &'a View,
+    pub view: &'a Viewport,
     pub size: (f64, f64),
     pub tooltip: Option<&'a Tooltip>,
     /// Whether a part of the visible range is still replayed.
@@ -84,7 +84,7 @@ pub struct Scene<'a> {
 
 /// The visible time range plus margins, so that scrolling needs no redraw. A following viewport moves only forwards,
 /// but fast: it gets one large margin.
-pub fn drawn_range(view: &View) -> Window {
+pub fn drawn_range(view: &Viewport) -> Window {
     if view.whole {
         return view.window;
     }
@@ -125,14 +125,14 @@ impl Painter {
             present: self.refs.present.cast()?,
             caption: self.refs.caption.cast()?,
             inside: self.refs.inside.cast()?,
-            _measured: Measured::new(&frame, resized),
+            _measured: SizeObserver::new(&frame, resized),
             _wheel: wheel::listen(&field, move |turn| turned.emit(on_wheel(turn).into())),
             field,
         })
     }
 
     /// Redraws if necessary, and translates the picture to the viewport.
-    pub fn paint(&mut self, reach: &Reach, scene: &Scene) {
+    pub fn paint(&mut self, run: &RunState, scene: &Scene) {
         let Some(elements) = self.elements.as_ref().filter(|_| scene.size.0 > 0.0) else { return };
         let clock = clock();
         let wanted = PaintedFrame {
@@ -140,7 +140,7 @@ impl Painter {
             length: scene.view.length(),
             size: scene.size,
             folds: scene.view.folds,
-            selected: match *reach.selection {
+            selected: match *run.selection {
                 Selection::Server(server) => Some(server),
                 _ => None,
             },
@@ -149,7 +149,7 @@ impl Painter {
         let overview_wait = OVERVIEW_PIXELS * scene.view.length().0 as f64 / 1e3 / scene.size.0;
         let wait = if scene.view.is_far() { overview_wait.min(OVERVIEW_MS) } else { 0.0 };
         let every = wait + self.svg_length as f64 / CHARS_PER_MS;
-        let due = !reach.playback.playing || clock - self.drawn_at >= every;
+        let due = !run.playback.playing || clock - self.drawn_at >= every;
         let outdated = self.drawn.as_ref().is_none_or(|drawn| drawn.is_outdated(&wanted, scene.view));
         if outdated || self.stale && due {
             self.stale = false;
@@ -158,23 +158,23 @@ impl Painter {
             self.drawn = Some(wanted);
             (self.offsets, self.label_stale) = (None, true);
         }
-        self.move_picture(reach, scene);
-        if self.label_stale && (!reach.playback.playing || clock - self.labelled_at >= LABEL_MS) {
+        self.move_picture(run, scene);
+        if self.label_stale && (!run.playback.playing || clock - self.labelled_at >= LABEL_MS) {
             (self.labelled_at, self.label_stale) = (clock, false);
             if let Some(elements) = &self.elements {
                 elements.set_label(scene);
             }
         }
-        self.paint_tooltip(reach, scene);
+        self.paint_tooltip(run, scene);
     }
 
-    fn move_picture(&mut self, reach: &Reach, scene: &Scene) {
+    fn move_picture(&mut self, run: &RunState, scene: &Scene) {
         let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
         let width = scene.size.0;
         let tenths = |x: f64| (x * 10.0).round() as i64;
         let left = tenths(scene.view.window.x(drawn.range.from, width));
-        let now = tenths(scene.view.window.x(reach.session.now(), width).clamp(-20.0, width + 20.0));
-        let offsets = (left, now, reach.session.is_past());
+        let now = tenths(scene.view.window.x(run.session.now(), width).clamp(-20.0, width + 20.0));
+        let offsets = (left, now, run.session.is_past());
         if self.offsets == Some(offsets) {
             return;
         }
@@ -187,16 +187,16 @@ impl Painter {
     }
 
     /// The item under a point of the field.
-    pub fn under(&self, view: &View, width: f64, (x, y): (f64, f64)) -> Option<Key> {
+    pub fn under(&self, view: &Viewport, width: f64, (x, y): (f64, f64)) -> Option<Key> {
         let left = view.window.x(self.drawn.as_ref()?.range.from, width);
         self.targets.under((x - left, y))
     }
 
     /// Highlights the tooltip's item, or else the selected message, and writes the caption.
-    pub fn paint_tooltip(&mut self, reach: &Reach, scene: &Scene) {
+    pub fn paint_tooltip(&mut self, run: &RunState, scene: &Scene) {
         let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
         let (diagram, area) = (&scene.diagram, drawn.area(scene.diagram.lanes()));
-        let selected = || match (*reach.selection, diagram) {
+        let selected = || match (*run.selection, diagram) {
             (Selection::Message(id), DiagramView::Near(chart)) => chart.arrow(id).map(Item::Arrow),
             _ => None,
         };
@@ -222,7 +222,7 @@ impl Painter {
 
 impl PaintedFrame {
     /// Whether this frame cannot serve for `wanted` by translation alone.
-    fn is_outdated(&self, wanted: &PaintedFrame, view: &View) -> bool {
+    fn is_outdated(&self, wanted: &PaintedFrame, view: &Viewport) -> bool {
         let same = (self.length, self.size, self.folds, self.selected)
             == (wanted.length, wanted.size, wanted.folds, wanted.selected);
         !same || view.window.from < self.range.from || view.window.to > self.range.to
@@ -236,7 +236,7 @@ impl PaintedFrame {
 
 impl CanvasElements {
     /// Returns the length of the SVG, and its hit targets.
-    fn draw(&self, scene: &Scene, wanted: &PaintedFrame) -> (usize, Targets) {
+    fn draw(&self, scene: &Scene, wanted: &PaintedFrame) -> (usize, HitTargets) {
         let area = wanted.area(scene.diagram.lanes());
         let drawing = scene.diagram.draw(&area, wanted.folds, wanted.selected);
         self.content.set_inner_html(&drawing.svg);

@@ -1,6 +1,6 @@
 //! The diagram's tooltip, which is shown beside the toolbar, and the same sentences as a list for screen readers.
 
-use super::{Diagram, Reach};
+use super::{DiagramPanel, RunState};
 use crate::text::{Sentence, diagram as text};
 use crate::ui::kit::elements::part::Part;
 use crate::ui::panels::diagram::{DiagramItem, Key, tooltip};
@@ -16,14 +16,14 @@ pub struct Tooltip {
     pub text: Sentence,
 }
 
-impl Diagram {
+impl DiagramPanel {
     /// The tooltip of the item under the pointer, or else of the chosen item, or else of the lane under the pointer.
-    pub(super) fn find_tooltip(&self, reach: &Reach, timeline: &Timeline) -> Option<Tooltip> {
-        let (diagram, area) = self.visible(reach, timeline)?;
+    pub(super) fn find_tooltip(&self, run: &RunState, timeline: &Timeline) -> Option<Tooltip> {
+        let (diagram, area) = self.visible(run, timeline)?;
         let key = self.pointer.and_then(|point| self.item_under(point)).or(self.chosen);
         let item = key.and_then(|key| diagram.item(key, &area));
         if let Some(item) = item.filter(|item| item.is_within(area.window, diagram.now())) {
-            return Some(Tooltip { key: Some(item.key()), text: describe(&item, reach, timeline) });
+            return Some(Tooltip { key: Some(item.key()), text: describe(&item, run, timeline) });
         }
         let (x, y) = self.pointer?;
         let lane = diagram.lane_tooltip(area.server(y)?, area.at(x))?;
@@ -31,18 +31,18 @@ impl Diagram {
     }
 
     /// The latest visible items, newest first; only while the diagram has the focus and the run is paused.
-    pub(super) fn describe_latest(&self, reach: &Reach, timeline: &Timeline) -> Option<Rc<[AttrValue]>> {
-        if !self.focused || reach.playback.playing {
+    pub(super) fn describe_latest(&self, run: &RunState, timeline: &Timeline) -> Option<Rc<[AttrValue]>> {
+        if !self.focused || run.playback.playing {
             return None;
         }
-        let (diagram, area) = self.visible(reach, timeline)?;
+        let (diagram, area) = self.visible(run, timeline)?;
         let latest = diagram.items(&area, self.folds()).into_iter().rev().take(MAX_LINES);
-        Some(latest.map(|item| AttrValue::from(describe(&item, reach, timeline).sentence)).collect())
+        Some(latest.map(|item| AttrValue::from(describe(&item, run, timeline).sentence)).collect())
     }
 }
 
-fn describe(item: &DiagramItem, reach: &Reach, timeline: &Timeline) -> Sentence {
-    let record = timeline.way().head(reach.session).record();
+fn describe(item: &DiagramItem, run: &RunState, timeline: &Timeline) -> Sentence {
+    let record = timeline.past_access().head(run.session).record();
     match item {
         DiagramItem::Near(item) => tooltip(item),
         DiagramItem::Far(merged) => Sentence::new("", labels::mark(&merged.mark, merged.count, record)),

@@ -1,6 +1,6 @@
 //! Lanes, arrows and marks are what happened.
 
-use super::super::{End, Gatherer, Sign, State};
+use super::super::{ChartBuilder, End, MarkKind, State};
 use super::{Run, server, troubled};
 use crate::raft::{Kind, Role, Term};
 use crate::sim::{Action, Gist, LossReason, Micros, Setup};
@@ -90,7 +90,7 @@ fn in_a_partition_messages_are_lost_on_their_way() {
     let cut =
         run.arrows().into_iter().filter(|arrow| matches!(arrow.end, End::Lost { why: LossReason::Cut, .. }));
     assert!(cut.count() >= 4, "two heartbeats to each of two followers");
-    assert_eq!(run.marks(Sign::Done).len(), 1);
+    assert_eq!(run.marks(MarkKind::Done).len(), 1);
     run.act(Action::Crash { server: leader });
     run.act(Action::HealAll);
     run.pass(100);
@@ -143,15 +143,15 @@ fn marks_tell_of_elections_votes_crashes_writes_and_commits() {
         .filter(|stretch| stretch.state == State::Leader)
         .map(|stretch| stretch.term)
         .collect();
-    assert_eq!(count(Sign::Elected), leaders.len());
+    assert_eq!(count(MarkKind::Elected), leaders.len());
     assert!(leaders.len() >= 2, "the first leader has crashed");
-    assert!(count(Sign::TimedOut) >= leaders.len() && count(Sign::Granted) >= 2 * leaders.len());
-    assert_eq!((count(Sign::Crash), count(Sign::Restart)), (1, 1));
-    assert!(count(Sign::Durable) > 20 && count(Sign::Proposed) >= 10);
-    let committed = run.marks(Sign::Commit).iter().filter_map(|mark| mark.index).max();
+    assert!(count(MarkKind::TimedOut) >= leaders.len() && count(MarkKind::Granted) >= 2 * leaders.len());
+    assert_eq!((count(MarkKind::Crash), count(MarkKind::Restart)), (1, 1));
+    assert!(count(MarkKind::Durable) > 20 && count(MarkKind::Proposed) >= 10);
+    let committed = run.marks(MarkKind::Commit).iter().filter_map(|mark| mark.index).max();
     let known = run.world.servers().filter_map(|server| server.raft()).map(|raft| raft.commit_index()).max();
     assert_eq!(committed, known);
-    let crash = &run.marks(Sign::Crash)[0];
+    let crash = &run.marks(MarkKind::Crash)[0];
     assert_eq!(
         run.chart().lanes[crash.server.expect("whose").position()].at(crash.at).map(|it| it.state),
         Some(State::Stopped)
@@ -168,7 +168,7 @@ fn what_is_broken_is_marked() {
     }
     run.pass(1_000);
     assert!(!run.world.violations().is_empty(), "nothing was broken");
-    assert_eq!(run.marks(Sign::Violation).len(), run.world.violations().len());
+    assert_eq!(run.marks(MarkKind::Violation).len(), run.world.violations().len());
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn who_begins_late_knows_what_is_on_its_way() {
     let mut run = Run::new(Setup::new(3, 3));
     run.leader();
     run.propose("set x 1");
-    let mut late = Gatherer::new(&run.world);
+    let mut late = ChartBuilder::new(&run.world);
     let ids = |arrows: Vec<super::super::Arrow>| arrows.iter().map(|arrow| arrow.trip.id).collect::<Vec<_>>();
     let flying: Vec<_> = run.world.in_flight().map(|flight| flight.id).collect();
     assert_eq!(ids(super::arrows(late.chart())), flying);

@@ -1,11 +1,17 @@
 //! A chart that is rebuilt by replay equals one that was built live.
 
-use super::super::{Chart, Mark, Weaver};
+use super::super::{Chart, ChartCache, Mark};
 use super::{Run, arrows, troubled};
 use crate::sim::{Journal, Micros, Progress, Setup, Source};
 
 /// Updates the cache until it covers the window.
-fn fill(cache: &mut Weaver, journal: &mut Journal, source: Source<'_>, window: (Micros, Micros), steps: u64) {
+fn fill(
+    cache: &mut ChartCache,
+    journal: &mut Journal,
+    source: Source<'_>,
+    window: (Micros, Micros),
+    steps: u64,
+) {
     journal.follow(source);
     cache.update(journal, source, window);
     while let Some(number) = cache.missing() {
@@ -14,8 +20,8 @@ fn fill(cache: &mut Weaver, journal: &mut Journal, source: Source<'_>, window: (
     }
 }
 
-fn filled(run: &Run, window: (Micros, Micros), steps: u64) -> Weaver {
-    let mut cache = Weaver::default();
+fn filled(run: &Run, window: (Micros, Micros), steps: u64) -> ChartCache {
+    let mut cache = ChartCache::default();
     fill(&mut cache, &mut Journal::default(), run.source(), window, steps);
     cache
 }
@@ -74,7 +80,7 @@ fn only_what_is_in_sight_is_kept() {
 #[test]
 fn one_who_looks_around_sees_what_is_there() {
     let run = troubled(7);
-    let (mut cache, mut journal) = (Weaver::default(), Journal::default());
+    let (mut cache, mut journal) = (ChartCache::default(), Journal::default());
     // There, a little on, far back, and to the present.
     for from in [3_000, 3_100, 3_150, 500, 480, 6_800] {
         let window = (Micros::from_millis(from), Micros::from_millis(from + 200));
@@ -87,7 +93,7 @@ fn one_who_looks_around_sees_what_is_there() {
 #[test]
 fn who_follows_a_world_that_leaps_misses_nothing() {
     let mut run = Run::new(Setup::new(9, 5));
-    let (mut cache, mut journal) = (Weaver::default(), Journal::default());
+    let (mut cache, mut journal) = (ChartCache::default(), Journal::default());
     for leap in 0..40 {
         // Too much to be remembered, every few times.
         run.pass(if leap % 4 == 0 { 900 } else { 30 });
@@ -107,7 +113,7 @@ fn who_follows_a_world_that_leaps_misses_nothing() {
 fn without_a_way_back_it_begins_where_it_is() {
     let mut run = Run::new(Setup::new(9, 5));
     run.pass(1_000);
-    let (mut cache, mut journal) = (Weaver::default(), Journal::default());
+    let (mut cache, mut journal) = (ChartCache::default(), Journal::default());
     let window = (Micros::ZERO, Micros::from_millis(1_000));
     fill(&mut cache, &mut journal, Source { history: None, ..run.source() }, window, 400);
     let begun = run.world.now();

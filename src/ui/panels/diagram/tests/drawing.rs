@@ -1,11 +1,11 @@
 //! The drawing and the exported file are valid, standalone SVG.
 
-use super::super::{DrawingArea, View, VisibleItems, content};
+use super::super::{DrawingArea, Viewport, VisibleItems, content};
 use super::{Run, troubled};
 use crate::sim::Micros;
 
-fn view(run: &Run, from: u64, to: u64) -> View {
-    let mut view = View::new(run.world.now(), 1_000.0);
+fn view(run: &Run, from: u64, to: u64) -> Viewport {
+    let mut view = Viewport::new(run.world.now(), 1_000.0);
     view.window.from = Micros::from_millis(from);
     view.window.to = Micros::from_millis(to);
     view
@@ -139,7 +139,7 @@ fn no_command_stands_in_the_picture() {
     run.propose("set x <b>marked</b>");
     run.pass(1_000);
     let chart = run.chart();
-    let view = View::new(run.world.now(), 1_000.0);
+    let view = Viewport::new(run.world.now(), 1_000.0);
     let area = DrawingArea::new(view.window, 1_000.0, 400.0, chart.lanes.len());
     let visible = VisibleItems::new(chart, &area, (view.window.from, view.window.to), false);
     let picture = content(chart, &area, &visible, None);

@@ -1,6 +1,6 @@
 //! The overview agrees with the chart, and its size depends on its pixels.
 
-use super::super::{DiagramView, DrawingArea, Overview, Sign, State, View};
+use super::super::{DiagramView, DrawingArea, MarkKind, Overview, State, Viewport};
 use super::{Run, server, troubled};
 use crate::raft::ServerId;
 use crate::sim::{BranchId, Journal, Micros, Source};
@@ -14,7 +14,7 @@ fn track_of(run: &Run, steps: u64) -> Track {
     journal.read(source, 1, steps);
     track.listen(&journal, &run.world);
     while track.is_behind() && steps == u64::MAX {
-        journal.read(source, track.heard() + 1, steps);
+        journal.read(source, track.last_number() + 1, steps);
         track.listen(&journal, &run.world);
     }
     track
@@ -43,7 +43,7 @@ fn what_servers_were_is_what_is_seen_near_by() {
     for id in servers() {
         for at in (50..run.world.now().0 / 1_000).map(Micros::from_millis) {
             let near = run.chart().lanes[id.position()].at(at).map(|it| (it.state, it.term));
-            let far = track.standings().at(id, at).map(|it| (it.state, it.term));
+            let far = track.role_history().at(id, at).map(|it| (it.state, it.term));
             // A term that a server finds on its disk is known a little later.
             assert!(
                 near == far
@@ -54,9 +54,9 @@ fn what_servers_were_is_what_is_seen_near_by() {
     }
     // Of two that lead it is the one with the later term.
     let at = run.world.now();
-    let leaders = servers().filter_map(|id| Some((track.standings().at(id, at)?, id)));
+    let leaders = servers().filter_map(|id| Some((track.role_history().at(id, at)?, id)));
     let leads = leaders.filter(|(it, _)| it.state == State::Leader).max_by_key(|(it, _)| it.term);
-    assert_eq!(track.standings().leader(at), leads.map(|(_, id)| id));
+    assert_eq!(track.role_history().leader(at), leads.map(|(_, id)| id));
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn signs_stand_where_things_happened() {
     let track = track(&run);
     let (overview, area) = (overview(&run, &track), area(&run, 4_000.0));
     let marks = overview.marks(&area);
-    for sign in [Sign::Crash, Sign::Elected] {
+    for sign in [MarkKind::Crash, MarkKind::Elected] {
         let far: Vec<_> = marks
             .iter()
             .filter(|merged| merged.sign == sign)
@@ -105,7 +105,7 @@ fn signs_stand_where_things_happened() {
         let near: Vec<_> = run.marks(sign).iter().map(|mark| (mark.at, mark.server)).collect();
         assert_eq!(far, near, "{sign:?}");
     }
-    let commits = marks.iter().filter(|merged| merged.sign == Sign::Commit);
+    let commits = marks.iter().filter(|merged| merged.sign == MarkKind::Commit);
     assert!(commits.clone().count() > 5 && commits.clone().all(|merged| merged.server.is_some()));
     // Each drawn mark is found by its key and by hit testing.
     let diagram = DiagramView::Far(overview);
@@ -166,7 +166,7 @@ fn what_is_not_known_yet_is_not_drawn() {
 
 #[test]
 fn the_whole_run_stays_in_sight_while_it_goes_on() {
-    let mut view = View::new(Micros::ZERO, 800.0);
+    let mut view = Viewport::new(Micros::ZERO, 800.0);
     view.fit(Micros::from_millis(60_000));
     assert!(view.whole && view.is_far() && view.window.from == Micros::ZERO);
     let mut windows = 0;
@@ -184,7 +184,7 @@ fn the_whole_run_stays_in_sight_while_it_goes_on() {
     view.zoom(50, end, end);
     assert!(!view.whole && view.is_far());
     (0..40).for_each(|_| view.zoom(150, end, end));
-    assert!(view.length() >= View::longest(end) && view.length().0 < end.0 * 2);
+    assert!(view.length() >= Viewport::longest(end) && view.length().0 < end.0 * 2);
     (0..40).for_each(|_| view.zoom(50, end, end));
     assert!(!view.is_far());
 }

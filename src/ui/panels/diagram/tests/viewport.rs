@@ -1,6 +1,6 @@
 //! Zoom, pan and follow; merged items; hit testing and keyboard order.
 
-use super::super::{DrawingArea, Item, Sign, Targets, View, VisibleItems, beside, tooltip};
+use super::super::{DrawingArea, HitTargets, Item, MarkKind, Viewport, VisibleItems, beside, tooltip};
 use super::{server, troubled};
 use crate::sim::Micros;
 
@@ -10,7 +10,7 @@ fn millis(number: u64) -> Micros {
 
 #[test]
 fn the_present_stays_in_sight_while_it_is_followed() {
-    let mut view = View::new(Micros::ZERO, 1_000.0);
+    let mut view = Viewport::new(Micros::ZERO, 1_000.0);
     assert_eq!((view.window.from, view.length()), (Micros::ZERO, millis(250)));
     for now in (0..3_000).map(millis) {
         view.follow(now);
@@ -32,21 +32,21 @@ fn the_present_stays_in_sight_while_it_is_followed() {
 
 #[test]
 fn a_nearer_look_keeps_the_moment_under_the_pointer_and_has_bounds() {
-    let mut view = View::new(millis(5_000), 1_000.0);
+    let mut view = Viewport::new(millis(5_000), 1_000.0);
     let about = view.window.at(300.0, 1_000.0);
     for _ in 0..8 {
         view.zoom(80, about, millis(5_000));
         assert!((view.window.x(about, 1_000.0) - 300.0).abs() < 0.1);
     }
     (0..60).for_each(|_| view.zoom(80, about, millis(5_000)));
-    assert_eq!(view.length(), View::SHORTEST);
+    assert_eq!(view.length(), Viewport::SHORTEST);
     (0..90).for_each(|_| view.zoom(125, about, millis(5_000)));
-    assert_eq!(view.length(), View::NEAR);
+    assert_eq!(view.length(), Viewport::NEAR);
 }
 
 #[test]
 fn it_is_moved_no_further_than_the_run() {
-    let mut view = View::new(millis(5_000), 1_000.0);
+    let mut view = Viewport::new(millis(5_000), 1_000.0);
     view.pan(-1_000_000, millis(5_000));
     assert_eq!(view.window.to, view.window.from.plus(millis(250)));
     view.pan(-100_000_000, millis(5_000));
@@ -62,7 +62,7 @@ fn it_is_moved_no_further_than_the_run() {
 #[test]
 fn crowds_become_one_and_nobody_is_forgotten() {
     let run = troubled(7);
-    let mut view = View::new(run.world.now(), 800.0);
+    let mut view = Viewport::new(run.world.now(), 800.0);
     view.fit(run.world.now());
     let area = DrawingArea::new(view.window, 800.0, 240.0, 5);
     let window = (view.window.from, view.window.to);
@@ -71,13 +71,13 @@ fn crowds_become_one_and_nobody_is_forgotten() {
     assert!(all > 1_000 && visible.arrows.len() <= 400, "{} of {all}", visible.arrows.len());
     assert_eq!(visible.arrows.iter().map(|drawn| drawn.count as usize).sum::<usize>(), all);
     // What comes seldom is never hidden by what comes often.
-    let crashes = visible.marks.iter().filter(|drawn| drawn.what.sign == Sign::Crash).count();
+    let crashes = visible.marks.iter().filter(|drawn| drawn.what.sign == MarkKind::Crash).count();
     assert_eq!(crashes, 1);
     let folded = VisibleItems::new(run.chart(), &area, window, true);
     let kept: usize = folded.arrows.iter().map(|drawn| drawn.count as usize).sum();
     assert!(kept < all / 2 && kept > 20, "{kept} of {all}");
-    assert!(folded.marks.iter().any(|drawn| drawn.what.sign == Sign::Beat));
-    assert!(!visible.marks.iter().any(|drawn| drawn.what.sign == Sign::Beat));
+    assert!(folded.marks.iter().any(|drawn| drawn.what.sign == MarkKind::Beat));
+    assert!(!visible.marks.iter().any(|drawn| drawn.what.sign == MarkKind::Beat));
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn near_by_every_message_is_drawn_and_found_under_the_pointer() {
     assert!(expected > 10);
     assert_eq!(visible.arrows.len(), expected);
     assert!(visible.arrows.iter().all(|drawn| drawn.count == 1));
-    let targets = Targets::new(run.chart(), &area, &visible);
+    let targets = HitTargets::new(run.chart(), &area, &visible);
     for drawn in &visible.arrows {
         let line = area.line(drawn.what, run.chart());
         assert_eq!(line.from.1, area.y(drawn.what.trip.from));

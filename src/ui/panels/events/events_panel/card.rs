@@ -5,7 +5,7 @@ use crate::text::events as text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::picture_button;
 use crate::ui::kit::elements::message::panels::EventsMsg;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use crate::ui::kit::elements::why::reason;
 use crate::ui::kit::why::Card;
 use std::rc::Rc;
@@ -34,7 +34,7 @@ impl Part for WhyCard {
             <section class="why" aria-label={text::WHY}>
                 <header>
                     <h2><button type="button" class="quiet" aria-expanded={open.to_string()}
-                        onclick={tell(on, EventsMsg::Why.into())}>{ text::WHY }</button></h2>
+                        onclick={on_click(on, EventsMsg::Why.into())}>{ text::WHY }</button></h2>
                     <span class="why-about">{ text::decisions_of(*decider) }</span>
                     { picture_button("quiet bare", text::DECISION_BEFORE, LEFT_ICON, None, on, go(false)) }
                     { picture_button("quiet bare", text::NEXT_DECISION, RIGHT_ICON, None, on, go(true)) }

@@ -4,7 +4,7 @@ use super::rows::{EventRows, empty_state, loading_hint, row};
 use crate::text::{Language, events as text};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::key_press::KeyPress;
-use crate::ui::kit::elements::measure::{Measured, room};
+use crate::ui::kit::elements::measure::{SizeObserver, room};
 use crate::ui::kit::elements::message::panels::EventsMsg;
 use crate::ui::panels::events::{Rows, VisibleRows};
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ pub struct Props {
 /// At its newest end the list follows new events; elsewhere the visible rows stay in place.
 pub struct EventList {
     scroller: NodeRef,
-    measured: Option<Measured>,
+    size_observer: Option<SizeObserver>,
     scrolled: f64,
     size: (f64, f64),
     /// The measured heights of rows, by key.
@@ -41,7 +41,7 @@ pub enum Change {
     Size(f64, f64),
     Scrolled,
     /// The height of a row differs from its estimate.
-    Measured,
+    SizeObserver,
     /// Moves the focus by this many rows.
     Focus(i32),
 }
@@ -59,7 +59,7 @@ impl Component for EventList {
     fn create(_: &Context<EventList>) -> EventList {
         EventList {
             scroller: NodeRef::default(),
-            measured: None,
+            size_observer: None,
             scrolled: 0.0,
             size: (0.0, 400.0),
             heights: BTreeMap::new(),
@@ -99,7 +99,7 @@ impl Component for EventList {
                 self.size = (width, height);
                 true
             }
-            Change::Measured => true,
+            Change::SizeObserver => true,
             Change::Scrolled => {
                 let Some(scroller) = self.scroller.cast::<Element>() else { return false };
                 let before = self.visible_rows(model);
@@ -126,11 +126,11 @@ impl Component for EventList {
         let Some(scroller) = self.scroller.cast::<HtmlElement>() else { return };
         if first {
             let resized = ctx.link().callback(|(width, height)| Change::Size(width, height));
-            self.measured = Measured::new(&scroller, resized);
+            self.size_observer = SizeObserver::new(&scroller, resized);
         }
         let model = &ctx.props().model;
         if self.measure(&scroller) {
-            ctx.link().send_message(Change::Measured);
+            ctx.link().send_message(Change::SizeObserver);
         }
         self.scroll(&scroller, model);
         self.ask_for_more(ctx);

@@ -1,13 +1,13 @@
 //! The rows of the event list: their view model, one row, the empty state, and the loading hint.
 
-use super::Events;
+use super::EventsPanel;
 use super::filter_bar::class;
 use crate::sim::World;
 use crate::text::{Sentence, events as text, seconds};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::cited::cited;
 use crate::ui::kit::elements::message::panels::EventsMsg;
-use crate::ui::kit::elements::part::tell;
+use crate::ui::kit::elements::part::on_click;
 use crate::ui::panels::events::{EventLine, Side};
 use crate::ui::timeline::timeline_view::Past;
 use std::rc::Rc;
@@ -50,7 +50,7 @@ impl PartialEq for EventRows {
 }
 
 impl EventRows {
-    pub(super) fn new(events: &Events, world: &World, past: Past<'_>) -> EventRows {
+    pub(super) fn new(events: &EventsPanel, world: &World, past: Past<'_>) -> EventRows {
         let window = &events.list;
         let (now, filter) = (world.happened(), window.filter());
         let broken =
@@ -93,7 +93,7 @@ pub fn row(line: &EventLine, model: &EventRows, index: usize, focused: bool, on:
     let present = model.present == Some(index);
     let ahead = (line.number > model.now).then_some("ahead");
     let Sentence { sentence, section, .. } = line.sentence();
-    let go = tell(on, EventsMsg::Go(line.key()).into());
+    let go = on_click(on, EventsMsg::Go(line.key()).into());
     html! {
         <li key={line.key()} data-key={line.key().to_string()} data-focus={focused.then_some("")}
             class={classes!(class(line.kind), ahead, present.then_some("present"))}>
@@ -116,7 +116,7 @@ pub fn empty_state(model: &EventRows, on: &Callback<Msg>) -> Html {
     html! {
         <div class="events-nothing">
             <p>{ model.empty_text.clone() }</p>
-            <button type="button" onclick={tell(on, EventsMsg::Clear.into())}>{ text::CLEAR }</button>
+            <button type="button" onclick={on_click(on, EventsMsg::Clear.into())}>{ text::CLEAR }</button>
         </div>
     }
 }

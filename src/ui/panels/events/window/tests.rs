@@ -20,7 +20,7 @@ impl Run {
         let world = troubled(80, |world| {
             history.note(world);
             let fresh: Vec<&Happening> = world.since(last_number).collect();
-            all.extend(sorted(&fresh).map(|(kind, happening)| (kind, happening.number)));
+            all.extend(classified(&fresh).map(|(kind, happening)| (kind, happening.number)));
             last_number = world.happened();
         });
         history.set_head(&world);
@@ -30,7 +30,7 @@ impl Run {
     }
 
     /// Grows the window at an end, with replay if needed; `false` if the run ends there.
-    fn grow(&mut self, window: &mut Window, side: Side, steps: u64) -> bool {
+    fn grow(&mut self, window: &mut EventWindow, side: Side, steps: u64) -> bool {
         let more = window.has_more(side, &self.journal);
         while more && !window.grow(side, &self.journal) {
             let (history, missing) = (&self.history, window.missing(side, &self.journal));
@@ -41,23 +41,23 @@ impl Run {
     }
 
     /// The numbers that a filter for kinds admits, as the list has to have them.
-    fn expected(&self, kinds: Kinds, window: &Window) -> Vec<u64> {
+    fn expected(&self, kinds: Kinds, window: &EventWindow) -> Vec<u64> {
         let listed = self.all.iter().filter(|(kind, number)| kinds.has(*kind) && window.covers(*number));
         listed.map(|(_, number)| *number).collect()
     }
 }
 
-fn numbers(window: &Window) -> Vec<u64> {
+fn numbers(window: &EventWindow) -> Vec<u64> {
     window.lines().iter().map(|line| line.number).collect()
 }
 
 #[test]
 fn all_of_the_run_can_be_read_backwards_from_its_end() {
     let mut run = Run::new();
-    let mut window = Window::at(&run.journal, run.journal.last(), Filter::default());
+    let mut window = EventWindow::at(&run.journal, run.journal.last(), Filter::default());
     let mut read: Vec<u64> = numbers(&window);
     while run.grow(&mut window, Side::Older, 500) {
-        assert!(window.lines().len() <= Window::MAX_LINES);
+        assert!(window.lines().len() <= EventWindow::MAX_LINES);
         read.extend(numbers(&window));
     }
     read.sort_unstable();
@@ -72,20 +72,20 @@ fn all_of_the_run_can_be_read_backwards_from_its_end() {
 fn and_forwards_again() {
     let mut run = Run::new();
     let kinds = Kinds::USUAL.toggled(Kind::Heartbeats);
-    let mut window = Window::at(&run.journal, 0, Filter { kinds, ..Filter::default() });
+    let mut window = EventWindow::at(&run.journal, 0, Filter { kinds, ..Filter::default() });
     while run.grow(&mut window, Side::Newer, 500) {
         assert_eq!(numbers(&window), run.expected(kinds, &window));
     }
     assert_eq!(window.to().number, run.journal.last());
     assert!(window.from().number > 1, "what is too much is forgotten at the other end");
-    assert_eq!(window.lines().len(), Window::MAX_LINES);
+    assert_eq!(window.lines().len(), EventWindow::MAX_LINES);
 }
 
 #[test]
 fn what_is_rare_is_found_however_far_back_it_is() {
     let mut run = Run::new();
     let filter = Filter { words: "crashes".to_string(), server: ServerId::new(2), ..Filter::default() };
-    let mut window = Window::at(&run.journal, run.journal.last(), filter);
+    let mut window = EventWindow::at(&run.journal, run.journal.last(), filter);
     while run.grow(&mut window, Side::Older, 2_000) {}
     let found: Vec<String> = window.lines().iter().map(|line| line.sentence().sentence).collect();
     assert!(!found.is_empty());
@@ -96,7 +96,7 @@ fn what_is_rare_is_found_however_far_back_it_is() {
 fn decisions_are_a_servers_own() {
     let mut run = Run::new();
     let server = ServerId::new(3).expect("S3");
-    let mut window = Window::at(&run.journal, run.journal.last(), Filter::decisions_of(Some(server)));
+    let mut window = EventWindow::at(&run.journal, run.journal.last(), Filter::decisions_of(Some(server)));
     while window.lines().len() < 50 && run.grow(&mut window, Side::Older, 2_000) {}
     assert!(window.lines().len() > 20);
     let own = |line: &Rc<EventLine>| {

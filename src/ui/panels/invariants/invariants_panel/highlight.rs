@@ -1,7 +1,7 @@
 //! Highlights a violation's servers and log entries with CSS classes, so that the stage and the logs need not know of it.
 
 use crate::raft::{Index, ServerId};
-use crate::ui::panels::invariants::promises::Pointer;
+use crate::ui::panels::invariants::promises::Highlight;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element};
 
@@ -11,7 +11,7 @@ const ACCUSED: &str = "accused";
 const WITNESS: &str = "witness";
 
 /// Removes all highlights, then sets the given one.
-pub fn set(highlight: Option<Pointer>) {
+pub fn set(highlight: Option<Highlight>) {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
     for class in [ACCUSED, WITNESS] {
         for element in select_all(&document, &format!(".{class}")) {

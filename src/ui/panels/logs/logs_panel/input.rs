@@ -12,11 +12,11 @@ use web_sys::{Element, HtmlInputElement};
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, NodeRef, TargetCast as _, html};
 
 pub fn on_mouse_over(event: MouseEvent) -> Msg {
-    Msg::Point(entry_at(event.target_dyn_into()))
+    Msg::Hover(entry_at(event.target_dyn_into()))
 }
 
 pub fn on_mouse_out(event: MouseEvent) -> Msg {
-    Msg::Point(entry_at(event.related_target().and_then(|next| next.dyn_into().ok())))
+    Msg::Hover(entry_at(event.related_target().and_then(|next| next.dyn_into().ok())))
 }
 
 pub fn on_click(event: MouseEvent) -> Option<Msg> {

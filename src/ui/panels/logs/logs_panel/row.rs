@@ -7,17 +7,17 @@ use crate::ui::kit::elements::log_marks;
 use crate::ui::kit::elements::part::Part;
 use crate::ui::kit::elements::shapes::shapes;
 use crate::ui::kit::names::Names;
-use crate::ui::kit::quorum::Holds;
+use crate::ui::kit::quorum::EntryPresence;
 use crate::ui::kit::views::{EntryState, LogView};
 use crate::ui::panels::logs::cell::{self, Cell, GAP};
-use crate::ui::panels::logs::window::{Elements, Window};
+use crate::ui::panels::logs::window::{ColumnKeys, Window};
 use yew::{Html, html};
 
 #[derive(PartialEq)]
 pub struct LogRow {
     pub view: LogView,
     pub window: Window,
-    pub elements: Elements,
+    pub elements: ColumnKeys,
     /// The width of a command's letter. This and the row's size are in pixels.
     pub letter: f64,
     pub width: i32,
@@ -31,7 +31,7 @@ pub struct LogRow {
 pub struct InspectedEntry {
     pub index: Index,
     /// What this server has at the index.
-    pub holds: Holds,
+    pub holds: EntryPresence,
     /// Whether the entry is in this row.
     pub here: bool,
 }
@@ -99,16 +99,16 @@ impl InspectedEntry {
     fn class(&self) -> &'static str {
         match (self.here, self.holds) {
             (true, _) => " looked-at",
-            (false, Holds::OnDisk) => " holds on-its-disk",
-            (false, Holds::InMemory) => " holds",
-            (false, Holds::Another | Holds::Nothing) => " lacks",
+            (false, EntryPresence::OnDisk) => " holds on-its-disk",
+            (false, EntryPresence::InMemory) => " holds",
+            (false, EntryPresence::Another | EntryPresence::Nothing) => " lacks",
         }
     }
 }
 
 /// The outline of an empty cell at the inspected index.
 fn empty_cell(inspected: &InspectedEntry, window: &Window, height: i32) -> Html {
-    if !window.shows(inspected.index) || inspected.holds != Holds::Nothing {
+    if !window.shows(inspected.index) || inspected.holds != EntryPresence::Nothing {
         return Html::default();
     }
     let (x, width) = (left(window, inspected.index.0), window.column as i32 - GAP);

@@ -5,7 +5,7 @@ use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
-use crate::ui::kit::elements::part::{Part, tell_if};
+use crate::ui::kit::elements::part::{Part, on_event};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, InputEvent, TargetCast as _, html};
 
@@ -28,7 +28,7 @@ impl Part for ChaosPart {
             let index = slider.and_then(|slider| slider.value().parse::<usize>().ok()?.checked_sub(1));
             NetworkMsg::Chaos(index.and_then(|index| Dose::ALL.get(index)).copied()).into()
         });
-        let set_seed = tell_if(on, move |event: Event| {
+        let set_seed = on_event(on, move |event: Event| {
             let field = event.target_dyn_into::<HtmlInputElement>()?;
             let typed = field.value().trim().parse().inspect_err(|_| field.set_value(&seed.to_string()));
             typed.ok().map(NetworkMsg::ChaosSeed)
@@ -48,7 +48,7 @@ impl Part for ChaosPart {
                         aria-label={text::CHAOS} aria-valuetext={level_name} oninput={set_level} />
                     <output class="dose">{ level_name }</output>
                 </div>
-                <p role="status">{ text::dose_explained(level) }</p>
+                <p role="status">{ text::chaos_level_faults(level) }</p>
                 <label class="knob seed">
                     <span class="knob-name">{ text::CHAOS_SEED }</span>
                     <input type="text" inputmode="numeric" ~defaultValue={seed.to_string()} onchange={set_seed} />

@@ -7,9 +7,9 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
-use crate::ui::kit::elements::part::{Part, part, tell_if};
-use crate::ui::kit::knobs::{Knob, as_it_began};
-use crate::ui::panels::network::timing::{self, Compared, Hint};
+use crate::ui::kit::elements::part::{Part, on_event, part};
+use crate::ui::kit::knobs::{Knob, reset_dials};
+use crate::ui::panels::network::timing::{self, TimeoutConflict, TimingWarning};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast as _, html};
@@ -28,8 +28,8 @@ impl Part for DialsPart {
     fn view(&self) -> Html {
         let dials = self.dials();
         let reset = Button {
-            enabled: !as_it_began(&self.model.dials, &self.model.initial_dials).is_empty(),
-            ..Button::new(text::AS_IT_BEGAN, NetworkMsg::ResetDials.into())
+            enabled: !reset_dials(&self.model.dials, &self.model.initial_dials).is_empty(),
+            ..Button::new(text::RESET_SETTINGS, NetworkMsg::ResetDials.into())
         };
         let knob = |knob: Knob| {
             let error =
@@ -73,7 +73,7 @@ impl DialsPart {
             let words = text::settings_are_good(heartbeats, election, dials.election_timeout.min);
             return html! { <p class="good">{ words }</p> };
         }
-        let line = |hint: &Hint| {
+        let line = |hint: &TimingWarning| {
             html! { <p class={if hint.is_fatal() { "bad" } else { "doubtful" }}>{ warning(*hint, dials) }</p> }
         };
         hints.iter().map(line).collect()
@@ -92,17 +92,17 @@ struct KnobPart {
 impl Part for KnobPart {
     fn view(&self) -> Html {
         let KnobPart { knob, value, .. } = *self;
-        let onchange = tell_if(&self.on, move |event: Event| {
+        let onchange = on_event(&self.on, move |event: Event| {
             Some(NetworkMsg::SetDial(knob, knob.at(slider_position(event.target_dyn_into())?)))
         });
-        let oninput = tell_if(&self.on, move |event: InputEvent| {
+        let oninput = on_event(&self.on, move |event: InputEvent| {
             Some(NetworkMsg::PreviewDial(knob, knob.at(slider_position(event.target_dyn_into())?)))
         });
         html! {
             <div class="knob" title={knob.explained()}>
                 <span class="knob-name">{ knob.name() }</span>
                 <input type="range" min="0" max={knob.last().to_string()} step="1"
-                    value={knob.position(value).to_string()} aria-label={knob.name()} aria-valuetext={knob.said(value)}
+                    value={knob.position(value).to_string()} aria-label={knob.name()} aria-valuetext={knob.value_text(value)}
                     {oninput} {onchange} />
                 // Not `type="number"`: such a field drops the comma of `0,5`.
                 <input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" value={knob.number(value)}
@@ -121,7 +121,7 @@ impl KnobPart {
     /// Commits the text on blur or Enter. The field then shows the dial's value again.
     fn on_commit(&self) -> Callback<Event> {
         let (knob, current) = (self.knob, self.value);
-        tell_if(&self.on, move |event: Event| {
+        on_event(&self.on, move |event: Event| {
             let field = event.target_dyn_into::<HtmlInputElement>()?;
             let typed = field.value();
             field.set_value(&knob.number(current));
@@ -132,7 +132,7 @@ impl KnobPart {
     /// The arrow keys step by one unit from the typed value.
     fn on_arrow_key(&self) -> Callback<KeyboardEvent> {
         let knob = self.knob;
-        tell_if(&self.on, move |event: KeyboardEvent| {
+        on_event(&self.on, move |event: KeyboardEvent| {
             let up = match KeyPress::plain(&event)?.key.as_str() {
                 "ArrowUp" => true,
                 "ArrowDown" => false,
@@ -150,16 +150,24 @@ fn slider_position(slider: Option<HtmlInputElement>) -> Option<usize> {
     slider?.value().parse().ok()
 }
 
-fn warning(hint: Hint, dials: &Dials) -> String {
+fn warning(hint: TimingWarning, dials: &Dials) -> String {
     match hint {
-        Hint::NothingArrives => text::HINT_NOTHING_ARRIVES.to_string(),
-        Hint::NoElection(Compared { takes, timeout }) => text::hint_no_election(takes, timeout),
-        Hint::NoLeaderLasts(Compared { takes, timeout }) => text::hint_no_leader_lasts(takes, timeout),
-        Hint::ElectionsRepeat(Compared { takes, timeout }) => text::hint_elections_repeat(takes, timeout),
-        Hint::LeadersDeposed(Compared { takes, timeout }) => text::hint_leaders_deposed(takes, timeout),
-        Hint::VotesSplit { range, request } => text::hint_votes_split(range, request),
-        Hint::HeartbeatsLost { in_a_row, every } => {
-            text::hint_heartbeats_lost(&Knob::Loss.said(Knob::Loss.value(dials)), in_a_row, every)
+        TimingWarning::NothingArrives => text::HINT_NOTHING_ARRIVES.to_string(),
+        TimingWarning::NoElection(TimeoutConflict { takes, timeout }) => {
+            text::hint_no_election(takes, timeout)
+        }
+        TimingWarning::NoLeaderLasts(TimeoutConflict { takes, timeout }) => {
+            text::hint_no_leader_lasts(takes, timeout)
+        }
+        TimingWarning::ElectionsRepeat(TimeoutConflict { takes, timeout }) => {
+            text::hint_elections_repeat(takes, timeout)
+        }
+        TimingWarning::LeadersDeposed(TimeoutConflict { takes, timeout }) => {
+            text::hint_leaders_deposed(takes, timeout)
+        }
+        TimingWarning::VotesSplit { range, request } => text::hint_votes_split(range, request),
+        TimingWarning::HeartbeatsLost { in_a_row, every } => {
+            text::hint_heartbeats_lost(&Knob::Loss.value_text(Knob::Loss.value(dials)), in_a_row, every)
         }
     }
 }

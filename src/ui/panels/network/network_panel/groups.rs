@@ -7,7 +7,7 @@ use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use crate::ui::panels::network::partition::Groups;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -60,7 +60,7 @@ impl GroupsPart {
         let letter = text::group_letter(group);
         html! {
             <button type="button" aria-pressed={moved.to_string()}
-                onclick={tell(&self.on, NetworkMsg::ToggleGroup(server).into())}>
+                onclick={on_click(&self.on, NetworkMsg::ToggleGroup(server).into())}>
                 { server.to_string() }<span class="unseen">{ text::IN_GROUP }</span><b>{ letter }</b>
             </button>
         }

@@ -5,7 +5,7 @@ use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{Part, on_press, tell_if};
+use crate::ui::kit::elements::part::{Part, on_event, on_press};
 use crate::ui::kit::geometry::{Point, Ring};
 use crate::ui::kit::views::{LinkState, LinkView};
 use crate::ui::panels::network::partition::{Groups, boundaries, midpoint};
@@ -100,12 +100,12 @@ impl Links {
         // Roving tabindex: Tab reaches one link, the arrow keys reach the others.
         let selected_index = self.links.iter().position(|link| self.selected == Some((link.one, link.other)));
         let tab_index = if index == selected_index.unwrap_or(0) { "0" } else { "-1" };
-        let title = directions.map(|(from, to, state)| state.told(from, to)).join("\n");
+        let title = directions.map(|(from, to, state)| state.description(from, to)).join("\n");
         let select = Msg::Select(Selection::Link(link.one, link.other));
         let onkeydown = on_key(on_press(&self.on, select.clone()));
         // With Shift held, the click ends a stroke.
         let onclick =
-            tell_if(&self.on, move |event: MouseEvent| (!event.shift_key()).then(|| select.clone()));
+            on_event(&self.on, move |event: MouseEvent| (!event.shift_key()).then(|| select.clone()));
         html! {
             <g class={if selected { "connection selected" } else { "connection" }} data-link={name}>
                 { match (link.there, link.back) {

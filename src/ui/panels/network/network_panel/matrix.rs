@@ -5,7 +5,7 @@ use crate::raft::ServerId;
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use crate::ui::kit::views::LinkState;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -49,7 +49,7 @@ impl Matrix {
             return Html::default();
         };
         let state = if from < to { link.there } else { link.back };
-        let name = state.told(from, to);
+        let name = state.description(from, to);
         let sign = match state {
             LinkState::Whole => "→",
             LinkState::Slow(_) => "≫",
@@ -58,7 +58,7 @@ impl Matrix {
         };
         html! {
             <button type="button" class={state.class()} aria-label={name.clone()} title={name}
-                onclick={tell(&self.on, NetworkMsg::CycleLink(from, to).into())}>{ sign }</button>
+                onclick={on_click(&self.on, NetworkMsg::CycleLink(from, to).into())}>{ sign }</button>
         }
     }
 }

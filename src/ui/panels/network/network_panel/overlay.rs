@@ -7,7 +7,7 @@ use crate::sim::Action;
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::panels::NetworkMsg;
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use crate::ui::kit::geometry::{Point, Ring, TIMER_GAP};
 use crate::ui::panels::network::partition::{Groups, Stroke};
 use std::rc::Rc;
@@ -47,10 +47,10 @@ impl Part for PartitionOverlay {
                 }
                 <div class="stage-tools">
                     <button type="button" aria-pressed={draw_mode.to_string()} title={text::PARTITION_ABOUT}
-                        onclick={tell(on, NetworkMsg::Mode(!draw_mode).into())}>{ text::PARTITION }</button>
+                        onclick={on_click(on, NetworkMsg::Mode(!draw_mode).into())}>{ text::PARTITION }</button>
                     if model.has_faulty_link() {
                         <button type="button" title={text::HEAL_ALL}
-                            onclick={tell(on, Msg::Act(Action::HealAll))}>{ text::HEAL_SHORT }</button>
+                            onclick={on_click(on, Msg::Act(Action::HealAll))}>{ text::HEAL_SHORT }</button>
                     }
                     <p class="stage-hint" role="status">
                         if *draw_mode || self.stroke.is_some() {

@@ -9,7 +9,7 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::panels::ScriptMsg;
 use crate::ui::kit::elements::script_start::PlayMode;
-use crate::ui::panels::script::editing::{self, Marked, Size};
+use crate::ui::panels::script::editing::{self, ErrorMark, Size};
 use std::borrow::Cow;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -182,9 +182,9 @@ impl Editor {
 
     fn text_area(&self, ctx: &Context<Editor>) -> Html {
         let Size { lines, columns } = Size::of(&self.text);
-        let marks = editing::marked(&self.text, self.errors());
+        let marks = editing::error_marks(&self.text, self.errors());
         // A hint can be scrolled to, too.
-        let columns = marks.iter().map(Marked::columns).fold(columns, usize::max);
+        let columns = marks.iter().map(ErrorMark::columns).fold(columns, usize::max);
         let link = ctx.link();
         let typed = link.batch_callback(|event: InputEvent| {
             event.target_dyn_into::<HtmlTextAreaElement>().map(|field| EditorMsg::Input(field.value()))
@@ -270,7 +270,7 @@ impl Editor {
 }
 
 /// A line of the layer behind the textarea, where only the error's mark and hint are visible.
-fn error_mark(mark: Marked) -> Html {
+fn error_mark(mark: ErrorMark) -> Html {
     html! { <>{ mark.before }<mark>{ mark.wrong }</mark>{ mark.rest }<i>{ mark.hint }</i></> }
 }
 

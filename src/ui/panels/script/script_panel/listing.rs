@@ -2,7 +2,7 @@
 
 use crate::script::{self, Line, Step};
 use crate::sim::{Actions, Setup};
-use crate::ui::kit::elements::measure::{Measured, room};
+use crate::ui::kit::elements::measure::{SizeObserver, room};
 use crate::ui::kit::rows::{Rows, VisibleRows};
 use crate::ui::panels::script::listing::LINE;
 use std::rc::Rc;
@@ -98,7 +98,7 @@ pub struct Props {
 /// Scrolls along with a record's end or a script's current line, until the user scrolls elsewhere.
 pub struct Listing {
     viewport: NodeRef,
-    size_observer: Option<Measured>,
+    size_observer: Option<SizeObserver>,
     scroll_top: f64,
     height: f64,
     follows: bool,
@@ -148,7 +148,7 @@ impl Component for Listing {
         let Some(viewport) = self.viewport.cast::<Element>() else { return };
         if first {
             let on_resize = ctx.link().callback(|(_, height)| ListingMsg::Height(height));
-            self.size_observer = Measured::new(&viewport, on_resize);
+            self.size_observer = SizeObserver::new(&viewport, on_resize);
         }
         if !self.follows {
             return;

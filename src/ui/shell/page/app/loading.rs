@@ -44,7 +44,7 @@ impl App {
                         break;
                     }
                 }
-                Msg::Fetch
+                Msg::LoadViews
             }),
         );
     }
@@ -73,7 +73,7 @@ impl App {
         let on = self.on.clone();
         let again = match (&self.run, &self.pending) {
             (None, Some(pending)) => pending.order.again().into(),
-            _ => Msg::Fetch,
+            _ => Msg::LoadViews,
         };
         let Some(window) = web_sys::window() else { return };
         self.next_call = Some(EventListener::once(&window, "message", move |_| on.emit(again)));

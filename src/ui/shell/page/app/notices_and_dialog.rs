@@ -4,7 +4,7 @@ use super::App;
 use crate::text::{self, Label};
 use crate::ui::kit::elements::message::Dialog;
 use crate::ui::kit::elements::{Msg, dialog};
-use crate::ui::shell::page::dialogs::Choices;
+use crate::ui::shell::page::dialogs::DialogProps;
 use crate::ui::shell::page::lazy;
 use crate::ui::shell::page::open_run::OpenRun;
 use crate::ui::shell::page::opening;
@@ -83,8 +83,8 @@ impl App {
         }
     }
 
-    fn choices(&self, dialog: Dialog) -> Choices {
-        Choices {
+    fn choices(&self, dialog: Dialog) -> DialogProps {
+        DialogProps {
             keys_on: self.keys_on.get(),
             servers: self.run.as_ref().map_or(opening::SERVERS, OpenRun::servers),
             seed: self.seed,

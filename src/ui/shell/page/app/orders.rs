@@ -203,7 +203,7 @@ impl App {
         if let Some(mut run) = self.run.take() {
             self.speed = run.playback.speed;
             self.layout = run.usual_layout();
-            run.react(Msg::Leave);
+            run.react(Msg::Unload);
             self.notices = self.page_notices();
             self.run_notices.clear();
         }

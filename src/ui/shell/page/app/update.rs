@@ -44,7 +44,7 @@ impl App {
             }
             Msg::Arrival(msg) => return self.arrivals.react(&msg),
             Msg::Trace(msg) => return self.arrivals.react_to_trace(msg),
-            Msg::Fetch => self.load(ctx),
+            Msg::LoadViews => self.load(ctx),
             Msg::Dialog(dialog) => self.show_dialog(ctx, dialog),
             Msg::Key(Command::Help) | Msg::Command(Command::Help) => {
                 self.show_dialog(ctx, Some(Dialog::Help))
@@ -53,7 +53,7 @@ impl App {
             Msg::Key(Command::Palette) => drop(typed_ahead::take()),
             Msg::Key(Command::NewRun) => self.show_dialog(ctx, Some(Dialog::NewRun)),
             Msg::KeysOn(on) => self.keys_on.set(on),
-            Msg::Speak(language) => {
+            Msg::Language(language) => {
                 let (ticket, on) = (self.language.next(), self.on.clone());
                 let fetch = async move {
                     let catalogue = languages::fetch(language).await;
@@ -96,7 +96,7 @@ impl App {
             languages::remember(language);
         }
         if let Some(run) = &mut self.run {
-            run.retell();
+            run.retranslate();
         }
         self.list_runs();
     }
@@ -104,7 +104,7 @@ impl App {
     /// Reloads the page. A saved run reopens by itself; any other is put into the address as a link.
     fn reload(&mut self) {
         let with_link = self.run.as_mut().is_some_and(|run| {
-            run.react(Msg::Leave);
+            run.react(Msg::Unload);
             run.name().is_none() && run.notify(RunEvent::Reload)
         });
         if !with_link {

@@ -2,7 +2,7 @@
 
 use super::history::HistoryEntry;
 use super::{link, served, trace_view, traces};
-use crate::browser::{self, Opened, Parcel, unwrap};
+use crate::browser::{self, ImportSource, Opened, unwrap};
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::ScriptProblem;
@@ -87,7 +87,7 @@ impl Inbox {
                 self.supersede();
                 let file = file.clone();
                 self.on.emit(fetch(&self.on, move |ticket, on| {
-                    lazy::open(Parcel::File(file.clone()), ticket, on)
+                    lazy::open(ImportSource::File(file.clone()), ticket, on)
                 }));
             }
             ArrivalMsg::Restored(_) if !self.may_restore => return false,
@@ -159,13 +159,13 @@ impl Inbox {
 
     /// Opens the run in the address's link.
     pub fn link(&self, ticket: Ticket) -> Fetching {
-        lazy::open(Parcel::Fragment(link().unwrap_or_default()), ticket, self.on.clone())
+        lazy::open(ImportSource::Fragment(link().unwrap_or_default()), ticket, self.on.clone())
     }
 
     /// Opens the run or trace in the file that came before the program.
     pub fn file(&self, ticket: Ticket) -> Fetching {
         match &self.early {
-            Some(file) => lazy::open(Parcel::File(file.clone()), ticket, self.on.clone()),
+            Some(file) => lazy::open(ImportSource::File(file.clone()), ticket, self.on.clone()),
             None => Box::pin(async { OrderResult::Nothing(Vec::new()) }),
         }
     }
@@ -206,10 +206,10 @@ fn fetch(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fetching +
 }
 
 /// Opens the run in a link or file, or shows the file if it is a trace.
-pub fn open(parcel: Parcel, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+pub fn open(parcel: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         let (mut doing, mut unread) = (text::ARRIVING, false);
-        if let Parcel::File(file) = &parcel {
+        if let ImportSource::File(file) = &parcel {
             doing = text::ARRIVING_FILE;
             // The parser may have to be loaded first.
             on.emit(Msg::Progress(ticket.clone(), doing, (0, 0)));
@@ -242,7 +242,7 @@ fn open_example(ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         on.emit(Msg::Progress(ticket.clone(), text::ARRIVING_FILE, (0, 0)));
         match served::example().await {
-            Some(file) => lazy::open(Parcel::File(file), ticket, on).await,
+            Some(file) => lazy::open(ImportSource::File(file), ticket, on).await,
             None => OrderResult::NotFetched,
         }
     })

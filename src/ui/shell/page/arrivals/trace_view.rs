@@ -15,9 +15,9 @@ use crate::ui::kit::elements::key_press::KeyPress;
 use crate::ui::kit::elements::message::arrivals::{
     ArrivalMsg, AttachResult, OpenTrace, TraceMode, TraceMsg, ViewerState,
 };
-use crate::ui::kit::elements::part::{tell, tell_if};
+use crate::ui::kit::elements::part::{on_click, on_event};
 use crate::ui::kit::names::Names;
-use crate::ui::shell::trace::{Retry, first_renamed, names_on_page};
+use crate::ui::shell::trace::{ReplayScript, first_renamed, names_on_page};
 use moment_view::MomentView;
 use std::rc::Rc;
 use web_sys::window;
@@ -37,7 +37,7 @@ pub struct TraceView {
     names: Names,
     /// Their names on the page's own cluster, for [`TraceMode::SideBySide`].
     page_names: (Rc<Trace>, Names),
-    retry: Option<Retry>,
+    retry: Option<ReplayScript>,
     /// The tester's notes, by test.
     notes: Vec<(usize, Vec<Note>)>,
 }
@@ -247,7 +247,7 @@ impl TraceView {
         html! {
             <li>
                 <button type="button" class={class} aria-current={(number == self.test).then_some("true")}
-                    onclick={tell(on, TraceMsg::SelectTest(number).into())}>
+                    onclick={on_click(on, TraceMsg::SelectTest(number).into())}>
                     <span>{ self.name(number) }</span>
                     <small><b>{ verdict }</b>if let Some(result) = result { { " · " }{ result } }</small>
                 </button>
@@ -285,7 +285,7 @@ impl TraceView {
 
 /// Left and right step through the events, unless a control has used the key.
 fn arrow_keys(on: &Callback<Msg>) -> Callback<KeyboardEvent> {
-    tell_if(on, |event: KeyboardEvent| {
+    on_event(on, |event: KeyboardEvent| {
         let press = KeyPress::plain(&event).filter(|_| !event.default_prevented())?;
         let later = match press.key.as_str() {
             "ArrowLeft" => false,

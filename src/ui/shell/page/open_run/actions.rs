@@ -26,15 +26,15 @@ impl OpenRun {
     pub fn react(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Frame(passed) => return self.frame(passed),
-            Msg::Leave => {
+            Msg::Unload => {
                 self.session.save();
                 return false;
             }
-            Msg::Point(hovered) => {
+            Msg::Hover(hovered) => {
                 return std::mem::replace(&mut self.hovered, hovered) != hovered;
             }
             Msg::StageSize(width, height) => return self.arrange(width, height),
-            Msg::Replay => self.with(|context, _| context.timeline.run_scheduled_work(context.reach)),
+            Msg::Replay => self.with(|context, _| context.timeline.run_scheduled_work(context.run)),
             Msg::Act(action) => self.act(action),
             Msg::ActAll(actions) => actions.iter().for_each(|action| self.act(action.clone())),
             Msg::Propose(command) => self.propose(&command),
@@ -45,11 +45,11 @@ impl OpenRun {
             }
             Msg::PlayPause => self.play_pause(),
             Msg::Step => drop(self.step()),
-            Msg::StepOn => self.step_on(),
+            Msg::StepToNarration => self.step_on(),
             Msg::Why => self.ask_why(),
-            Msg::GoOn => self.go_on(),
-            Msg::GoBack => self.go_back(),
-            Msg::Guess(lost) => self.guess(lost),
+            Msg::IntroductionNext => self.go_on(),
+            Msg::IntroductionBack => self.go_back(),
+            Msg::IntroductionAnswer(lost) => self.guess(lost),
             Msg::EndIntroduction => self.end_introduction(),
             Msg::Speed(speed) => self.playback.speed = speed,
             Msg::Select(selection) => self.select(selection),
@@ -67,7 +67,7 @@ impl OpenRun {
     /// Refreshes all panels now, without the throttle.
     pub fn refresh_now(&mut self) {
         self.panels_age = f64::INFINITY;
-        self.look(0.0);
+        self.refresh(0.0);
     }
 
     fn rearrange(&mut self, layout: Layout) {
@@ -93,8 +93,8 @@ impl OpenRun {
 
     fn try_to(&mut self, action: Action) -> Result<Outcome, Refused> {
         self.with(|context, _| {
-            let outcome = context.timeline.act(context.reach, action);
-            context.safety.after_change(context.reach);
+            let outcome = context.timeline.act(context.run, action);
+            context.safety.after_change(context.run);
             outcome
         })
     }
@@ -108,9 +108,9 @@ impl OpenRun {
 
     /// Toggles the answer to *Why?*. The run pauses while it is open.
     fn ask_why(&mut self) {
-        if let Some(shown) = self.reason.take().filter(|shown| shown.is_about(self.narrator.told())) {
+        if let Some(shown) = self.reason.take().filter(|shown| shown.is_about(self.narrator.current())) {
             self.playback.playing |= shown.played;
-        } else if let Some(number) = self.narrator.told().map(|told| told.number) {
+        } else if let Some(number) = self.narrator.current().map(|event| event.number) {
             let played = std::mem::take(&mut self.playback.playing);
             self.narrator.stay();
             self.reason = Some(Reason { number, played });
@@ -131,8 +131,8 @@ impl OpenRun {
             let (events_before, place) = (before.happened(), Place::of(before));
             let goes_on = self.step();
             let world = self.world();
-            let told = world.since(events_before).any(|happening| is_worth_telling(&happening.what));
-            if !goes_on || told || Place::of(world) == place {
+            let event = world.since(events_before).any(|happening| is_worth_telling(&happening.what));
+            if !goes_on || event || Place::of(world) == place {
                 break;
             }
             if world.now() >= end {
@@ -182,7 +182,7 @@ impl OpenRun {
         if self.notify(RunEvent::Key(command)) {
             return;
         }
-        self.with(|context, _| context.timeline.key(context.reach, command));
+        self.with(|context, _| context.timeline.key(context.run, command));
         match command {
             Command::PlayPause => self.play_pause(),
             Command::Step => self.step_on(),

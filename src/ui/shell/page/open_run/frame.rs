@@ -3,7 +3,7 @@
 use super::OpenRun;
 use crate::run::Pace;
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::measure::Measured;
+use crate::ui::kit::elements::measure::SizeObserver;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::geometry::Ring;
 use crate::ui::shell::page::tools::{self, RunEvent};
@@ -32,7 +32,7 @@ impl OpenRun {
         self.check_introduction();
         self.session.flush();
         // The buttons show it, too, when the run has stopped in this frame.
-        let changed = self.look(passed) || self.sentence() != card || !self.playback.playing;
+        let changed = self.refresh(passed) || self.sentence() != card || !self.playback.playing;
         if !changed {
             self.paint();
         }
@@ -53,19 +53,19 @@ impl OpenRun {
     }
 
     /// Refreshes the view models; `true` if one has changed.
-    pub(super) fn look(&mut self, passed: f64) -> bool {
+    pub(super) fn refresh(&mut self, passed: f64) -> bool {
         let world = self.session.world();
         self.narrator.listen(passed, self.playback.playing, world.notable());
-        let mut changed = self.snapshot.refresh(world, self.narrator.told());
+        let mut changed = self.snapshot.refresh(world, self.narrator.current());
         self.panels_age += passed;
         if !self.playback.playing || self.panels_age >= PANELS_EVERY {
             self.panels_age = 0.0;
             self.snapshot.answer = self.last_command.answer(world);
             self.check_keeping();
             self.with(|context, notify| {
-                context.timeline.look(context.reach);
+                context.timeline.refresh(context.run);
                 notify(context, RunEvent::Changed);
-                context.timeline.ask_for_time(context.reach);
+                context.timeline.schedule_work(context.run);
             });
             changed = true;
         }
@@ -111,7 +111,7 @@ impl OpenRun {
         }
         if let Some(stage) = self.stage.cast::<Element>() {
             let tell = self.on.reform(|(width, height)| Msg::StageSize(width, height));
-            self.measured = Measured::new(&stage, tell);
+            self.size_observer = SizeObserver::new(&stage, tell);
         }
     }
 

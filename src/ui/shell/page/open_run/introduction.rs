@@ -8,9 +8,9 @@ use crate::text::first_minute as text;
 use crate::text::first_minute::Moment;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::message::tools::FirstMsg;
+use crate::ui::kit::elements::message::tools::FirstThingsMsg;
 use crate::ui::kit::elements::order::{Order, OrderOptions, RunSource};
-use crate::ui::kit::elements::part::{Part, tell};
+use crate::ui::kit::elements::part::{Part, on_click};
 use crate::ui::kit::keys::Command;
 use crate::ui::shell::first_minute::{FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace};
 use crate::ui::shell::page::opening;
@@ -78,8 +78,8 @@ impl OpenRun {
             return msg;
         }
         match msg {
-            Msg::Key(Command::GoOn | Command::PlayPause | Command::Step) => Msg::GoOn,
-            Msg::Key(Command::Back) => Msg::GoBack,
+            Msg::Key(Command::GoOn | Command::PlayPause | Command::Step) => Msg::IntroductionNext,
+            Msg::Key(Command::Back) => Msg::IntroductionBack,
             Msg::Key(Command::Deselect) => Msg::EndIntroduction,
             // Nothing can be looked into yet; the click goes on.
             Msg::Select(_) => Msg::Select(Selection::Nothing),
@@ -95,10 +95,10 @@ impl OpenRun {
         if let Some(introduction) = self.introduction.take() {
             (self.layout, self.introduced) = (introduction.layout, true);
             if self.session.is_past() {
-                self.with(|context, _| context.timeline.return_to_now(context.reach));
+                self.with(|context, _| context.timeline.return_to_now(context.run));
             }
             self.playback.playing = true;
-            self.on.emit(FirstMsg::Show.into());
+            self.on.emit(FirstThingsMsg::Show.into());
         }
     }
 
@@ -157,14 +157,14 @@ impl OpenRun {
         let Some(introduction) = &mut self.introduction else { return };
         let Some((moment, at)) = introduction.before.pop() else { return };
         (introduction.minute, introduction.since) = (FirstMinute::at(moment, false), at);
-        self.with(|context, _| context.timeline.visit(context.reach, at));
+        self.with(|context, _| context.timeline.visit(context.run, at));
         self.playback.playing = true;
     }
 
     /// Checks whether the next moment has come.
     pub(super) fn check_introduction(&mut self) {
         if let Some(introduction) = &mut self.introduction {
-            introduction.minute.look(self.session.world());
+            introduction.minute.refresh(self.session.world());
         }
     }
 
@@ -219,7 +219,7 @@ impl Part for IntroductionCard {
         let IntroductionCard { moment, goes_back, guess, on } = self;
         let verdict = guess.filter(|_| matches!(moment, Moment::Kept(_)));
         let button = |word: crate::text::Label, msg: Msg| {
-            html! { <button type="button" class="main" onclick={tell(on, msg)}>{ word }</button> }
+            html! { <button type="button" class="main" onclick={on_click(on, msg)}>{ word }</button> }
         };
         html! {
             <section class="introduction" aria-label={text::INTRODUCTION}>
@@ -231,12 +231,12 @@ impl Part for IntroductionCard {
                     { moment.says() }
                 </p>
                 <footer>
-                    <button type="button" disabled={!goes_back} onclick={tell(on, Msg::GoBack)}>{ text::BACK }</button>
+                    <button type="button" disabled={!goes_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>
                     if matches!(moment, Moment::Committed(..)) {
-                        { button(text::LOST, Msg::Guess(true)) }
-                        { button(text::NOT_LOST, Msg::Guess(false)) }
+                        { button(text::LOST, Msg::IntroductionAnswer(true)) }
+                        { button(text::NOT_LOST, Msg::IntroductionAnswer(false)) }
                     } else {
-                        { button(moment.next(), Msg::GoOn) }
+                        { button(moment.next(), Msg::IntroductionNext) }
                     }
                 </footer>
             </section>

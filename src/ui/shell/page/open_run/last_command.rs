@@ -4,7 +4,7 @@ use crate::kv::ParseError;
 use crate::run::Refused;
 use crate::sim::{RequestId, World};
 use crate::text::{self, CommandState};
-use crate::ui::shell::page::command_line::Answer;
+use crate::ui::shell::page::command_line::CommandStatus;
 
 pub enum LastCommand {
     Nothing,
@@ -20,7 +20,7 @@ pub enum NotTaken {
 }
 
 impl LastCommand {
-    pub fn answer(&self, world: &World) -> Option<Answer> {
+    pub fn answer(&self, world: &World) -> Option<CommandStatus> {
         let (standing, sentence) = match self {
             LastCommand::Nothing => return None,
             LastCommand::Not(NotTaken::NoLeader(command)) => text::no_leader(command),
@@ -33,7 +33,7 @@ impl LastCommand {
                 text::request(world.requests().iter().rev().find(|request| request.id == *id)?)
             }
         };
-        Some(Answer { standing, sentence: sentence.into() })
+        Some(CommandStatus { standing, sentence: sentence.into() })
     }
 }
 

@@ -7,7 +7,7 @@ use crate::sim::{Happening, HappeningKind};
 use crate::text::{self, promises::not_raft};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::{part, tell};
+use crate::ui::kit::elements::part::{on_click, part};
 use crate::ui::kit::leadership::Leadership;
 use crate::ui::kit::names::Names;
 use crate::ui::kit::quorum::Quorum;
@@ -81,7 +81,7 @@ impl OpenRun {
                         None => self.narration(),
                     } }
                 }
-                <main onclick={introduction.map(|_| tell(&self.on, Msg::GoOn))}>
+                <main onclick={introduction.map(|_| on_click(&self.on, Msg::IntroductionNext))}>
                     { part(stage) }
                     { self.dock(Dock::Bottom, loading) }
                 </main>
@@ -120,22 +120,22 @@ impl OpenRun {
 
     fn narration(&self) -> Html {
         // Reasons are drawn by the tools.
-        let told = self.narrator.told().filter(|_| self.tools.is_some());
-        let decided = |told: &Happening| {
-            matches!(told.what, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
+        let event = self.narrator.current().filter(|_| self.tools.is_some());
+        let decided = |event: &Happening| {
+            matches!(event.what, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
         };
         let reason = self.reason();
         let narration = Narration {
-            told: self.snapshot.narration.clone(),
+            text: self.snapshot.narration.clone(),
             begun: self.snapshot.term > Term::ZERO,
-            reason: told.is_some_and(decided).then_some(reason.is_some()),
+            reason: event.is_some_and(decided).then_some(reason.is_some()),
             on: self.on.clone(),
         };
         html! {
             <>
                 { part(narration) }
-                if let Some(told) = reason.and(told) {
-                    <div class="reason"><div>{ self.slot(Slot::Reason(&told.what)) }</div></div>
+                if let Some(event) = reason.and(event) {
+                    <div class="reason"><div>{ self.slot(Slot::Reason(&event.what)) }</div></div>
                 }
             </>
         }

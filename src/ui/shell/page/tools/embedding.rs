@@ -6,7 +6,7 @@ mod preview;
 use crate::embed::{Layout, Options, ScriptSource, Speed};
 use crate::text::embedding as words;
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::copy_field::CopyField;
 use crate::ui::kit::elements::dialog::dialog_header;
 use crate::ui::kit::elements::message::tools::EmbedMsg;
@@ -27,8 +27,8 @@ const LONG_URL: usize = 8_000;
 
 impl EmbeddingTool {
     /// Opens or closes the dialog. `script` is the one that made the run, if any.
-    pub fn open(&mut self, reach: &Reach, script: Option<ScriptSource>, open: bool) {
-        self.chosen = open.then(|| Rc::new(suggested(reach, script)));
+    pub fn open(&mut self, run: &RunState, script: Option<ScriptSource>, open: bool) {
+        self.chosen = open.then(|| Rc::new(suggested(run, script)));
     }
 
     pub fn react(&mut self, EmbedMsg(chosen): &EmbedMsg) {
@@ -77,14 +77,14 @@ fn code_view(fields: &Fields) -> Html {
 }
 
 /// The options that the dialog opens with: the run's current speed, pause and layout.
-fn suggested(reach: &Reach, script: Option<ScriptSource>) -> Embedding {
+fn suggested(run: &RunState, script: Option<ScriptSource>) -> Embedding {
     let options = Options {
-        speed: Some(reach.playback.speed).filter(|speed| *speed != Speed::START),
-        paused: !reach.playback.playing,
-        panels: Some(*reach.layout).filter(|layout| *layout != Layout::default()),
+        speed: Some(run.playback.speed).filter(|speed| *speed != Speed::START),
+        paused: !run.playback.playing,
+        panels: Some(*run.layout).filter(|layout| *layout != Layout::default()),
         ..Options::default()
     };
-    Embedding::new(Source::of(reach.session.world()).made_by(script), options)
+    Embedding::new(Source::of(run.session.world()).made_by(script), options)
 }
 
 fn site() -> Site {

@@ -6,17 +6,17 @@ use crate::sim::{Action, World};
 use crate::text::{self, palette};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::{Button, close_button};
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::icons::icon;
-use crate::ui::kit::elements::message::tools::FirstMsg;
+use crate::ui::kit::elements::message::tools::FirstThingsMsg;
 use crate::ui::kit::elements::message::{Dialog, Selection};
-use crate::ui::kit::first_things::{FirstThing, Tried, partition, two_groups};
+use crate::ui::kit::first_things::{Checklist, FirstThing, partition, two_groups};
 use crate::ui::kit::views;
 use yew::{Callback, Html, html};
 
 pub struct FirstThings {
     shown: bool,
-    tried: Tried,
+    tried: Checklist,
     /// Which buttons are enabled, in the order of [`FirstThing::ALL`].
     possible: [bool; FirstThing::ALL.len()],
 }
@@ -29,39 +29,39 @@ const CHECK_MARK: &str = "M4 10.5l1.4-1.4 3 3L15 5.5l1.4 1.4-8 8z";
 
 impl FirstThings {
     pub fn new(world: &World) -> FirstThings {
-        let mut tried = Tried::default();
-        tried.look(world);
+        let mut tried = Checklist::default();
+        tried.refresh(world);
         let shown = browser::preference(PREFERENCE_KEY).as_deref() != Some(DISMISSED);
         FirstThings { shown, tried, possible: [false; 3] }
     }
 
-    pub fn react(&mut self, reach: &mut Reach, msg: FirstMsg) {
+    pub fn react(&mut self, run: &mut RunState, msg: FirstThingsMsg) {
         match msg {
-            FirstMsg::Try(thing) => {
-                if let Some(msg) = action(thing, reach.session.world()) {
-                    reach.on.emit(msg);
-                    if !reach.playback.playing {
-                        reach.on.emit(Msg::PlayPause);
+            FirstThingsMsg::Try(thing) => {
+                if let Some(msg) = action(thing, run.session.world()) {
+                    run.on.emit(msg);
+                    if !run.playback.playing {
+                        run.on.emit(Msg::PlayPause);
                     }
                 }
             }
-            FirstMsg::Dismiss => {
+            FirstThingsMsg::Dismiss => {
                 self.shown = false;
-                browser::prefer(PREFERENCE_KEY, DISMISSED);
+                browser::set_preference(PREFERENCE_KEY, DISMISSED);
             }
-            FirstMsg::Show => {
+            FirstThingsMsg::Show => {
                 self.shown = true;
                 self.tried.watched();
-                browser::prefer(PREFERENCE_KEY, WANTED);
-                reach.on.emit(Msg::Select(Selection::Nothing));
-                reach.on.emit(Msg::Show(Panel::Details));
+                browser::set_preference(PREFERENCE_KEY, WANTED);
+                run.on.emit(Msg::Select(Selection::Nothing));
+                run.on.emit(Msg::Show(Panel::Details));
             }
         }
     }
 
-    pub fn look(&mut self, reach: &Reach) {
-        let world = reach.session.world();
-        self.tried.look(world);
+    pub fn refresh(&mut self, run: &RunState) {
+        let world = run.session.world();
+        self.tried.refresh(world);
         let leads = views::leader(world).is_some();
         self.possible = [leads, leads, two_groups(world).is_some()];
     }
@@ -74,7 +74,7 @@ impl FirstThings {
             <section class="panel firsts" aria-labelledby="firsts-title">
                 <header>
                     <h2 id="firsts-title">{ palette::FIRST_THINGS }</h2>
-                    { close_button(on, FirstMsg::Dismiss.into()) }
+                    { close_button(on, FirstThingsMsg::Dismiss.into()) }
                 </header>
                 // No `ol`: programs count the list items beside it as what the page complains about.
                 <div role="list">
@@ -103,7 +103,8 @@ impl FirstThings {
         };
         let tried = self.tried.has(thing);
         let class = if tried { "" } else { "main" };
-        let button = Button { enabled: possible, class, ..Button::new(word, FirstMsg::Try(thing).into()) };
+        let button =
+            Button { enabled: possible, class, ..Button::new(word, FirstThingsMsg::Try(thing).into()) };
         html! {
             <div role="listitem">
                 { button.view(on) }

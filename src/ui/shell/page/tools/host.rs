@@ -14,7 +14,7 @@ mod pending_calls;
 use crate::run::OpenResult;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::address;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::tools::HostMsg;
 use crate::ui::learn::page::learning::Learning;
 use crate::ui::shell::event_follower::EventFollower;
@@ -53,10 +53,10 @@ pub fn complain(on: &Callback<Msg>, sentence: &str) {
 }
 
 impl Host {
-    pub fn new(reach: &mut Reach) -> Host {
-        let channel = channel::to_host(reach.on);
-        let world = reach.session.world();
-        let new = matches!(reach.session.how(), OpenResult::New);
+    pub fn new(run: &mut RunState) -> Host {
+        let channel = channel::to_host(run.on);
+        let world = run.session.world();
+        let new = matches!(run.session.how(), OpenResult::New);
         let host = Host {
             follower: if new {
                 EventFollower::from_the_beginning()
@@ -72,9 +72,9 @@ impl Host {
         };
         if let Some(channel) = &host.channel {
             channel.closed.take();
-            channel.emit("ready", &ReadyEvent::of(reach.session.world()));
+            channel.emit("ready", &ReadyEvent::of(run.session.world()));
             // What was called while no run was open.
-            reach.on.emit(HostMsg::Called.into());
+            run.on.emit(HostMsg::Called.into());
         }
         host
     }
@@ -84,17 +84,17 @@ impl Host {
     }
 
     /// Advances the run by the host's script lines; `false` if there are none.
-    pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> bool {
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
         self.hidden_page.frame();
-        self.pending_calls.advance(reach, timeline, passed)
+        self.pending_calls.advance(run, timeline, passed)
     }
 
     /// Sends new events, then the results of finished calls. Cheap if there are none.
-    pub fn listen(&mut self, reach: &Reach, timeline: &mut Timeline, learning: &mut Learning) {
+    pub fn listen(&mut self, run: &RunState, timeline: &mut Timeline, learning: &mut Learning) {
         let Some(channel) = &self.channel else { return };
         channel.unsent_errors.take().iter().for_each(|failure| channel.emit("error", failure));
-        if !reach.session.is_past() {
-            timeline.with_journal(reach.session, |journal, source| {
+        if !run.session.is_past() {
+            timeline.with_journal(run.session, |journal, source| {
                 self.follower.listen(journal, source, &mut |event| events::emit(channel, event));
             });
         }
@@ -112,10 +112,10 @@ impl Host {
         self.pending_calls.performances(|performance| of_the_host.see(performance, channel));
         self.report();
         if self.pending_calls.wants_time() {
-            soon(reach.on, HostMsg::Work);
+            soon(run.on, HostMsg::Work);
         }
-        if self.pending_calls.has_lines() && reach.playback.playing {
-            self.hidden_page.watch(reach.on);
+        if self.pending_calls.has_lines() && run.playback.playing {
+            self.hidden_page.watch(run.on);
         }
     }
 

@@ -1,19 +1,19 @@
 //! Scrolls the details panel into view when the selection changes: on a phone it is far below the cluster.
 
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::Selection;
 
 /// How much of the panel has to be visible, in CSS pixels: its buttons.
 const MIN_VISIBLE: f64 = 160.0;
 
 #[derive(Default)]
-pub struct InSight {
+pub struct DetailsScroller {
     selection: Selection,
 }
 
-impl InSight {
-    pub fn look(&mut self, reach: &Reach) {
-        let before = std::mem::replace(&mut self.selection, *reach.selection);
+impl DetailsScroller {
+    pub fn refresh(&mut self, run: &RunState) {
+        let before = std::mem::replace(&mut self.selection, *run.selection);
         // An entry of a log is looked at where it is.
         if before != self.selection && !matches!(self.selection, Selection::Nothing | Selection::Entry(..)) {
             scroll_to_details();

@@ -6,7 +6,7 @@ mod view;
 
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::tools::{MenuAnchor, MenuMsg};
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -26,8 +26,8 @@ pub struct Group {
 
 impl Menu {
     /// `None` if its subject is gone, or has no enabled button.
-    fn new(anchor: &MenuAnchor, reach: &Reach) -> Option<Rc<Menu>> {
-        let (title, mut groups) = subject::title_and_buttons(anchor.subject, reach.session.world())?;
+    fn new(anchor: &MenuAnchor, run: &RunState) -> Option<Rc<Menu>> {
+        let (title, mut groups) = subject::title_and_buttons(anchor.subject, run.session.world())?;
         groups.iter_mut().for_each(|group| group.buttons.retain(|button| button.enabled));
         groups.retain(|group| !group.buttons.is_empty());
         (!groups.is_empty()).then(|| Rc::new(Menu { anchor: anchor.clone(), title, groups }))
@@ -52,30 +52,30 @@ impl Menus {
         Menus { open: None, _listeners: listeners::listen(on) }
     }
 
-    pub fn react(&mut self, reach: &mut Reach, msg: &MenuMsg) {
+    pub fn react(&mut self, run: &mut RunState, msg: &MenuMsg) {
         match msg {
             MenuMsg::Close => self.open = None,
             MenuMsg::OpenAtSelection => {
-                if let Some(anchor) = listeners::selection_anchor(*reach.selection) {
-                    self.open = Menu::new(&anchor, reach);
+                if let Some(anchor) = listeners::selection_anchor(*run.selection) {
+                    self.open = Menu::new(&anchor, run);
                 }
             }
             MenuMsg::Open(anchor) => {
                 if self.open.as_ref().is_some_and(|open| open.anchor.subject == anchor.subject) {
                     return;
                 }
-                self.open = Menu::new(anchor, reach);
+                self.open = Menu::new(anchor, run);
                 if self.open.is_some() {
-                    reach.on.emit(Msg::Select(anchor.subject));
+                    run.on.emit(Msg::Select(anchor.subject));
                 }
             }
         }
     }
 
     /// Rebuilds the open menu if its labels have changed.
-    pub fn look(&mut self, reach: &Reach) {
+    pub fn refresh(&mut self, run: &RunState) {
         let Some(open) = &self.open else { return };
-        let now = Menu::new(&open.anchor, reach);
+        let now = Menu::new(&open.anchor, run);
         if now.as_ref().is_none_or(|now| !now.labels().eq(open.labels())) {
             self.open = now;
         }

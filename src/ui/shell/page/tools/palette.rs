@@ -7,14 +7,14 @@ mod view;
 use crate::script::{Line, Script, Surroundings};
 use crate::text::{palette as text, scripts as words};
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::Dialog;
 use crate::ui::kit::elements::message::tools::PaletteMsg;
 use crate::ui::kit::elements::order::{Order, RunSource};
 use crate::ui::shell::palette::{CommandName, Palette};
 use crate::ui::timeline::timeline_view::Timeline;
 use commands::PageCommand;
-use performing::{LineState, Performing};
+use performing::{LineState, RunningLines};
 use std::rc::Rc;
 use view::PaletteView;
 use yew::{AttrValue, Callback, Html, html};
@@ -27,7 +27,7 @@ pub struct PaletteTool {
     initial_line: AttrValue,
     result: LineResult,
     /// A line that needs simulated time, and its text.
-    running: Option<(String, Performing)>,
+    running: Option<(String, RunningLines)>,
 }
 
 /// The result of the last line that was run.
@@ -44,67 +44,65 @@ fn names(commands: &[PageCommand]) -> Vec<CommandName> {
 }
 
 impl PaletteTool {
-    pub fn open(&mut self, reach: &Reach, open: bool) {
+    pub fn open(&mut self, run: &RunState, open: bool) {
         if open && self.around.is_none() {
-            self.commands = commands::all(reach.playback.playing).into();
+            self.commands = commands::all(run.playback.playing).into();
         }
         if !open {
             self.initial_line = AttrValue::default();
         }
-        self.around = open.then(|| Rc::new(Surroundings::of(reach.session.world())));
+        self.around = open.then(|| Rc::new(Surroundings::of(run.session.world())));
         self.result = LineResult { number: self.result.number, ..LineResult::default() };
     }
 
     /// Runs a text from the command line, or opens the palette with its matches; `false` if it has none.
-    pub fn find(&mut self, reach: &mut Reach, timeline: &mut Timeline, line: &str) -> bool {
-        let around = Surroundings::of(reach.session.world());
-        let mut palette = Palette::new(&names(&commands::all(reach.playback.playing)), Vec::new(), &around);
+    pub fn find(&mut self, run: &mut RunState, timeline: &mut Timeline, line: &str) -> bool {
+        let around = Surroundings::of(run.session.world());
+        let mut palette = Palette::new(&names(&commands::all(run.playback.playing)), Vec::new(), &around);
         palette.typed(line.to_owned(), line.len(), &around);
         if palette.is_whole() {
-            self.react(reach, timeline, &PaletteMsg::Run(line.to_owned()));
+            self.react(run, timeline, &PaletteMsg::Run(line.to_owned()));
         } else if palette.has_found() {
             self.initial_line = line.to_owned().into();
-            reach.on.emit(Msg::Dialog(Some(Dialog::Palette)));
+            run.on.emit(Msg::Dialog(Some(Dialog::Palette)));
         }
         palette.has_found()
     }
 
-    pub fn react(&mut self, reach: &mut Reach, timeline: &mut Timeline, PaletteMsg::Run(line): &PaletteMsg) {
+    pub fn react(&mut self, run: &mut RunState, timeline: &mut Timeline, PaletteMsg::Run(line): &PaletteMsg) {
         // Only whole lines come here, so one that is no script is a client's command.
         let Ok(script) = Script::parse(line) else {
-            reach.on.emit(Msg::Dialog(None));
-            reach.on.emit(Msg::Propose(line.clone()));
+            run.on.emit(Msg::Dialog(None));
+            run.on.emit(Msg::Propose(line.clone()));
             return;
         };
         self.result.number += 1;
         match script.lines.first() {
             Some(Line::Setup(header)) => {
-                reach.on.emit(Order::of(RunSource::New(Rc::new(header.setup.clone()))).into());
+                run.on.emit(Order::of(RunSource::New(Rc::new(header.setup.clone()))).into());
             }
-            Some(Line::Step { .. }) => self.begin(reach, timeline, line, &script),
+            Some(Line::Step { .. }) => self.begin(run, timeline, line, &script),
             _ => self.set_result(text::LINE_SAYS_NOTHING.to_string(), true),
         }
     }
 
-    fn begin(&mut self, reach: &mut Reach, timeline: &mut Timeline, line: &str, script: &Script) {
-        self.stop_line(reach);
-        let actions = |reach: &Reach| reach.session.world().record().actions().len();
-        let before = actions(reach);
-        let mut performing = Performing::new(script, reach);
-        match performing.begin(reach, timeline) {
+    fn begin(&mut self, run: &mut RunState, timeline: &mut Timeline, line: &str, script: &Script) {
+        self.stop_line(run);
+        let actions = |run: &RunState| run.session.world().record().actions().len();
+        let before = actions(run);
+        let mut performing = RunningLines::new(script, run);
+        match performing.begin(run, timeline) {
             LineState::Failed(failure) if self.around.is_none() => {
-                reach.notice(text::line_failed(line, &words::failure(&failure)));
+                run.notice(text::line_failed(line, &words::failure(&failure)));
             }
             LineState::Failed(failure) => self.set_result(words::failure(&failure), true),
             // A line that only checks something keeps the palette open, for its answer.
-            LineState::Done if actions(reach) == before => {
-                self.set_result(text::LINE_HOLDS.to_string(), false)
-            }
-            LineState::Done => reach.on.emit(Msg::Dialog(None)),
+            LineState::Done if actions(run) == before => self.set_result(text::LINE_HOLDS.to_string(), false),
+            LineState::Done => run.on.emit(Msg::Dialog(None)),
             LineState::Going => {
-                reach.playback.playing = true;
+                run.playback.playing = true;
                 self.running = Some((line.to_owned(), performing));
-                reach.on.emit(Msg::Dialog(None));
+                run.on.emit(Msg::Dialog(None));
             }
         }
     }
@@ -113,19 +111,19 @@ impl PaletteTool {
         (self.result.sentence, self.result.failed) = (sentence.into(), failed);
     }
 
-    fn stop_line(&mut self, reach: &mut Reach) {
+    fn stop_line(&mut self, run: &mut RunState) {
         if let Some((_, performing)) = self.running.take() {
-            reach.playback.playing &= performing.played();
+            run.playback.playing &= performing.played();
         }
     }
 
     /// Advances the running line by a frame; `false` if there is none.
-    pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> bool {
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
         let Some((line, performing)) = &mut self.running else { return false };
-        match performing.advance(reach, timeline, passed) {
+        match performing.advance(run, timeline, passed) {
             Some(LineState::Going) => return true,
             Some(LineState::Failed(failure)) => {
-                reach.notice(text::line_failed(line, &words::failure(&failure)));
+                run.notice(text::line_failed(line, &words::failure(&failure)));
             }
             Some(LineState::Done) => {}
             // Something else has moved the run.
@@ -134,13 +132,13 @@ impl PaletteTool {
                 return false;
             }
         }
-        self.stop_line(reach);
+        self.stop_line(run);
         true
     }
 
-    pub fn look(&mut self, reach: &Reach) {
+    pub fn refresh(&mut self, run: &RunState) {
         if let Some(known) = &mut self.around {
-            *known = Rc::new(Surroundings::of(reach.session.world()));
+            *known = Rc::new(Surroundings::of(run.session.world()));
         }
     }
 

@@ -5,12 +5,12 @@ use crate::sim::{Micros, ReplayEnd, World};
 use crate::text::picture as words;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::dialog::dialog_header;
 use crate::ui::kit::elements::files::{self, Content, File};
 use crate::ui::kit::elements::message::tools::PictureMsg;
-use crate::ui::kit::elements::part::tell_if;
-use crate::ui::picture::{Cut, Picture, picture};
+use crate::ui::kit::elements::part::on_event;
+use crate::ui::picture::{Clip, Picture, picture};
 use crate::ui::timeline::Kind;
 use crate::ui::timeline::timeline_view::Timeline;
 use js_sys::encode_uri_component;
@@ -43,30 +43,29 @@ const DEFAULT_LENGTH: u64 = 10;
 
 impl PictureTool {
     /// Opens the dialog with the latest events as its range, or closes it.
-    pub fn open(&mut self, reach: &Reach, timeline: &Timeline, open: bool) {
+    pub fn open(&mut self, run: &RunState, timeline: &Timeline, open: bool) {
         self.chosen = open.then(|| {
-            let cursor = reach.session.now().0 / 1_000;
+            let cursor = run.session.now().0 / 1_000;
             // Faster than usual, messages are hardly seen.
-            let speed = reach.playback.speed.min(Speed::START);
+            let speed = run.playback.speed.min(Speed::START);
             let end = default_end(timeline, cursor, run_millis(DEFAULT_LENGTH, speed));
             let range = (start_of(end, DEFAULT_LENGTH, speed), end);
-            PictureOptions { cursor, range, speed, preview: draw(reach, timeline, range, speed) }
+            PictureOptions { cursor, range, speed, preview: draw(run, timeline, range, speed) }
         });
     }
 
-    pub fn react(&mut self, reach: &Reach, timeline: &Timeline, msg: &PictureMsg) {
+    pub fn react(&mut self, run: &RunState, timeline: &Timeline, msg: &PictureMsg) {
         let Some(chosen) = &mut self.chosen else { return };
         match msg {
             PictureMsg::Range(from, to) => {
                 chosen.range = (*from, (*to).min(chosen.cursor));
-                chosen.preview = draw(reach, timeline, chosen.range, chosen.speed);
+                chosen.preview = draw(run, timeline, chosen.range, chosen.speed);
             }
             PictureMsg::Save => {
                 let Ok(preview) = &chosen.preview else { return };
-                let name =
-                    format!("raftglass-{}-{}ms.svg", reach.session.world().setup().seed, chosen.range.0);
+                let name = format!("raftglass-{}-{}ms.svg", run.session.world().setup().seed, chosen.range.0);
                 let content = Content::Text(preview.picture.svg.clone().into(), "image/svg+xml");
-                files::save(File { name, content }, reach.on);
+                files::save(File { name, content }, run.on);
             }
         }
     }
@@ -100,7 +99,7 @@ impl PictureOptions {
         let (from, to) = self.range;
         let (cursor, speed) = (self.cursor, self.speed);
         let field = |name, value: u64, is_start: bool| {
-            let changed = tell_if(on, move |event: Event| {
+            let changed = on_event(on, move |event: Event| {
                 let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
                 Some(if is_start { PictureMsg::Range(typed, to) } else { PictureMsg::Range(from, typed) })
             });
@@ -112,7 +111,7 @@ impl PictureOptions {
                 </label>
             }
         };
-        let last = tell_if(on, move |event: Event| {
+        let last = on_event(on, move |event: Event| {
             let seconds = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
             Some(PictureMsg::Range(start_of(cursor, seconds, speed), cursor))
         });
@@ -153,11 +152,16 @@ fn run_millis(seconds: u64, speed: Speed) -> u64 {
     seconds * u64::from(speed.millionths()) / 1_000
 }
 
-fn draw(reach: &Reach, timeline: &Timeline, (from, to): (u64, u64), speed: Speed) -> Result<Preview, String> {
+fn draw(
+    run: &RunState,
+    timeline: &Timeline,
+    (from, to): (u64, u64),
+    speed: Speed,
+) -> Result<Preview, String> {
     let (from, to) = (Micros::from_millis(from), Micros::from_millis(to));
-    let cut = Cut { from, to, speed, title: None };
-    let session = &*reach.session;
-    let way = timeline.way().open();
+    let cut = Clip { from, to, speed, title: None };
+    let session = &*run.session;
+    let way = timeline.past_access().open();
     let replayed = way.and_then(|way| {
         Some((way.world_at(way.viewed(), ReplayEnd::Time(from))?, way.record(session, way.viewed())?.clone()))
     });
@@ -169,7 +173,7 @@ fn draw(reach: &Reach, timeline: &Timeline, (from, to): (u64, u64), speed: Speed
             (begin, world.record().clone())
         }
     };
-    let picture = picture(begin, &record, &cut).map_err(|refusal| refusal.told())?;
+    let picture = picture(begin, &record, &cut).map_err(|refusal| refusal.message())?;
     let data_url = format!("data:image/svg+xml,{}", String::from(encode_uri_component(&picture.svg)));
     Ok(Preview { picture, data_url: data_url.into() })
 }

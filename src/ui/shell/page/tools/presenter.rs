@@ -8,7 +8,7 @@ use crate::text::{palette as text, timeline as words};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::address;
 use crate::ui::kit::elements::buttons::Button;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::key_press::{KeyPress, is_field, is_in, is_worked_by_keys, target};
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
 use crate::ui::kit::elements::message::tools::PresenterMsg;
@@ -48,7 +48,7 @@ thread_local! {
 }
 
 impl Presenter {
-    pub fn new(reach: &Reach) -> Presenter {
+    pub fn new(run: &RunState) -> Presenter {
         if !URL_OPTION_APPLIED.replace(true) && address::options().present {
             set_presenting(true);
         }
@@ -56,13 +56,13 @@ impl Presenter {
             on: is_presenting(),
             blank: false,
             seeking: None,
-            seed: reach.session.world().setup().seed,
-            _keys: listen(reach.on),
+            seed: run.session.world().setup().seed,
+            _keys: listen(run.on),
         }
     }
 
     /// If a script is running (`scripted`), *Next* plays up to its next note.
-    pub fn react(&mut self, reach: &mut Reach, timeline: &mut Timeline, scripted: bool, msg: PresenterMsg) {
+    pub fn react(&mut self, run: &mut RunState, timeline: &mut Timeline, scripted: bool, msg: PresenterMsg) {
         match msg {
             PresenterMsg::Toggle => self.set(!self.on),
             PresenterMsg::Press(Press::Leave) => self.set(false),
@@ -70,12 +70,12 @@ impl Presenter {
             PresenterMsg::Press(_) if self.blank => self.blank = false,
             PresenterMsg::Press(Press::Blank) => self.blank = true,
             PresenterMsg::Press(Press::FullScreen) => toggle_full_screen(),
-            PresenterMsg::Press(Press::Next) if self.seeking.is_some() => self.stop(reach),
-            PresenterMsg::Press(Press::Next) if scripted => reach.playback.playing = !reach.playback.playing,
-            PresenterMsg::Press(Press::Next) => self.seek(reach),
+            PresenterMsg::Press(Press::Next) if self.seeking.is_some() => self.stop(run),
+            PresenterMsg::Press(Press::Next) if scripted => run.playback.playing = !run.playback.playing,
+            PresenterMsg::Press(Press::Next) => self.seek(run),
             PresenterMsg::Press(Press::Back) => {
-                self.stop(reach);
-                timeline.react(reach, &TimelineMsg::Jump { kind: None, onward: false });
+                self.stop(run);
+                timeline.react(run, &TimelineMsg::Jump { kind: None, onward: false });
             }
         }
     }
@@ -88,40 +88,40 @@ impl Presenter {
         }
     }
 
-    fn stop(&mut self, reach: &mut Reach) {
+    fn stop(&mut self, run: &mut RunState) {
         if self.seeking.take().is_some() {
-            reach.playback.playing = false;
+            run.playback.playing = false;
         }
     }
 
-    fn seek(&mut self, reach: &mut Reach) {
-        let last_happening = reach.session.world().happened();
-        reach.session.condone();
-        let end = reach.session.now().plus(SEEK_LIMIT);
+    fn seek(&mut self, run: &mut RunState) {
+        let last_happening = run.session.world().happened();
+        run.session.condone();
+        let end = run.session.now().plus(SEEK_LIMIT);
         self.seeking = Some(Seeking { pace: Pace::default(), last_happening, end });
-        reach.playback.playing = true;
+        run.playback.playing = true;
     }
 
     /// Advances by a frame, but not past the next notable event; `false` if it is not seeking one.
-    pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> bool {
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
         let Some(seeking) = &mut self.seeking else { return false };
-        let time = seeking.pace.pass(passed, reach.playback.speed.millionths());
-        let moment = reach.session.now().plus(time);
-        while reach.session.world().next_event_at().is_some_and(|at| at <= moment) {
-            timeline.pass_event(reach);
-            let world = reach.session.world();
+        let time = seeking.pace.pass(passed, run.playback.speed.millionths());
+        let moment = run.session.now().plus(time);
+        while run.session.world().next_event_at().is_some_and(|at| at <= moment) {
+            timeline.pass_event(run);
+            let world = run.session.world();
             let notable =
                 world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
             seeking.last_happening = world.happened();
-            if notable || reach.session.broken() {
-                self.stop(reach);
+            if notable || run.session.broken() {
+                self.stop(run);
                 return true;
             }
         }
-        timeline.pass_to(reach, moment);
+        timeline.pass_to(run, moment);
         if moment >= seeking.end {
-            self.stop(reach);
-            reach.notice(text::NOTHING_TO_TELL.to_string());
+            self.stop(run);
+            run.notice(text::NOTHING_TO_TELL.to_string());
         }
         true
     }

@@ -2,7 +2,7 @@
 
 mod dialog;
 
-use crate::browser::{PageSession, Shelf, pause};
+use crate::browser::{PageSession, RunSlot, pause};
 use crate::embed::{Layout, Panel, Speed};
 use crate::run::share::{Gathering, Selected, SharedRun, View, to_file, to_fragment_with, with_script};
 use crate::run::{Arrival, OpenResult};
@@ -10,7 +10,7 @@ use crate::script::Script;
 use crate::sim::{Place, ReplayError, World};
 use crate::text;
 use crate::ui::kit::elements::clipboard::{self, CopyResult};
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::files::{self, Content, File};
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::tools::ShareMsg;
@@ -78,8 +78,8 @@ impl Drop for LinkInUrl {
 const SLICE: u64 = 10_000;
 
 impl Share {
-    pub fn new(reach: &Reach) -> Share {
-        let banner = banner_text(reach.session);
+    pub fn new(run: &RunState) -> Share {
+        let banner = banner_text(run.session);
         Share {
             _link_in_url: banner.as_ref().and_then(|_| arrivals::link()).map(LinkInUrl),
             banner,
@@ -87,19 +87,19 @@ impl Share {
         }
     }
 
-    pub fn retell(&mut self, reach: &Reach) {
+    pub fn retranslate(&mut self, run: &RunState) {
         if self.banner.is_some() {
-            self.banner = banner_text(reach.session);
+            self.banner = banner_text(run.session);
         }
     }
 
     /// Starts to prepare the link and the file for these branches. The first is the one that is viewed.
-    pub fn begin(&mut self, reach: &Reach, branches: &[(&str, &World)], script: Option<Script>) {
+    pub fn begin(&mut self, run: &RunState, branches: &[(&str, &World)], script: Option<Script>) {
         self.copied = None;
         self.script = script;
-        match gathering(reach, branches) {
-            Some(Ok(gathering)) => self.gather(gathering, reach.on),
-            Some(Err(error)) => reach.notice(error.to_string()),
+        match gathering(run, branches) {
+            Some(Ok(gathering)) => self.gather(gathering, run.on),
+            Some(Err(error)) => run.notice(error.to_string()),
             None => {}
         }
     }
@@ -129,35 +129,35 @@ impl Share {
         };
     }
 
-    pub fn react(&mut self, reach: &mut Reach, msg: &ShareMsg) {
+    pub fn react(&mut self, run: &mut RunState, msg: &ShareMsg) {
         match (msg, &self.state) {
             // A dialog that was opened twice gets more of these than it needs.
             (ShareMsg::GatherMore, State::Gathering(_)) => {
                 if let State::Gathering(gathering) = std::mem::take(&mut self.state) {
-                    self.gather(*gathering, reach.on);
+                    self.gather(*gathering, run.on);
                 }
             }
             (ShareMsg::Copy, State::Ready(ready)) => {
-                let on = reach.on.clone();
+                let on = run.on.clone();
                 clipboard::copy(&ready.link, &self.field, move |how| on.emit(ShareMsg::Copied(how).into()));
             }
             (ShareMsg::Save, State::Ready(ready)) => {
                 let name = text::file_name(ready.run.setup.seed);
                 let content = Content::Text(ready.file.clone(), "text/plain");
-                files::save(File { name, content }, reach.on);
+                files::save(File { name, content }, run.on);
             }
             (ShareMsg::Copied(copied), _) => self.copied = Some(*copied),
             (ShareMsg::Keep, _) => {
-                let on = reach.on.clone();
+                let on = run.on.clone();
                 spawn_local(async move {
-                    let shelf = Shelf::new().await;
-                    on.emit(ShareMsg::Shelf(TakeOnce::new(shelf)).into());
+                    let shelf = RunSlot::new().await;
+                    on.emit(ShareMsg::RunSlot(TakeOnce::new(shelf)).into());
                 });
             }
-            (ShareMsg::Shelf(shelf), _) => {
+            (ShareMsg::RunSlot(shelf), _) => {
                 let Some(shelf) = shelf.take() else { return };
-                match shelf.map_or_else(Some, |shelf| shelf.keep(reach.session)) {
-                    Some(error) => reach.notice(text::not_kept(&error)),
+                match shelf.map_or_else(Some, |shelf| shelf.keep(run.session)) {
+                    Some(error) => run.notice(text::not_kept(&error)),
                     None => self._link_in_url = None,
                 }
             }
@@ -165,8 +165,8 @@ impl Share {
         }
     }
 
-    pub fn look(&mut self, reach: &Reach) {
-        self.banner = banner_text(reach.session);
+    pub fn refresh(&mut self, run: &RunState) {
+        self.banner = banner_text(run.session);
     }
 
     pub fn banner(&self, on: &Callback<Msg>) -> Html {
@@ -182,15 +182,15 @@ impl Share {
     }
 }
 
-fn gathering(reach: &Reach, branches: &[(&str, &World)]) -> Option<Result<Gathering, ReplayError>> {
-    let shown = reach.session.is_past().then(|| Place::of(reach.session.world()));
+fn gathering(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Gathering, ReplayError>> {
+    let shown = run.session.is_past().then(|| Place::of(run.session.world()));
     let (active, others) = branches.split_first()?;
-    Some(Gathering::new(*active, others.iter().copied(), shown, current_view(reach)))
+    Some(Gathering::new(*active, others.iter().copied(), shown, current_view(run)))
 }
 
 /// The fragment of a link to these branches, made in one go. The first is the one that is viewed.
-pub fn link(reach: &Reach, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
-    let mut gathering = gathering(reach, branches)?.ok()?;
+pub fn link(run: &RunState, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
+    let mut gathering = gathering(run, branches)?.ok()?;
     while !gathering.advance(u64::MAX).ok()? {}
     Some(to_fragment_with(&gathering.into_run(), script))
 }
@@ -203,8 +203,8 @@ fn banner_text(session: &PageSession) -> Option<BannerText> {
     })
 }
 
-fn current_view(reach: &Reach) -> View {
-    let selected = match *reach.selection {
+fn current_view(run: &RunState) -> View {
+    let selected = match *run.selection {
         Selection::Nothing | Selection::Link(..) => None,
         Selection::Server(server) | Selection::Entry(server, _) => Some(Selected::Server(server)),
         Selection::Message(message) => Some(Selected::Message(message)),
@@ -212,30 +212,30 @@ fn current_view(reach: &Reach) -> View {
     View {
         selected,
         tab: None,
-        panels: Some(*reach.layout)
+        panels: Some(*run.layout)
             .filter(|layout| *layout != Layout::default())
             .map(|layout| layout.to_string()),
-        speed: Some(reach.playback.speed.millionths()),
-        playing: reach.playback.playing,
-        done: reach.session.is_past().then(|| reach.session.world().record().actions().len()),
+        speed: Some(run.playback.speed.millionths()),
+        playing: run.playback.playing,
+        done: run.session.is_past().then(|| run.session.world().record().actions().len()),
     }
 }
 
 /// Restores the sender's selection, speed and layout. A run that was shared in its past stays paused until that is shown.
-pub fn look_as(Arrival { view, shown, .. }: &Arrival, reach: &mut Reach) {
-    *reach.selection = match view.selected {
+pub fn restore_shared_view(Arrival { view, shown, .. }: &Arrival, run: &mut RunState) {
+    *run.selection = match view.selected {
         None => Selection::Nothing,
         Some(Selected::Server(server)) => Selection::Server(server),
         Some(Selected::Message(message)) => Selection::Message(message),
     };
-    reach.playback.playing = view.playing && shown.is_none();
+    run.playback.playing = view.playing && shown.is_none();
     if let Some(speed) = view.speed.and_then(Speed::from_millionths) {
-        reach.playback.speed = speed;
+        run.playback.speed = speed;
     }
     if let Some(layout) = view.panels.as_deref().and_then(|text| text.parse().ok()) {
-        *reach.layout = layout;
+        *run.layout = layout;
     }
     if let Some(panel) = view.tab.as_deref().and_then(Panel::named) {
-        *reach.layout = reach.layout.with(panel);
+        *run.layout = run.layout.with(panel);
     }
 }

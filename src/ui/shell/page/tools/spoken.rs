@@ -3,24 +3,24 @@
 use crate::raft::ServerSet;
 use crate::sim::Journal;
 use crate::text::{self, spoken};
-use crate::ui::kit::elements::context::Reach;
-use crate::ui::shell::spoken::{Gathered, Speaker, Utterance};
+use crate::ui::kit::elements::context::RunState;
+use crate::ui::shell::spoken::{EventSummary, Speaker, Utterance};
 use yew::{AttrValue, Html, html};
 
 #[derive(Default)]
-pub struct Spoken {
+pub struct LiveRegion {
     speaker: Speaker,
     announcement: AttrValue,
 }
 
-impl Spoken {
+impl LiveRegion {
     /// The run has played for `passed` milliseconds of real time.
     pub fn pass(&mut self, passed: f64) {
         self.speaker.pass(passed);
     }
 
-    pub fn look(&mut self, reach: &Reach, journal: &Journal) {
-        match self.speaker.speak(reach.playback.playing, journal, reach.session.world().happened()) {
+    pub fn refresh(&mut self, run: &RunState, journal: &Journal) {
+        match self.speaker.speak(run.playback.playing, journal, run.session.world().happened()) {
             Some(Utterance::One(happening)) => {
                 self.announcement = text::happening(&happening.what).sentence.into()
             }
@@ -35,7 +35,7 @@ impl Spoken {
 }
 
 /// The most important sentence comes first.
-fn summary(news: &Gathered) -> String {
+fn summary(news: &EventSummary) -> String {
     let if_any =
         |servers: ServerSet, say: fn(ServerSet) -> String| (!servers.is_empty()).then(|| say(servers));
     let sentences = [

@@ -67,7 +67,7 @@ impl Component for WriteDialog {
         let on = &ctx.props().on;
         match msg {
             WriteMsg::Typed(program) => {
-                browser::prefer(STORAGE_KEY, &program);
+                browser::set_preference(STORAGE_KEY, &program);
                 self.program = program;
                 // The line that was wrong is marked until something changes.
                 return self.results.forget_line();

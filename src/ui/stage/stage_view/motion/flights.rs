@@ -156,7 +156,7 @@ impl Sprite {
     }
 
     fn fade(&mut self, flight: &InFlight, now: Micros) {
-        let opacity = moving::seen(flight, now);
+        let opacity = moving::opacity(flight, now);
         if replace(&mut self.opacity, opacity) != opacity {
             let value = if opacity >= 10 { "1".to_string() } else { format!("0.{opacity}") };
             self.element.set_attribute("opacity", &value).ok();

@@ -3,10 +3,10 @@
 use crate::text::{self, traces as words};
 use crate::trace::Trace;
 use crate::ui::kit::elements::Msg;
-use crate::ui::kit::elements::measure::Measured;
+use crate::ui::kit::elements::measure::SizeObserver;
 use crate::ui::kit::elements::message::arrivals::TraceMsg;
-use crate::ui::kit::elements::part::tell_if;
-use crate::ui::panels::diagram::{Sign, keys};
+use crate::ui::kit::elements::part::on_event;
+use crate::ui::panels::diagram::{MarkKind, legend_rows};
 use crate::ui::shell::trace::{MessageDiagram, TestTimeline};
 use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
@@ -33,7 +33,7 @@ impl PartialEq for Props {
 /// The timeline, drawn again whenever its width changes.
 pub struct Timeline {
     field: NodeRef,
-    measured: Option<Measured>,
+    size_observer: Option<SizeObserver>,
     width: i32,
     picture: Html,
 }
@@ -43,7 +43,7 @@ impl Component for Timeline {
     type Properties = Props;
 
     fn create(_: &Context<Timeline>) -> Timeline {
-        Timeline { field: NodeRef::default(), measured: None, width: 0, picture: Html::default() }
+        Timeline { field: NodeRef::default(), size_observer: None, width: 0, picture: Html::default() }
     }
 
     fn update(&mut self, ctx: &Context<Timeline>, width: i32) -> bool {
@@ -63,7 +63,7 @@ impl Component for Timeline {
     fn rendered(&mut self, ctx: &Context<Timeline>, first_render: bool) {
         if let Some(field) = self.field.cast::<Element>().filter(|_| first_render) {
             // A screen is no wider than 31 bits.
-            self.measured = Measured::new(&field, ctx.link().callback(|(width, _)| width as i32));
+            self.size_observer = SizeObserver::new(&field, ctx.link().callback(|(width, _)| width as i32));
         }
     }
 
@@ -124,7 +124,7 @@ pub fn names(trace: &Trace, timeline: &TestTimeline, tester: bool) -> Html {
 /// The message diagram. A click selects the event under the pointer.
 pub fn messages(messages: MessageDiagram, names: Html, on: &Callback<Msg>) -> Html {
     let picture = picture(&messages.svg, messages.size);
-    let onclick = tell_if(on, move |event: MouseEvent| {
+    let onclick = on_event(on, move |event: MouseEvent| {
         let field = wasm_bindgen::JsCast::dyn_into::<Element>(event.current_target()?).ok()?;
         let field = field.get_bounding_client_rect();
         let pixels = f64::from(event.client_x()) - field.left() - field.width() / 2.0;
@@ -160,7 +160,7 @@ pub fn legend() -> Html {
     html! {
         <details class="lane-legend">
             <summary>{ text::LEGEND }</summary>
-            <ul>{ for keys((true, true), |sign| sign != Sign::Durable, true).into_iter().chain(own).map(row) }</ul>
+            <ul>{ for legend_rows((true, true), |sign| sign != MarkKind::Durable, true).into_iter().chain(own).map(row) }</ul>
         </details>
     }
 }

@@ -8,7 +8,7 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::message::arrivals::TraceMsg;
-use crate::ui::kit::elements::part::{part, tell, tell_if};
+use crate::ui::kit::elements::part::{on_click, on_event, part};
 use crate::ui::kit::geometry::{Point, Ring};
 use crate::ui::kit::names::Names;
 use crate::ui::panels::logs::logs_panel::Logs;
@@ -149,7 +149,7 @@ impl MomentView {
         Some(html! {
             <li key={number}>
                 <button type="button" class={classes!(wrong)} aria-current={here.then_some("true")}
-                    onclick={tell(on, TraceMsg::SelectEvent(number).into())}>
+                    onclick={on_click(on, TraceMsg::SelectEvent(number).into())}>
                     <time>{ text::seconds(since) }</time>
                     <span>
                         { sentence }
@@ -218,7 +218,7 @@ fn verdict_label(trace: &Trace, verdict: &Verdict, here: bool) -> Html {
 
 /// A trace is read-only: selecting a server toggles the filter, and all other messages are dropped.
 fn servers_only(on: &Callback<Msg>) -> Callback<Msg> {
-    tell_if(on, |msg| match msg {
+    on_event(on, |msg| match msg {
         Msg::Select(Selection::Server(server) | Selection::Entry(server, _)) => {
             Some(TraceMsg::ToggleFilter(server))
         }

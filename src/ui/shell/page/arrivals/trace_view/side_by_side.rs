@@ -9,7 +9,7 @@ use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::message::arrivals::{TraceMode, TraceMsg};
 use crate::ui::kit::elements::script_start::ScriptStart;
-use crate::ui::shell::trace::{Divergence, Retry};
+use crate::ui::shell::trace::{Divergence, ReplayScript};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
@@ -19,13 +19,13 @@ const LONGEST: usize = 10_000;
 const BEFORE: Micros = Micros::from_millis(20);
 
 /// The replay of a test, unless it diverges by chance: that says nothing about the program.
-pub fn retry(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<Retry> {
-    let is_short = test.events.len() <= LONGEST && Retry::is_possible(test);
-    let retry = is_short.then(|| Retry::new(trace, test, judgement)).flatten()?;
-    (retry.parts != Divergence::Chance).then_some(retry)
+pub fn retry(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<ReplayScript> {
+    let is_short = test.events.len() <= LONGEST && ReplayScript::is_possible(test);
+    let retry = is_short.then(|| ReplayScript::new(trace, test, judgement)).flatten()?;
+    (retry.divergence != Divergence::Chance).then_some(retry)
 }
 
-pub fn start_button(retry: Option<&Retry>, on: &Callback<Msg>) -> Html {
+pub fn start_button(retry: Option<&ReplayScript>, on: &Callback<Msg>) -> Html {
     let Some(retry) = retry.cloned() else { return Html::default() };
     let on = on.clone();
     let begin = move |_: MouseEvent| {

@@ -5,7 +5,7 @@ use crate::run::RunId;
 use crate::text::{self, Label, Language, embedding as words};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::tools::EmbedMsg;
-use crate::ui::kit::elements::part::tell_if;
+use crate::ui::kit::elements::part::on_event;
 use crate::ui::kit::embedding::{EmbeddedContent, Embedding};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -142,7 +142,7 @@ impl Fields<'_> {
     /// The browser reports an invalid text, which changes nothing.
     fn on_text_change(&self, parse: ParseInto) -> Callback<Event> {
         let chosen = self.chosen.clone();
-        tell_if(self.on, move |event: Event| {
+        on_event(self.on, move |event: Event| {
             let input =
                 event.target_dyn_into::<HtmlInputElement>().filter(HtmlInputElement::report_validity)?;
             let mut changed = chosen.clone();

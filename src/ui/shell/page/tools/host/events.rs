@@ -5,8 +5,8 @@ use crate::embed::event::{Event, EventKind};
 use crate::embed::view::{View, ViolationView, Window, millis};
 use crate::sim::{ENGINE, Happening, Violation, World};
 use crate::text;
-use crate::ui::kit::elements::context::Reach;
-use crate::ui::learn::page::Marks;
+use crate::ui::kit::elements::context::RunState;
+use crate::ui::learn::page::Score;
 use crate::ui::shell::event_follower::FollowedEvent;
 use serde::Serialize;
 use std::borrow::Cow;
@@ -47,12 +47,12 @@ pub struct State {
 }
 
 impl State {
-    pub fn of(reach: &Reach) -> State {
+    pub fn of(run: &RunState) -> State {
         State {
-            view: View::of(reach.session.world(), Window::USUAL),
-            playing: reach.playback.playing,
-            speed: f64::from(reach.playback.speed.millionths()) / 1e6,
-            past: reach.session.is_past(),
+            view: View::of(run.session.world(), Window::USUAL),
+            playing: run.playback.playing,
+            speed: f64::from(run.playback.speed.millionths()) / 1e6,
+            past: run.session.is_past(),
         }
     }
 }
@@ -65,7 +65,7 @@ pub struct ProgressEvent {
     /// Its name in the list, or which questions were asked for; `null` for one from elsewhere, or any question.
     pub name: Option<Cow<'static, str>>,
     #[serde(flatten)]
-    pub marks: Marks,
+    pub marks: Score,
 }
 
 #[derive(Clone, Copy, Serialize)]
@@ -75,8 +75,8 @@ pub struct MomentEvent {
 }
 
 impl MomentEvent {
-    pub fn of(reach: &Reach) -> MomentEvent {
-        MomentEvent { now: millis(reach.session.now()) }
+    pub fn of(run: &RunState) -> MomentEvent {
+        MomentEvent { now: millis(run.session.now()) }
     }
 }
 

@@ -4,7 +4,7 @@
 //! high as is good for its width: when it is given, nothing more is asked for.
 
 use super::channel::{Channel, object};
-use crate::ui::kit::elements::measure::Measured;
+use crate::ui::kit::elements::measure::SizeObserver;
 use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -27,7 +27,7 @@ fn good_height(stage: f64, page: f64) -> f64 {
 }
 
 #[derive(Default)]
-pub struct Height(Option<Measured>);
+pub struct Height(Option<SizeObserver>);
 
 #[derive(Serialize)]
 struct Size {
@@ -45,7 +45,7 @@ impl Height {
             window.document().and_then(|page| page.query_selector(".page.embed .stage").ok().flatten());
         let channel = channel.clone();
         let ask = Callback::from(move |size| ask(&channel, &window, size));
-        self.0 = stage.and_then(|stage| Measured::new(&stage, ask));
+        self.0 = stage.and_then(|stage| SizeObserver::new(&stage, ask));
     }
 }
 

@@ -33,7 +33,7 @@ impl HiddenPageCheck {
     }
 
     /// Returns whether the page is hidden. A paused page has no frames anyway.
-    pub fn look(&mut self, playing: bool) -> bool {
+    pub fn refresh(&mut self, playing: bool) -> bool {
         self.timer = None;
         self.checks = if playing { ENOUGH.min(self.checks + 1) } else { 0 };
         self.checks == ENOUGH

@@ -5,9 +5,9 @@ use super::events::MomentEvent;
 use crate::script::{Line, Performance, Script, ScriptError};
 use crate::sim::Micros;
 use crate::ui::kit::elements::clock::clock;
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::timeline::TimelineMsg;
-use crate::ui::shell::page::tools::palette::performing::{LineState, Performing};
+use crate::ui::shell::page::tools::palette::performing::{LineState, RunningLines};
 use crate::ui::timeline::timeline_view::Timeline;
 use std::collections::VecDeque;
 use std::mem;
@@ -36,7 +36,7 @@ pub struct PendingCalls {
 }
 
 enum ActiveCall {
-    Lines { number: u64, performing: Box<Performing> },
+    Lines { number: u64, performing: Box<RunningLines> },
     Seek { number: u64, at: Micros },
 }
 
@@ -50,31 +50,31 @@ impl ActiveCall {
 
 impl PendingCalls {
     /// Queues script lines. If `held`, they wait for the run's own script.
-    pub fn run(&mut self, reach: &mut Reach, timeline: &mut Timeline, number: u64, lines: &str, held: bool) {
+    pub fn run(&mut self, run: &mut RunState, timeline: &mut Timeline, number: u64, lines: &str, held: bool) {
         self.held |= held;
         match read(lines) {
             Ok(script) => self.waiting.push_back((number, script)),
             Err(failure) => self.done.push((number, Err(failure))),
         }
-        self.begin(reach, timeline);
+        self.begin(run, timeline);
     }
 
     /// The run's own script has ended or waits: the held lines start.
-    pub fn release(&mut self, reach: &mut Reach, timeline: &mut Timeline) {
+    pub fn release(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         if mem::take(&mut self.held) {
-            self.begin(reach, timeline);
+            self.begin(run, timeline);
         }
     }
 
     /// Drops a call without an answer, and starts the next.
-    pub fn cancel(&mut self, reach: &mut Reach, timeline: &mut Timeline, which: u64) {
+    pub fn cancel(&mut self, run: &mut RunState, timeline: &mut Timeline, which: u64) {
         self.waiting.retain(|(number, _)| *number != which);
         match self.active.take_if(|active| active.number() == which) {
-            Some(ActiveCall::Lines { performing, .. }) => reach.playback.playing &= performing.played(),
+            Some(ActiveCall::Lines { performing, .. }) => run.playback.playing &= performing.played(),
             Some(ActiveCall::Seek { .. }) => {}
             None => return,
         }
-        self.begin(reach, timeline);
+        self.begin(run, timeline);
     }
 
     pub fn seek(&mut self, number: u64, at: Micros) {
@@ -115,99 +115,99 @@ impl PendingCalls {
     }
 
     /// Lets the time of a frame pass as the lines have it; `false` if none are under way.
-    pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> bool {
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
         let Some(ActiveCall::Lines { number, mut performing }) =
             self.active.take_if(|active| matches!(active, ActiveCall::Lines { .. }))
         else {
             return false;
         };
-        let Some(state) = performing.advance(reach, timeline, passed) else {
+        let Some(state) = performing.advance(run, timeline, passed) else {
             self.done.push((number, Err(Failure::plain("the run has gone on in another way"))));
-            self.begin(reach, timeline);
+            self.begin(run, timeline);
             return false;
         };
-        self.take(reach, timeline, number, performing, state);
-        self.begin(reach, timeline);
+        self.take(run, timeline, number, performing, state);
+        self.begin(run, timeline);
         true
     }
 
     /// Goes on to the moment that is sought, for some milliseconds. `bound` if the run goes on as a script has it, and not
     /// further than that has come.
-    pub fn go_on(&mut self, reach: &mut Reach, timeline: &mut Timeline, bound: bool) {
+    pub fn go_on(&mut self, run: &mut RunState, timeline: &mut Timeline, bound: bool) {
         self.asked = false;
         let Some(ActiveCall::Seek { number, at }) = self.active else { return };
         // While the past is still being made, there is none to go to.
-        if timeline.way().open().is_none() {
+        if timeline.past_access().open().is_none() {
             return;
         }
-        reach.playback.playing = false;
-        let head = timeline.way().head(reach.session).now();
+        run.playback.playing = false;
+        let head = timeline.past_access().head(run.session).now();
         if at <= head || bound {
-            timeline.react(reach, &TimelineMsg::Moment(at));
-        } else if !pass(reach, timeline, at) {
+            timeline.react(run, &TimelineMsg::Moment(at));
+        } else if !pass(run, timeline, at) {
             return;
         }
         self.active = None;
-        self.done.push((number, Ok(MomentEvent::of(reach))));
-        self.begin(reach, timeline);
+        self.done.push((number, Ok(MomentEvent::of(run))));
+        self.begin(run, timeline);
     }
 
     /// Begins what waits, one after the other, as long as it takes no time.
-    fn begin(&mut self, reach: &mut Reach, timeline: &mut Timeline) {
+    fn begin(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         while self.active.is_none()
             && !self.held
             && let Some((number, script)) = self.waiting.pop_front()
         {
-            let mut performing = Box::new(Performing::new(&script, reach));
-            let state = performing.begin(reach, timeline);
-            self.take(reach, timeline, number, performing, state);
+            let mut performing = Box::new(RunningLines::new(&script, run));
+            let state = performing.begin(run, timeline);
+            self.take(run, timeline, number, performing, state);
         }
     }
 
     /// Continues or finishes a call, by the state of its lines.
     fn take(
         &mut self,
-        reach: &mut Reach,
+        run: &mut RunState,
         timeline: &mut Timeline,
         number: u64,
-        mut performing: Box<Performing>,
+        mut performing: Box<RunningLines>,
         mut state: LineState,
     ) {
         // What there is to read is not for the host, and what is broken it is told.
         while matches!(state, LineState::Done) && performing.go_on() {
-            state = performing.begin(reach, timeline);
+            state = performing.begin(run, timeline);
         }
         let result = match state {
             LineState::Going => {
-                reach.playback.playing = true;
+                run.playback.playing = true;
                 self.active = Some(ActiveCall::Lines { number, performing });
                 return;
             }
             LineState::Failed(failure) => {
                 Err(Failure { message: failure.why.to_string(), line: Some(failure.line), column: None })
             }
-            LineState::Done => Ok(MomentEvent::of(reach)),
+            LineState::Done => Ok(MomentEvent::of(run)),
         };
-        reach.playback.playing &= performing.played();
+        run.playback.playing &= performing.played();
         self.over.push(performing.performance().clone());
         self.done.push((number, result));
     }
 }
 
 /// Lets the run go on to a moment, for some milliseconds; `true` when it is there, or something is broken.
-fn pass(reach: &mut Reach, timeline: &mut Timeline, at: Micros) -> bool {
-    if reach.session.is_past() {
-        timeline.react(reach, &TimelineMsg::Now);
-        reach.playback.playing = false;
+fn pass(run: &mut RunState, timeline: &mut Timeline, at: Micros) -> bool {
+    if run.session.is_past() {
+        timeline.react(run, &TimelineMsg::Now);
+        run.playback.playing = false;
     }
     let end = clock() + SLICE;
     while clock() < end {
-        let left = at.since(reach.session.now());
+        let left = at.since(run.session.now());
         if left == Micros::ZERO {
             return true;
         }
-        timeline.pass(reach, left.min(STRIDE));
-        if reach.session.broken() {
+        timeline.pass(run, left.min(STRIDE));
+        if run.session.broken() {
             return true;
         }
     }

@@ -54,7 +54,7 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
     let onward = TimelineMsg::Jump { kind: None, onward: true };
     let mut all = vec![
         command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
-        command(finding::STEP_ON, ".", Msg::StepOn),
+        command(finding::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
         key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
         command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
@@ -91,7 +91,7 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
             .synonyms(synonyms::FULL_SCREEN),
         dialog(names::KEYS, "?", Dialog::Help).synonyms(synonyms::KEYS),
     ];
-    all.extend(Language::ALL.map(|one| command(text::speak_in(one), "", Msg::Speak(one))));
+    all.extend(Language::ALL.map(|one| command(text::speak_in(one), "", Msg::Language(one))));
     all.extend(LESSONS.iter().map(|lesson| learn(lesson, LearnMsg::Open(lesson, 0))));
     all.extend(QUESTIONS.iter().map(|question| learn(question, LearnMsg::Answer(question))));
     all.extend(Panel::EVERY.map(|panel| {

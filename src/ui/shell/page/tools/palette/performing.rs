@@ -3,10 +3,10 @@
 use crate::run::{Pace, Refused};
 use crate::script::{Failure, Performance, PerformanceState, Script, Stage, WhyFailed};
 use crate::sim::{Action, Micros, Place, World};
-use crate::ui::kit::elements::context::Reach;
+use crate::ui::kit::elements::context::RunState;
 use crate::ui::timeline::timeline_view::Timeline;
 
-pub struct Performing {
+pub struct RunningLines {
     performance: Performance,
     pace: Pace,
     played: bool,
@@ -23,42 +23,42 @@ pub enum LineState {
 
 /// The open run as a script's [`Stage`]. An action in the past starts a branch.
 struct OnTimeline<'a, 'b> {
-    reach: &'a mut Reach<'b>,
+    run: &'a mut RunState<'b>,
     timeline: &'a mut Timeline,
 }
 
 impl Stage for OnTimeline<'_, '_> {
     fn world(&self) -> &World {
-        self.reach.session.world()
+        self.run.session.world()
     }
 
     fn act(&mut self, action: Action) -> Result<(), WhyFailed> {
-        self.timeline.act(self.reach, action).map(drop).map_err(|refused| match refused {
+        self.timeline.act(self.run, action).map(drop).map_err(|refused| match refused {
             Refused::Action(error) => WhyFailed::Action(error),
             Refused::StorageFull => WhyFailed::NoRoom,
         })
     }
 
     fn step(&mut self) {
-        self.timeline.pass_event(self.reach);
+        self.timeline.pass_event(self.run);
     }
 
     fn wait_until(&mut self, moment: Micros) {
-        self.reach.session.wait_until(moment);
+        self.run.session.wait_until(moment);
     }
 
     fn holds_still(&self) -> bool {
-        self.reach.session.holds_still()
+        self.run.session.holds_still()
     }
 }
 
-impl Performing {
-    pub fn new(line: &Script, reach: &Reach) -> Performing {
-        Performing {
+impl RunningLines {
+    pub fn new(line: &Script, run: &RunState) -> RunningLines {
+        RunningLines {
             performance: Performance::new(line),
             pace: Pace::default(),
-            played: reach.playback.playing,
-            place: Place::of(reach.session.world()),
+            played: run.playback.playing,
+            place: Place::of(run.session.world()),
         }
     }
 
@@ -78,27 +78,27 @@ impl Performing {
     }
 
     /// Runs the steps that need no simulated time.
-    pub fn begin(&mut self, reach: &mut Reach, timeline: &mut Timeline) -> LineState {
+    pub fn begin(&mut self, run: &mut RunState, timeline: &mut Timeline) -> LineState {
         // Earlier violations do not stop it.
-        reach.session.condone();
-        let now = reach.session.now();
-        self.watch(now, reach, timeline)
+        run.session.condone();
+        let now = run.session.now();
+        self.watch(now, run, timeline)
     }
 
     /// Advances by a frame; `None` if something else has moved the run.
-    pub fn advance(&mut self, reach: &mut Reach, timeline: &mut Timeline, passed: f64) -> Option<LineState> {
-        if Place::of(reach.session.world()) != self.place {
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> Option<LineState> {
+        if Place::of(run.session.world()) != self.place {
             return None;
         }
-        let time = self.pace.pass(passed, reach.playback.speed.millionths());
-        let moment = reach.session.now().plus(time);
-        Some(self.watch(moment, reach, timeline))
+        let time = self.pace.pass(passed, run.playback.speed.millionths());
+        let moment = run.session.now().plus(time);
+        Some(self.watch(moment, run, timeline))
     }
 
-    fn watch(&mut self, moment: Micros, reach: &mut Reach, timeline: &mut Timeline) -> LineState {
+    fn watch(&mut self, moment: Micros, run: &mut RunState, timeline: &mut Timeline) -> LineState {
         // It stops once, where its line begins.
-        while self.performance.watch(moment, &mut OnTimeline { reach, timeline }) {}
-        self.place = Place::of(reach.session.world());
+        while self.performance.watch(moment, &mut OnTimeline { run, timeline }) {}
+        self.place = Place::of(run.session.world());
         match self.performance.standing() {
             PerformanceState::Going => LineState::Going,
             PerformanceState::Failed(failure) => LineState::Failed(failure.clone()),

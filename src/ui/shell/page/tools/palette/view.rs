@@ -79,7 +79,7 @@ impl Component for PaletteView {
     }
 
     fn changed(&mut self, ctx: &Context<PaletteView>, _: &Props) -> bool {
-        self.palette.look(&ctx.props().around);
+        self.palette.refresh(&ctx.props().around);
         true
     }
 

@@ -60,11 +60,11 @@ pub fn standing(server: &Server) -> (State, Term) {
 
 /// The role history of each server, S1 first.
 #[derive(Clone, Debug, Default)]
-pub struct Standings {
+pub struct RoleHistory {
     servers: Vec<Stretches>,
 }
 
-impl Standings {
+impl RoleHistory {
     pub fn hear(&mut self, happening: &Happening) {
         let Some((server, state, term)) = turned(&happening.what) else { return };
         self.of_mut(server).turn(happening.at, state, term);
@@ -115,12 +115,12 @@ impl Standings {
 
     /// The history until a moment, for a branch that leaves there.
     #[must_use]
-    pub fn up_to(&self, at: Micros) -> Standings {
+    pub fn up_to(&self, at: Micros) -> RoleHistory {
         let before = |stretches: &Stretches| Stretches {
             all: stretches.all.iter().take_while(|stretch| stretch.from <= at).copied().collect(),
             bucket: stretches.bucket,
         };
-        Standings { servers: self.servers.iter().map(before).collect() }
+        RoleHistory { servers: self.servers.iter().map(before).collect() }
     }
 }
 
@@ -176,12 +176,12 @@ mod tests {
 
     #[test]
     fn at_each_moment_they_are_what_the_servers_are() {
-        let (mut standings, mut heard) = (Standings::default(), 0);
+        let (mut role_history, mut last_number) = (RoleHistory::default(), 0);
         let world = troubled(40, |world| {
-            world.since(heard).for_each(|happening| standings.hear(happening));
-            heard = world.happened();
+            world.since(last_number).for_each(|happening| role_history.hear(happening));
+            last_number = world.happened();
             for server in world.servers() {
-                let last = standings.at(server.id(), world.now()).map(|it| (it.state, it.term));
+                let last = role_history.at(server.id(), world.now()).map(|it| (it.state, it.term));
                 let stopped = server.running().is_none();
                 assert!(
                     last == Some(standing(server))
@@ -189,7 +189,7 @@ mod tests {
                 );
             }
         });
-        assert!(world.members().iter().all(|server| standings.of(server).len() > 5));
+        assert!(world.members().iter().all(|server| role_history.of(server).len() > 5));
     }
 
     #[test]
@@ -211,15 +211,15 @@ mod tests {
 
     #[test]
     fn a_branch_has_what_was_before_it_and_the_latest_leader_counts() {
-        let mut standings = Standings::default();
+        let mut role_history = RoleHistory::default();
         let id = |number| ServerId::new(number).expect("a server");
-        standings.of_mut(id(1)).turn(at(10), State::Leader, Some(Term(1)));
-        standings.of_mut(id(3)).turn(at(20), State::Leader, Some(Term(2)));
-        standings.of_mut(id(1)).turn(at(30), State::Follower, Some(Term(2)));
+        role_history.of_mut(id(1)).turn(at(10), State::Leader, Some(Term(1)));
+        role_history.of_mut(id(3)).turn(at(20), State::Leader, Some(Term(2)));
+        role_history.of_mut(id(1)).turn(at(30), State::Follower, Some(Term(2)));
         let leaders: Vec<_> =
-            [5, 15, 25, 35].into_iter().map(|millis| standings.leader(at(millis))).collect();
+            [5, 15, 25, 35].into_iter().map(|millis| role_history.leader(at(millis))).collect();
         assert_eq!(leaders, [None, Some(id(1)), Some(id(3)), Some(id(3))]);
-        let branch = standings.up_to(at(15));
+        let branch = role_history.up_to(at(15));
         assert_eq!(
             (branch.of(id(1)).len(), branch.of(id(3)).len(), branch.leader(at(99))),
             (2, 1, Some(id(1)))
