@@ -52,7 +52,7 @@ pub use animation::{AnimationLoop, NextFrame};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub(crate) use code_splitting::fetched_with;
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use import::{ImportSource, RunSlot, early_file, take_early_file, unwrap};
+pub use import::{ImportSource, RunSlot, early_file, import, take_early_file};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use kept_file::{forget_file, has_kept_file, keep_file, kept_file};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
@@ -67,7 +67,7 @@ pub use page_session::{
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use preferences::{preference, set_preference};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
-pub use run_notes::{moment, note, note_use, noted, used_last};
+pub use run_notes::{moment, note_use, run_note, set_run_note, used_last};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use wait::{drawn, pause};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]

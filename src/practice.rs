@@ -47,6 +47,7 @@ mod committed;
 mod course;
 mod elected;
 mod ending;
+mod filter;
 mod learner;
 mod message;
 mod misconception;
@@ -64,7 +65,6 @@ mod story;
 mod study;
 mod timing;
 mod traced;
-mod wanted;
 mod watch;
 
 pub use applied::Applied;
@@ -72,6 +72,7 @@ pub use broken::Change;
 pub use committed::{Committed, Copies};
 pub use elected::Elected;
 pub use ending::AfterStory;
+pub use filter::{FilterError, QuestionFilter};
 pub use learner::{Learner, NextQuestion, Skill};
 pub use message::{Arrives, Outcome, Refusals};
 pub use misconception::Misconception;
@@ -86,7 +87,6 @@ pub use story::{Forgotten, Happens};
 pub use study::Study;
 pub use timing::Timing;
 pub use traced::Traced;
-pub use wanted::{Unwanted, Wanted};
 pub use watch::Demonstration;
 
 #[doc(hidden)]

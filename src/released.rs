@@ -22,14 +22,14 @@ aliases! {
 #[cfg(feature = "simulator")]
 aliases! {
     page_commands = text::embedding { LANGUAGE as CHINESE, LANGUAGE as ENGLISH }
-    practice = practice { NextQuestion as Next, Prompt as Asked, ServerInScene as Seen }
+    practice = practice { NextQuestion as Next, Prompt as Asked, ServerInScene as Seen, QuestionFilter as Wanted, FilterError as Unwanted }
     promises = text::promises { properties_hold as promises_hold }
     run = run { OpenResult as How }
     search = search { BrokenRun as Found, SearchProgress as News }
     synonyms = text::palette_synonyms { INTRODUCTION as TOUR }
     timeline_text = text::timeline { branch_button as branch_deed, role_differs as is_and_is, value_differs as one_and_other }
     trace = trace { EventKind as What, FaultPlace as Shown }
-    travel = run::travel { BranchSwitch as Turn, StepResult as Passed }
+    travel = run::travel { BranchSwitch as Turn, StepResult as Passed, Difference as Differs }
 }
 
 pub mod raft {
@@ -110,7 +110,7 @@ pub mod ui {
     aliases! {
         clients = ui::panels::clients {
             *, ClientRequest as Asked, EntryFate as Counted, WhyAsked as Way,
-            CommandPath as Path, Delivery as Stop, CommandEntries as Copies, KeyRow as Pair
+            CommandPath as Path, Delivery as Stop, CommandEntries as Copies, KeyRow as Pair, CommandEntry as Copy
         }
         diagram = ui::panels::diagram {
             *, DiagramItem as Thing, DiagramView as Shown, DrawingArea as Place, LanePiece as Piece,
@@ -130,7 +130,7 @@ pub mod ui {
         menu = ui::kit::menu { *, MenuPlace as Place }
         narration = ui::stage::narration { *, RecentEvents as Diary }
         palette = ui::shell::palette { *, KeyResult as Done }
-        promises = ui::panels::invariants::promises { *, ViolatedProperty as Broken, Highlight as Pointer }
+        promises = ui::panels::invariants::promises { *, SafetyStatus as Promises, ViolatedProperty as Broken, Highlight as Pointer }
         quorum = ui::kit::quorum { *, EntryPresence as Holds }
         spoken = ui::shell::spoken { *, EventSummary as Gathered }
         timing = ui::panels::network::timing { *, TimeoutConflict as Compared, TimingWarning as Hint }

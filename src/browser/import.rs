@@ -1,4 +1,4 @@
-//! Imports runs from links and files, in slices, and saves an imported run in the browser.
+//! Reads runs from links and from dropped or chosen files, in slices, and saves an imported run in the browser.
 
 use super::lock::{Locked, TabLock, lock};
 use super::page_session::{PageSession, ProgressCallback, SLICE, new_run, remember};
@@ -44,11 +44,11 @@ pub fn take_early_file() -> Option<File> {
 ///
 /// # Errors
 /// [`ShareError`].
-pub async fn unwrap(
-    parcel: ImportSource,
+pub async fn import(
+    source: ImportSource,
     on_progress: ProgressCallback,
 ) -> Result<Option<Box<PageSession>>, ShareError> {
-    let (contents, script) = contents(parcel).await?;
+    let (contents, script) = contents(source).await?;
     let mut opening = Unwrapping::new(contents)?;
     loop {
         let (done, all) = opening.progress();
@@ -73,8 +73,8 @@ pub async fn unwrap(
 }
 
 /// Decodes the link or file. The script that made the run comes with it if it has notes for readers.
-async fn contents(parcel: ImportSource) -> Result<(FromFile, Option<Script>), ShareError> {
-    match parcel {
+async fn contents(source: ImportSource) -> Result<(FromFile, Option<Script>), ShareError> {
+    match source {
         ImportSource::Fragment(fragment) => {
             let run = from_fragment(&fragment).ok_or(ShareError::NotALink)??;
             Ok((FromFile::Run(Box::new(run)), script_in_fragment(&fragment)))

@@ -8,7 +8,7 @@ use js_sys::{Date, Object, Reflect};
 use wasm_bindgen::JsValue;
 
 /// Stores a value beside a run, in the run's storage.
-pub fn note(run: &RunId, key: &str, what: &str) {
+pub fn set_run_note(run: &RunId, key: &str, what: &str) {
     if let Some(mut storage) = storage_of(run) {
         // In a storage that is full, the run is there without it.
         let _ = storage.set(&run.note_key(key), &what.into());
@@ -16,7 +16,7 @@ pub fn note(run: &RunId, key: &str, what: &str) {
 }
 
 #[must_use]
-pub fn noted(run: &RunId, key: &str) -> Option<String> {
+pub fn run_note(run: &RunId, key: &str) -> Option<String> {
     Some(storage_of(run)?.get(&run.note_key(key))?.to_string())
 }
 
@@ -29,13 +29,13 @@ const USED: &str = "used";
 
 /// Sets the run's last-used time to now.
 pub fn note_use(run: &RunId) {
-    note(run, USED, &wait::now().to_string());
+    set_run_note(run, USED, &wait::now().to_string());
 }
 
 /// When a run was open last, in milliseconds since 1970, if that is known.
 #[must_use]
 pub fn used_last(run: &RunId) -> Option<f64> {
-    noted(run, USED)?.parse().ok()
+    run_note(run, USED)?.parse().ok()
 }
 
 /// Formats a date and time for a locale.

@@ -5,7 +5,7 @@ use super::check::plain;
 use super::host::Host;
 use super::listed::{name_in, not_found};
 use super::outcome::Outcome;
-use crate::practice::Wanted;
+use crate::practice::QuestionFilter;
 use crate::run::share::{FromFile, from_file};
 use crate::script::{Challenge, Line, Script};
 use crate::text::challenges::{self, ChallengeCard};
@@ -114,7 +114,7 @@ impl Unit {
 
     /// Exam questions: those of a kind, perhaps so many, as an address names them.
     fn practice(wanted: &str) -> Result<Unit, String> {
-        let wanted: Wanted = wanted.parse().map_err(|unwanted| exams::unwanted(&unwanted))?;
+        let wanted: QuestionFilter = wanted.parse().map_err(|unwanted| exams::unwanted(&unwanted))?;
         let about = wanted.kind.map(|kind| practice::kind(kind).to_string());
         let title = [practising::TITLE.to_string()].into_iter().chain(about).collect::<Vec<_>>().join(": ");
         let name = format!("{PRACTICE}-{wanted}").replace('*', "-x").trim_end_matches('-').to_owned();

@@ -1,9 +1,9 @@
 //! The learner model: the skill in each kind of question, and the misconceptions that are due for repetition.
 
+use super::filter::QuestionFilter;
 use super::misconception::Misconception;
 use super::name::{Kind, Level};
 use super::question::{Answer, Question};
-use super::wanted::Wanted;
 use crate::sim::Generator;
 use std::fmt;
 
@@ -180,7 +180,7 @@ impl Learner {
     /// whose time has come, or a kind, most often one of which somebody is less sure. The kind of the question before it,
     /// `last`, comes twice in a row only if no other is wanted.
     #[must_use]
-    pub fn next(&self, wanted: Wanted, last: Option<Kind>, rng: &mut Generator) -> NextQuestion {
+    pub fn next(&self, wanted: QuestionFilter, last: Option<Kind>, rng: &mut Generator) -> NextQuestion {
         let fits = |kind: Kind| wanted.kind.is_none_or(|wanted| wanted == kind);
         let level = |level: Level| wanted.level.unwrap_or(level);
         let others = || Kind::ALL.iter().copied().filter(|kind| fits(*kind) && Some(*kind) != last);
@@ -250,7 +250,7 @@ mod tests {
         let (mut learner, mut rng, mut last) = (Learner::default(), Generator::new(3, b"test", 0), None);
         let mut asked_kinds = Vec::new();
         for number in 0..30 {
-            let next = learner.next(Wanted::default(), last, &mut rng);
+            let next = learner.next(QuestionFilter::default(), last, &mut rng);
             assert_ne!(Some(next.kind), last, "question {number}");
             let asked = question(next.kind, 3);
             learner.answer(&asked, &mistaken(&asked).1);
@@ -270,7 +270,7 @@ mod tests {
         let other = question(Kind::Elected, 1);
         let mut until_it_comes_back = |learner: &mut Learner| {
             let mut others = 0;
-            while others < 20 && learner.next(Wanted::default(), None, &mut rng).about != Some(why) {
+            while others < 20 && learner.next(QuestionFilter::default(), None, &mut rng).about != Some(why) {
                 learner.answer(&other, &other.right());
                 others += 1;
             }
@@ -287,14 +287,14 @@ mod tests {
     fn each_kind_is_asked_once_before_any_comes_again() {
         let (mut learner, mut rng, mut last) = (Learner::default(), Generator::new(2, b"test", 0), None);
         for kind in Kind::ALL {
-            let next = learner.next(Wanted::default(), last, &mut rng);
+            let next = learner.next(QuestionFilter::default(), last, &mut rng);
             assert_eq!((next.kind, next.level), (*kind, Level::Easy));
             let asked = question(*kind, 3);
             learner.answer(&asked, &asked.right());
             last = Some(*kind);
         }
         for _ in 0..50 {
-            assert_ne!(Some(learner.next(Wanted::default(), last, &mut rng).kind), last);
+            assert_ne!(Some(learner.next(QuestionFilter::default(), last, &mut rng).kind), last);
         }
         assert_eq!(learner.weakest(), None);
     }

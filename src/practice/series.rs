@@ -1,9 +1,9 @@
 //! A series of questions with its answers and its score.
 
+use super::filter::QuestionFilter;
 use super::misconception::Misconception;
 use super::name::{Kind, Name};
 use super::question::{Answer, Answers, Question};
-use super::wanted::Wanted;
 use std::fmt;
 use std::str::FromStr;
 
@@ -178,7 +178,7 @@ impl FromStr for Series {
                 Some(at) => (text.get(..at)?, Some(text.get(at..)?)),
                 None => (text, None),
             };
-            let name = name.parse::<Wanted>().ok()?.name()?;
+            let name = name.parse::<QuestionFilter>().ok()?.name()?;
             let answer = match answer {
                 None => None,
                 Some(answer) => Some(match answer.strip_prefix('~') {
@@ -222,7 +222,7 @@ mod tests {
     fn a_series_is_read_as_it_was_written_and_marked_by_its_questions() {
         let mut series = Series::default();
         for name in ["elected-2-71", "applied-1-5", "committed-1-3"] {
-            let name = name.parse::<Wanted>().ok().and_then(Wanted::name).unwrap();
+            let name = name.parse::<QuestionFilter>().ok().and_then(QuestionFilter::name).unwrap();
             let question = name.question();
             series.ask(name);
             series.answer(&question, question.right());

@@ -29,7 +29,7 @@ mod stored;
 mod undo;
 
 pub use boarding::{BoardError, Boarding};
-pub use contrast::{Contrast, Differs, Title, contrast};
+pub use contrast::{Contrast, Difference, Title, contrast};
 pub use moving::{StepResult, Stride};
 
 #[doc(hidden)]

@@ -15,14 +15,14 @@ const ENGINE: &str = "engine";
 /// One `name=value`.
 struct Setting {
     name: &'static str,
-    named: Named,
+    named: Presence,
     /// Where its value stands.
     place: fn(&mut Setup) -> &mut dyn Value,
 }
 
 /// Where a setting must be named.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Named {
+enum Presence {
     /// In each line.
     Required,
     /// In each line that is printed.
@@ -32,15 +32,15 @@ enum Named {
 }
 
 const fn required(name: &'static str, place: fn(&mut Setup) -> &mut dyn Value) -> Setting {
-    Setting { name, named: Named::Required, place }
+    Setting { name, named: Presence::Required, place }
 }
 
 const fn setting(name: &'static str, place: fn(&mut Setup) -> &mut dyn Value) -> Setting {
-    Setting { name, named: Named::Printed, place }
+    Setting { name, named: Presence::Printed, place }
 }
 
 const fn exception(name: &'static str, place: fn(&mut Setup) -> &mut dyn Value) -> Setting {
-    Setting { name, named: Named::Exception, place }
+    Setting { name, named: Presence::Exception, place }
 }
 
 /// All settings, in the order in which they are printed.
@@ -96,7 +96,7 @@ const NAMES: [&str; SETTINGS.len()] = {
 /// in microseconds), `loss` is in parts of a million.
 #[must_use]
 pub fn print_setup(setup: &Setup) -> String {
-    print(setup, &Setup::new(0, 0), |setting, differs| differs || setting.named != Named::Exception)
+    print(setup, &Setup::new(0, 0), |setting, differs| differs || setting.named != Presence::Exception)
 }
 
 /// The line of a script: what differs from the usual, with the engine if it is for one.
@@ -130,7 +130,7 @@ fn read_setup(reader: &mut Reader<'_>) -> Result<Setup, LineError> {
     let mut setup = Setup::new(0, 0);
     let seen = parse_settings(reader, &mut setup)?;
     let missing =
-        SETTINGS.iter().find(|setting| setting.named == Named::Required && !seen.contains(&setting.name));
+        SETTINGS.iter().find(|setting| setting.named == Presence::Required && !seen.contains(&setting.name));
     match missing {
         None => Ok(setup),
         Some(missing) => Err(reader.error(reader.peek(), Expected::Once(missing.name))),

@@ -21,63 +21,63 @@ impl fmt::Display for Digest {
 /// Bytes on their way into a digest. Every part has a fixed or a stated length, so that different parts never
 /// make the same bytes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Ink(Vec<u8>);
+pub(super) struct DigestInput(Vec<u8>);
 
-impl Ink {
-    pub(super) fn tag(&mut self, tag: u8) -> &mut Ink {
+impl DigestInput {
+    pub(super) fn tag(&mut self, tag: u8) -> &mut DigestInput {
         self.0.push(tag);
         self
     }
 
-    pub(super) fn number(&mut self, number: u64) -> &mut Ink {
+    pub(super) fn number(&mut self, number: u64) -> &mut DigestInput {
         self.0.extend(number.to_le_bytes());
         self
     }
 
-    pub(super) fn time(&mut self, time: Micros) -> &mut Ink {
+    pub(super) fn time(&mut self, time: Micros) -> &mut DigestInput {
         self.number(time.0)
     }
 
-    pub(super) fn span(&mut self, span: Span) -> &mut Ink {
+    pub(super) fn span(&mut self, span: Span) -> &mut DigestInput {
         self.time(span.min).time(span.max)
     }
 
-    pub(super) fn way(&mut self, (from, to): Direction) -> &mut Ink {
+    pub(super) fn way(&mut self, (from, to): Direction) -> &mut DigestInput {
         self.server(from).server(to)
     }
 
-    pub(super) fn server(&mut self, server: ServerId) -> &mut Ink {
+    pub(super) fn server(&mut self, server: ServerId) -> &mut DigestInput {
         self.tag(server.number())
     }
 
     /// 0 for none.
-    pub(super) fn vote(&mut self, vote: Option<ServerId>) -> &mut Ink {
+    pub(super) fn vote(&mut self, vote: Option<ServerId>) -> &mut DigestInput {
         self.tag(vote.map_or(0, ServerId::number))
     }
 
-    pub(super) fn index(&mut self, index: Index) -> &mut Ink {
+    pub(super) fn index(&mut self, index: Index) -> &mut DigestInput {
         self.number(index.0)
     }
 
-    pub(super) fn term(&mut self, term: Term) -> &mut Ink {
+    pub(super) fn term(&mut self, term: Term) -> &mut DigestInput {
         self.number(term.0)
     }
 
-    pub(super) fn entry(&mut self, entry: EntryId) -> &mut Ink {
+    pub(super) fn entry(&mut self, entry: EntryId) -> &mut DigestInput {
         self.term(entry.term).index(entry.index)
     }
 
-    pub(super) fn write(&mut self, name: DurableId) -> &mut Ink {
+    pub(super) fn write(&mut self, name: DurableId) -> &mut DigestInput {
         self.term(name.term).vote(name.vote).entry(name.last)
     }
 
-    pub(super) fn bytes(&mut self, bytes: &[u8]) -> &mut Ink {
+    pub(super) fn bytes(&mut self, bytes: &[u8]) -> &mut DigestInput {
         self.number(bytes.len() as u64);
         self.0.extend_from_slice(bytes);
         self
     }
 
-    pub(super) fn change(&mut self, change: &Change) -> &mut Ink {
+    pub(super) fn change(&mut self, change: &Change) -> &mut DigestInput {
         match change {
             Change::Set { key, value } => self.tag(1).bytes(key.as_bytes()).bytes(value.as_bytes()),
             Change::Remove { key } => self.tag(0).bytes(key.as_bytes()),
@@ -85,7 +85,7 @@ impl Ink {
     }
 
     /// A message's bytes say themselves where they end.
-    pub(super) fn message(&mut self, message: &Message) -> &mut Ink {
+    pub(super) fn message(&mut self, message: &Message) -> &mut DigestInput {
         wire::encode_into(message, &mut self.0);
         self
     }
@@ -105,15 +105,15 @@ impl Ink {
 #[derive(Clone, Debug)]
 pub(super) struct Chronicle {
     digest: Digest,
-    ink: Ink,
+    ink: DigestInput,
 }
 
 impl Chronicle {
     pub(super) fn new() -> Chronicle {
-        Chronicle { digest: Digest(0), ink: Ink::default() }
+        Chronicle { digest: Digest(0), ink: DigestInput::default() }
     }
 
-    pub(super) fn ink(&mut self) -> &mut Ink {
+    pub(super) fn ink(&mut self) -> &mut DigestInput {
         &mut self.ink
     }
 

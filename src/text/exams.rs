@@ -1,7 +1,7 @@
 //! The printed exam, its answer key, and the messages of `raftglass exam`.
 
 use super::Label;
-use crate::practice::{Kind, Unwanted};
+use crate::practice::{FilterError, Kind};
 use crate::trace::{Event, Test, Trace};
 
 pub const TITLE: Label = label!("Raft exam");
@@ -101,10 +101,10 @@ pub fn newer_seed(seed: u64) -> String {
     t!("Seed {seed} is from a newer version of Raftglass.", seed)
 }
 
-pub fn unwanted(unwanted: &Unwanted) -> String {
+pub fn unwanted(unwanted: &FilterError) -> String {
     match unwanted {
-        Unwanted::NoKind(word) => no_kind(word),
-        Unwanted::NewerSeed(seed) => newer_seed(*seed),
+        FilterError::NoKind(word) => no_kind(word),
+        FilterError::NewerSeed(seed) => newer_seed(*seed),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The quiz of the Raft user study: what our runs say is what its authors say.
 
 use raftglass::exam::{points, study_key, study_sheet};
-use raftglass::practice::{Answer, Kind, Prompt, Series, Study, Wanted};
+use raftglass::practice::{Answer, Kind, Prompt, QuestionFilter, Series, Study};
 use raftglass::script::{self, Script};
 use raftglass::text::{practice as words, study};
 
@@ -25,7 +25,7 @@ fn runs_agree_with_the_authors() {
 
 #[test]
 fn it_is_asked_from_its_first_question_to_its_last() {
-    let wanted: Wanted = "study".parse().expect("a kind");
+    let wanted: QuestionFilter = "study".parse().expect("a kind");
     assert_eq!((wanted.kind, wanted.length()), (Some(Kind::Study), 7));
     let mut series = Series::default();
     for question in Study::questions() {

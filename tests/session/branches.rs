@@ -4,7 +4,7 @@ use super::desk::{
     Desk, assert_mirrored, assert_replays, commit, elect, id, open, open_borrowed, play, run, try_open,
 };
 use super::travel::{board, digests, lively, play_on};
-use raftglass::run::travel::{Boarding, Differs, Stride, contrast};
+use raftglass::run::travel::{Boarding, Difference, Stride, contrast};
 use raftglass::run::{Alone, Keeping, OpenResult, Opening, Session, Travel, WhyMemory};
 use raftglass::sim::{Action, BranchId, Micros, Place, ReplayEnd, Setup};
 use raftglass::store::StorageError;
@@ -137,7 +137,7 @@ fn two_branches_are_compared_to_where_they_part() {
     }
     let contrasts = contrast(&compared.worlds[0], &compared.worlds[1]);
     let third = contrasts.iter().find(|contrast| contrast.server == id(3)).expect("S3 is stopped in one");
-    assert_eq!(third.differs[0], Differs::Runs(true, false));
+    assert_eq!(third.differs[0], Difference::Runs(true, false));
 
     // The other way round it is the same, and with itself there is none.
     let back =
@@ -165,7 +165,7 @@ fn a_branch_that_leaves_at_the_head_differs_by_what_was_done_only() {
     assert_eq!(compared.event, None, "neither has gone on");
     let contrasts = contrast(&compared.worlds[0], &compared.worlds[1]);
     assert_eq!(contrasts.len(), 1);
-    assert_eq!(contrasts[0].differs, [Differs::Runs(false, true)]);
+    assert_eq!(contrasts[0].differs, [Difference::Runs(false, true)]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::Order;
 pub(super) use super::runs::judged;
-use super::runs::{self, Failed, Judged, Runs};
+use super::runs::{self, Failed, JudgedTrace, Runs};
 use crate::cli::check::plain;
 use crate::cli::host::Host;
 use crate::cli::outcome::Outcome;
@@ -120,7 +120,7 @@ fn tell(
 }
 
 /// What the judge says of a run: the steps that break Figure 2, or why there is none.
-pub(super) fn steps(judged: Option<&Judged>, place: impl Fn(usize) -> String) -> Vec<String> {
+pub(super) fn steps(judged: Option<&JudgedTrace>, place: impl Fn(usize) -> String) -> Vec<String> {
     let Some((trace, judgement)) = judged else { return vec![words::NO_MESSAGES.to_string()] };
     let Some(test) = trace.tests.first() else { return Vec::new() };
     let told = judgement.faults().enumerate().map(|(place_in_list, (event, fault))| {

@@ -23,10 +23,10 @@ pub(super) struct Runs {
 }
 
 /// A trace, and what is wrong in its test.
-pub(super) type Judged = (Trace, Judgement);
+pub(super) type JudgedTrace = (Trace, Judgement);
 
 /// Holds a trace of one test against Figure 2.
-pub(super) fn judged(text: &str) -> Option<Judged> {
+pub(super) fn judged(text: &str) -> Option<JudgedTrace> {
     let trace = Trace::read(text.as_bytes()).ok()?;
     let judgement = trace.tests.first()?.judge();
     Some((trace, judgement))
@@ -38,7 +38,7 @@ pub(super) struct Failed {
     pub(super) report: Report,
     /// All its messages.
     pub(super) text: String,
-    pub(super) judged: Option<Judged>,
+    pub(super) judged: Option<JudgedTrace>,
 }
 
 /// The place of a test, the seed and the report; then the run if it has failed, or its trace if it has passed.

@@ -38,8 +38,8 @@ const HURRY: Duration = Duration::from_millis(500);
 /// How long a client waits for what may never be decided, before it is let go. The node gives it up a little earlier.
 const UNDECIDED: Duration = Duration::from_secs(40);
 
-/// The door: what every connection has to know.
-pub(super) struct Door<S> {
+/// Accepts connections, and holds what each of them needs.
+pub(super) struct Acceptor<S> {
     pub(super) me: Arc<Identity>,
     pub(super) member: Arc<Member>,
     pub(super) events: SyncSender<Event>,
@@ -55,7 +55,7 @@ pub(super) struct Door<S> {
     pub(super) service: PhantomData<fn() -> S>,
 }
 
-impl<S: TextService + 'static> Door<S> {
+impl<S: TextService + 'static> Acceptor<S> {
     /// Starts the thread that lets connections in, until what this returns is dropped.
     pub(super) fn open(self, listener: TcpListener) -> io::Result<Listening> {
         let (address, is_over) = (listener.local_addr()?, Arc::new(AtomicBool::new(false)));
@@ -66,7 +66,7 @@ impl<S: TextService + 'static> Door<S> {
                 if ends.load(Ordering::Relaxed) {
                     return;
                 }
-                let arrived = arrived.and_then(|(stream, _)| Door::let_in(&door, stream));
+                let arrived = arrived.and_then(|(stream, _)| Acceptor::let_in(&door, stream));
                 if let Err(error) = arrived {
                     door.note_once(&format!("a connection was not accepted: {error}"));
                     thread::park_timeout(Duration::from_millis(100));
@@ -83,7 +83,7 @@ impl<S: TextService + 'static> Door<S> {
         }
     }
 
-    fn let_in(door: &Arc<Door<S>>, stream: TcpStream) -> io::Result<()> {
+    fn let_in(door: &Arc<Acceptor<S>>, stream: TcpStream) -> io::Result<()> {
         // Each connection holds one reference, the door itself another.
         if Arc::strong_count(door) > door.most_clients.saturating_add(OTHERS) {
             return Err(io::Error::other("too many connections"));

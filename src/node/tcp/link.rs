@@ -50,7 +50,18 @@ impl Link {
     ) -> io::Result<Link> {
         let (queue, waiting) = sync_channel(QUEUE);
         let (refusal, reached) = (String::new(), moment());
-        let far = Far { me, peer, address, waiting, heard, journal, wrapper, refusal, reached, stream: None };
+        let far = SenderThread {
+            me,
+            peer,
+            address,
+            waiting,
+            heard,
+            journal,
+            wrapper,
+            refusal,
+            reached,
+            stream: None,
+        };
         thread::Builder::new().name(format!("to {peer}")).spawn(move || far.run())?;
         Ok(Link { queue })
     }
@@ -99,8 +110,7 @@ struct Connection {
     since: Instant,
 }
 
-/// The thread's side.
-struct Far {
+struct SenderThread {
     me: Arc<Identity>,
     peer: ServerId,
     address: String,
@@ -115,7 +125,7 @@ struct Far {
     stream: Option<Connection>,
 }
 
-impl Far {
+impl SenderThread {
     fn run(mut self) {
         loop {
             let first = match self.waiting.recv_timeout(KEEP_ALIVE) {

@@ -8,7 +8,7 @@ use crate::node::Service;
 use crate::raft::{Apply, Entry, Payload};
 
 /// The service behind it gets every entry; one that names the cluster looks like a no-op to it.
-pub(super) struct Named<S> {
+pub(super) struct NamedService<S> {
     pub(super) service: S,
     /// The first name counts.
     pub(super) name: Option<ClusterName>,
@@ -31,9 +31,9 @@ pub(super) enum Applied<A> {
     Interrupted,
 }
 
-impl<S: Service> Named<S> {
-    pub(super) fn new(service: S, watcher: Option<Watcher>, keeps_state: bool) -> Named<S> {
-        Named { service, name: None, watcher, keeps_state, ended: None, log_bytes: 0 }
+impl<S: Service> NamedService<S> {
+    pub(super) fn new(service: S, watcher: Option<Watcher>, keeps_state: bool) -> NamedService<S> {
+        NamedService { service, name: None, watcher, keeps_state, ended: None, log_bytes: 0 }
     }
 
     /// What the service is given of an entry.
@@ -45,7 +45,7 @@ impl<S: Service> Named<S> {
     }
 }
 
-impl<S: Service> Service for Named<S> {
+impl<S: Service> Service for NamedService<S> {
     type Answer = Applied<S::Answer>;
 
     fn apply(&mut self, apply: &Apply) -> Applied<S::Answer> {

@@ -8,7 +8,7 @@ use super::identity::{ClusterName, Identity};
 use super::journal::Level;
 use super::member::{self, Member, MemberFile};
 use super::memory;
-use super::named::{Applied, Named};
+use super::named::{Applied, NamedService};
 use super::panics::caught;
 use super::reply::Reply;
 use super::service::TextService;
@@ -35,7 +35,7 @@ const ANSWERING: Duration = Duration::from_millis(10);
 pub(super) struct Running<S: TextService> {
     // Dropped first: other threads stop waiting for room in it.
     events: Receiver<Event>,
-    node: Node<Host, Named<S>, Asker>,
+    node: Node<Host, NamedService<S>, Asker>,
     _listening: Listening,
     settings: Settings,
     identity: Arc<Identity>,
@@ -54,7 +54,7 @@ pub(super) struct Running<S: TextService> {
 
 impl<S: TextService> Running<S> {
     pub(super) fn new(
-        node: Node<Host, Named<S>, Asker>,
+        node: Node<Host, NamedService<S>, Asker>,
         events: Receiver<Event>,
         _listening: Listening,
         settings: Settings,
@@ -110,7 +110,7 @@ impl<S: TextService> Running<S> {
         for (client, reply) in replies {
             self.reply(client, reply);
         }
-        let Named { service, ended, .. } = self.node.service();
+        let NamedService { service, ended, .. } = self.node.service();
         if let Some(failure) = ended.clone().or_else(|| service.failure()) {
             return Err(Failure::Service(failure));
         }

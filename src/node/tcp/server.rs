@@ -1,7 +1,7 @@
 //! A server from its start on: its directory, its address, its threads.
 
 use super::disk::Disk;
-use super::door::{Door, Listening};
+use super::door::{Acceptor, Listening};
 use super::event::Event;
 use super::failure::Failure;
 use super::host::Host;
@@ -9,7 +9,7 @@ use super::identity::Identity;
 use super::journal::{Level, RecentLines};
 use super::link::{LastContact, Link};
 use super::member::{self, Member};
-use super::named::Named;
+use super::named::NamedService;
 use super::newcomer;
 use super::reply::Reply;
 use super::running::Running;
@@ -93,7 +93,7 @@ impl<S: TextService + 'static> Server<S> {
             (Arc::new(member), Arc::new(Identity::new(settings.id, settings.members(), name)));
         let heard: BTreeMap<_, Arc<LastContact>> =
             settings.peers.keys().map(|peer| (*peer, Arc::default())).collect();
-        let door = Door {
+        let door = Acceptor {
             me: identity.clone(),
             member: member.clone(),
             events: events.clone(),
@@ -198,7 +198,7 @@ impl<S: TextService + 'static> Server<S> {
         let links = links.collect::<io::Result<_>>().map_err(Failure::Thread)?;
         let host = Host::new(&settings, links, disk);
         let (members, options) = (settings.members(), Options::for_service());
-        let service = Named::new(service, settings.watcher.clone(), settings.applied.is_some());
+        let service = NamedService::new(service, settings.watcher.clone(), settings.applied.is_some());
         let mut node = Node::start(settings.id, members, options, durable, host, service);
         node.resume(settings.applied.unwrap_or_default());
         // Of two servers, the other has all that is committed.

@@ -9,12 +9,12 @@ pub struct Contrast {
     /// The server.
     pub server: ServerId,
     /// In what, at least one thing, those that matter most first.
-    pub differs: Vec<Differs>,
+    pub differs: Vec<Difference>,
 }
 
 /// Something in which a server differs: as it is in one world and in the other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Differs {
+pub enum Difference {
     /// Whether it runs.
     Runs(bool, bool),
     /// What it is; both run.
@@ -62,49 +62,49 @@ pub fn contrast(one: &World, other: &World) -> Vec<Contrast> {
     contrasts.filter(|contrast| !contrast.differs.is_empty()).collect()
 }
 
-fn of_server(one: &Server, other: &Server) -> Vec<Differs> {
+fn of_server(one: &Server, other: &Server) -> Vec<Difference> {
     let mut differs = match (one.raft(), other.raft()) {
         (Some(one), Some(other)) => of_raft(one, other),
         (None, None) => Vec::new(),
-        (one, other) => vec![Differs::Runs(one.is_some(), other.is_some())],
+        (one, other) => vec![Difference::Runs(one.is_some(), other.is_some())],
     };
     if one.disk().cells() != other.disk().cells() {
-        differs.push(Differs::Disk);
+        differs.push(Difference::Disk);
     }
     if let (Some(one), Some(other)) = (one.kv(), other.kv())
         && one != other
     {
-        differs.push(Differs::Service);
+        differs.push(Difference::Service);
     }
     differs
 }
 
-fn of_raft(one: &Raft, other: &Raft) -> Vec<Differs> {
-    let role = pair(title(one), title(other)).map(|(one, other)| Differs::Role(one, other));
-    let term = pair(one.term(), other.term()).map(|(one, other)| Differs::Term(one, other));
-    let vote = pair(one.voted_for(), other.voted_for()).map(|(one, other)| Differs::Vote(one, other));
+fn of_raft(one: &Raft, other: &Raft) -> Vec<Difference> {
+    let role = pair(title(one), title(other)).map(|(one, other)| Difference::Role(one, other));
+    let term = pair(one.term(), other.term()).map(|(one, other)| Difference::Term(one, other));
+    let vote = pair(one.voted_for(), other.voted_for()).map(|(one, other)| Difference::Vote(one, other));
     let commit = pair(one.commit_index(), other.commit_index());
     let applied = pair(one.last_applied(), other.last_applied());
-    let standing = (title(one) == title(other) && one.role() != other.role()).then_some(Differs::Standing);
+    let standing = (title(one) == title(other) && one.role() != other.role()).then_some(Difference::Standing);
     let all = [
         role,
         term,
         vote,
         of_logs(one.log(), other.log()),
-        commit.map(|(one, other)| Differs::CommitIndex(one, other)),
-        applied.map(|(one, other)| Differs::LastApplied(one, other)),
+        commit.map(|(one, other)| Difference::CommitIndex(one, other)),
+        applied.map(|(one, other)| Difference::LastApplied(one, other)),
         standing,
     ];
     all.into_iter().flatten().collect()
 }
 
-fn of_logs(one: &Log, other: &Log) -> Option<Differs> {
+fn of_logs(one: &Log, other: &Log) -> Option<Difference> {
     let last = (one.last_index(), other.last_index());
     let shared = Index(last.0.0.min(last.1.0));
     let mut entries = one.iter_from(Index(1)).zip(other.iter_from(Index(1)));
     let different = entries.find(|((_, one), (_, other))| one != other).map(|((index, _), _)| index);
     let from = different.or_else(|| (last.0 != last.1).then(|| shared.next()))?;
-    Some(Differs::Log { from, last })
+    Some(Difference::Log { from, last })
 }
 
 fn pair<T: PartialEq>(one: T, other: T) -> Option<(T, T)> {

@@ -2,11 +2,11 @@
 
 use super::{ClientMessage, Clients, Owed, Says};
 use crate::kv::RequestTag;
-use crate::sim::digest::Ink;
+use crate::sim::digest::DigestInput;
 
 impl Clients {
     /// All clients and all that is on its way to and from them. Worlds without clients are as if there were none.
-    pub(in crate::sim) fn print(&self, ink: &mut Ink) {
+    pub(in crate::sim) fn print(&self, ink: &mut DigestInput) {
         for client in &self.all {
             ink.tag(32).number(client.id.0).number(client.serial).server(client.contact);
             ink.number(client.generator.fingerprint())
@@ -25,12 +25,12 @@ impl Clients {
     }
 }
 
-impl Ink {
-    pub(in crate::sim) fn asked_by(&mut self, tag: RequestTag) -> &mut Ink {
+impl DigestInput {
+    pub(in crate::sim) fn asked_by(&mut self, tag: RequestTag) -> &mut DigestInput {
         self.number(tag.client.0).number(tag.serial)
     }
 
-    pub(in crate::sim) fn client_message(&mut self, message: &ClientMessage) -> &mut Ink {
+    pub(in crate::sim) fn client_message(&mut self, message: &ClientMessage) -> &mut DigestInput {
         let ClientMessage { id, tag, server, says, arrives, lost, attempt, .. } = message;
         self.number(id.0).asked_by(*tag).server(*server).time(*arrives).tag(u8::from(*lost));
         self.number(u64::from(*attempt));

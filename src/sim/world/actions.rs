@@ -3,7 +3,7 @@
 use super::World;
 use crate::raft::{Index, Refusal, Role, ServerId};
 use crate::sim::action::{Action, ActionError, Outcome};
-use crate::sim::digest::Ink;
+use crate::sim::digest::DigestInput;
 use crate::sim::happening::HappeningKind;
 use crate::sim::memory::make_room;
 use crate::sim::network::LossReason;
@@ -223,7 +223,7 @@ impl World {
     }
 
     /// Something was done to a server.
-    pub(super) fn mark(&mut self, id: ServerId, mark: Mark) -> &mut Ink {
+    pub(super) fn mark(&mut self, id: ServerId, mark: Mark) -> &mut DigestInput {
         if let Some(server) = self.server_mut(id) {
             server.version += 1;
         }

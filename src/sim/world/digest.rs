@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::raft::{Follower, Index, Log, Payload, Raft, Replication, Role};
-use crate::sim::digest::{Chronicle, Digest, Ink};
+use crate::sim::digest::{Chronicle, Digest, DigestInput};
 use crate::sim::disk::Disk;
 use crate::sim::network::InFlight;
 use crate::sim::queue::Event;
@@ -16,7 +16,7 @@ impl World {
     /// much as the world is large.
     #[must_use]
     pub fn digest(&self) -> Digest {
-        let mut ink = Ink::default();
+        let mut ink = DigestInput::default();
         ink.time(self.now).number(self.events).number(self.network.fingerprint());
         ink.number(self.disconnected().bits());
         self.print_troubles(&mut ink);
@@ -40,7 +40,7 @@ impl World {
     }
 
     /// What only some actions bring about leaves other digests as they are.
-    pub(super) fn print_troubles(&self, ink: &mut Ink) {
+    pub(super) fn print_troubles(&self, ink: &mut DigestInput) {
         for way in self.network.links.cut() {
             ink.tag(8).way(*way);
         }
@@ -78,7 +78,7 @@ impl World {
     }
 }
 
-fn print_disk_troubles(server: &Server, ink: &mut Ink) {
+fn print_disk_troubles(server: &Server, ink: &mut DigestInput) {
     let disk = &server.disk;
     if disk.failing() || disk.extra() != Span::NONE {
         ink.tag(17).server(server.id).tag(u8::from(disk.failing())).span(disk.extra());
@@ -88,14 +88,14 @@ fn print_disk_troubles(server: &Server, ink: &mut Ink) {
     }
 }
 
-fn print_cells(cells: &KeyValues, ink: &mut Ink) {
+fn print_cells(cells: &KeyValues, ink: &mut DigestInput) {
     ink.number(cells.len() as u64);
     for (key, text) in cells.iter() {
         ink.bytes(key.as_bytes()).bytes(text.as_bytes());
     }
 }
 
-fn print_server(server: &Server, ink: &mut Ink) {
+fn print_server(server: &Server, ink: &mut DigestInput) {
     ink.server(server.id).number(u64::from(server.incarnation));
     print_disk(&server.disk, ink);
     match &server.state {
@@ -106,7 +106,7 @@ fn print_server(server: &Server, ink: &mut Ink) {
     }
 }
 
-fn print_disk(disk: &Disk, ink: &mut Ink) {
+fn print_disk(disk: &Disk, ink: &mut DigestInput) {
     ink.tag(u8::from(disk.full()));
     ink.number(disk.pending().len() as u64);
     for pending in disk.pending() {
@@ -116,7 +116,7 @@ fn print_disk(disk: &Disk, ink: &mut Ink) {
     print_cells(disk.cells(), ink);
 }
 
-fn print_running(running: &Running, ink: &mut Ink) {
+fn print_running(running: &Running, ink: &mut DigestInput) {
     print_raft(&running.raft, ink);
     ink.index(running.kv.last_applied()).number(running.kv.pairs().len() as u64);
     for (key, value) in running.kv.pairs() {
@@ -134,7 +134,7 @@ fn print_running(running: &Running, ink: &mut Ink) {
     }
 }
 
-fn print_raft(raft: &Raft, ink: &mut Ink) {
+fn print_raft(raft: &Raft, ink: &mut DigestInput) {
     ink.term(raft.term()).vote(raft.voted_for()).write(raft.durable());
     ink.index(raft.commit_index()).index(raft.last_applied());
     print_log(raft.log(), ink);
@@ -163,7 +163,7 @@ fn print_raft(raft: &Raft, ink: &mut Ink) {
     };
 }
 
-fn print_log(log: &Log, ink: &mut Ink) {
+fn print_log(log: &Log, ink: &mut DigestInput) {
     ink.index(log.last_index());
     for (_, entry) in log.iter_from(Index(1)) {
         ink.term(entry.term);
@@ -174,14 +174,14 @@ fn print_log(log: &Log, ink: &mut Ink) {
     }
 }
 
-fn print_timer(armed: Option<Armed>, ink: &mut Ink) {
+fn print_timer(armed: Option<Armed>, ink: &mut DigestInput) {
     match armed {
         None => ink.tag(0),
         Some(armed) => ink.tag(1).time(armed.since).time(armed.fires),
     };
 }
 
-fn print_flight(flight: &InFlight, ink: &mut Ink) {
+fn print_flight(flight: &InFlight, ink: &mut DigestInput) {
     ink.number(flight.id.0).time(flight.sent).time(flight.arrives).message(&flight.message);
     match flight.doomed {
         None => ink.tag(0),

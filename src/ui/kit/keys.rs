@@ -11,11 +11,11 @@ pub enum Command {
     /// Go back to the one before.
     Back,
     NextEvent,
-    EventBefore,
+    PreviousEvent,
     /// Go to the previous mark on the timeline.
-    MarkBefore,
+    PreviousMark,
     NextMark,
-    DecisionBefore,
+    PreviousDecision,
     NextDecision,
     Faster,
     Slower,
@@ -35,7 +35,7 @@ pub enum Command {
     Hold,
     Duplicate,
     /// Go on with the introduction, a lesson or exam questions.
-    GoOn,
+    Continue,
     /// Focus the command line.
     CommandLine,
     Palette,
@@ -55,7 +55,13 @@ impl Command {
         use Command::*;
         matches!(
             self,
-            Step | Back | NextEvent | EventBefore | MarkBefore | NextMark | DecisionBefore | NextDecision
+            Step | Back
+                | NextEvent
+                | PreviousEvent
+                | PreviousMark
+                | NextMark
+                | PreviousDecision
+                | NextDecision
         )
     }
 
@@ -73,7 +79,7 @@ impl Command {
 /// What a key types counts. Where that is no Latin letter, it is what the same key types on a US keyboard; so are the
 /// digits of layouts that type them with Shift.
 #[must_use]
-pub fn meant(key: &str, code: &str, shift: bool, alt: bool) -> Option<String> {
+pub fn normalized_key(key: &str, code: &str, shift: bool, alt: bool) -> Option<String> {
     let mut characters = key.chars();
     let (first, named) = (characters.next()?, characters.next().is_some() && key.is_ascii());
     let on_us = on_us_keyboard(code, shift);
@@ -132,12 +138,12 @@ pub fn command_with_control(key: &str) -> Option<Command> {
 pub fn command_with_shift(key: &str) -> Option<Command> {
     match key {
         "ArrowRight" => Some(Command::NextEvent),
-        "ArrowLeft" => Some(Command::EventBefore),
+        "ArrowLeft" => Some(Command::PreviousEvent),
         _ => command(key),
     }
 }
 
-/// The command of a key, as [`meant`] names it; `None` for a key without one.
+/// The command of a key, as [`normalized_key`] names it; `None` for a key without one.
 #[must_use]
 pub fn command(key: &str) -> Option<Command> {
     Some(match key {
@@ -145,9 +151,9 @@ pub fn command(key: &str) -> Option<Command> {
         "." | "ArrowRight" => Command::Step,
         "," | "ArrowLeft" => Command::Back,
         // As in video players: not every keyboard has square brackets.
-        "[" | "j" => Command::MarkBefore,
+        "[" | "j" => Command::PreviousMark,
         "]" | "l" => Command::NextMark,
-        "<" => Command::DecisionBefore,
+        "<" => Command::PreviousDecision,
         ">" => Command::NextDecision,
         "+" | "=" => Command::Faster,
         "-" => Command::Slower,
@@ -164,7 +170,7 @@ pub fn command(key: &str) -> Option<Command> {
         "p" => Command::Present,
         "?" => Command::Help,
         "Escape" => Command::Deselect,
-        "Enter" => Command::GoOn,
+        "Enter" => Command::Continue,
         _ => Command::SelectServer(server_number(key)?),
     })
 }
@@ -240,7 +246,7 @@ mod tests {
         const SHIFT: (bool, bool) = (true, false);
         const ALT: (bool, bool) = (false, true);
         const ALONE: (bool, bool) = (false, false);
-        for (key, code, (shift, alt), meant) in [
+        for (key, code, (shift, alt), normalized_key) in [
             ("c", "KeyC", ALONE, Some("c")),
             ("C", "KeyC", ALONE, Some("c")),
             // What it types counts, not where it is: Dvorak, AZERTY, QWERTZ.
@@ -280,7 +286,11 @@ mod tests {
             ("Dead", "BracketLeft", ALONE, Some("Dead")),
             ("", "", ALONE, None),
         ] {
-            assert_eq!(super::meant(key, code, shift, alt).as_deref(), meant, "{key} on {code}");
+            assert_eq!(
+                super::normalized_key(key, code, shift, alt).as_deref(),
+                normalized_key,
+                "{key} on {code}"
+            );
         }
     }
 

@@ -4,7 +4,7 @@
 pub(crate) mod clients_panel;
 mod paths;
 
-pub use paths::{CommandEntries, CommandPath, Copy, Delivery, EntryFate, WhyAsked};
+pub use paths::{CommandEntries, CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
 
 use crate::kv::{KvStore, RequestTag};
 use crate::raft::ServerId;
@@ -38,7 +38,7 @@ pub struct ClientRequest {
     pub at: u64,
     pub state: CommandState,
     pub sentence: String,
-    pub entry: Copy,
+    pub entry: CommandEntry,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

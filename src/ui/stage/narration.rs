@@ -40,7 +40,8 @@ pub struct Narrator {
 /// How long a sentence stays before an equally weighty one may take its place, in milliseconds.
 const DWELL: f64 = 900.0;
 
-/// After a jump in time, a weightier happening replaces the last one only if it is at most this much older.
+/// After a jump in time, a weightier happening replaces the last one only if it is at most this much older: the world
+/// also remembers events of long ago.
 pub const LATELY: Micros = Micros::from_millis(100);
 
 impl Narrator {

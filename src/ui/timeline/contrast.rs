@@ -1,7 +1,7 @@
 //! The comparison of two branches: two worlds side by side.
 
 use crate::raft::{EntryId, Index, ServerId};
-use crate::run::travel::{Differs, contrast};
+use crate::run::travel::{Difference, contrast};
 use crate::sim::{Server, World};
 use crate::ui::kit::views::{LogView, ServerView};
 
@@ -18,7 +18,7 @@ pub struct Row {
     pub server: ServerId,
     pub sides: [Column; 2],
     /// The most important difference first.
-    pub differs: Vec<Differs>,
+    pub differs: Vec<Difference>,
 }
 
 impl Column {
@@ -67,14 +67,16 @@ mod tests {
         let mut other = world.clone();
         other.act(Action::Crash { server: leader }).expect("it runs");
         for row in rows(&world, &other) {
-            assert_eq!(row.differs.first(), (row.server == leader).then_some(&Differs::Runs(true, false)));
+            assert_eq!(row.differs.first(), (row.server == leader).then_some(&Difference::Runs(true, false)));
         }
         world.act(Action::Propose { server: leader, command: "set x 1".to_string() }).expect("it leads");
         world.advance_to(Micros::from_millis(1_400));
         other.advance_to(Micros::from_millis(1_400));
         let later = rows(&world, &other);
         assert!(
-            later.iter().any(|row| row.differs.iter().any(|differs| matches!(differs, Differs::Log { .. })))
+            later
+                .iter()
+                .any(|row| row.differs.iter().any(|differs| matches!(differs, Difference::Log { .. })))
         );
         assert!(later.iter().all(|row| row.sides[0].tail.last() == Some(&row.sides[0].view.last)));
     }

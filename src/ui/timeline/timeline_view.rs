@@ -155,8 +155,8 @@ impl Timeline {
             Command::Undo => self.undo(run),
             Command::Redo => self.redo(run),
             Command::Back => self.step_back(run),
-            Command::EventBefore => self.stride(run, false, Stride::Event),
-            Command::MarkBefore => self.jump(run, None, false),
+            Command::PreviousEvent => self.stride(run, false, Stride::Event),
+            Command::PreviousMark => self.jump(run, None, false),
             Command::NextMark => self.jump(run, None, true),
             _ => return,
         }

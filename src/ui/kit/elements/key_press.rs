@@ -1,6 +1,6 @@
 //! Keyboard events, normalized for layouts, input methods (IME) and macOS.
 
-use crate::ui::kit::keys::meant;
+use crate::ui::kit::keys::normalized_key;
 use js_sys::{JsString, Reflect};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
@@ -42,7 +42,7 @@ impl KeyPress {
         let alt = event.alt_key() || event.get_modifier_state("AltGraph");
         let shift = event.shift_key();
         let typed = word("key")?;
-        let key = meant(&typed, &word("code").unwrap_or_default(), shift, alt)?;
+        let key = normalized_key(&typed, &word("code").unwrap_or_default(), shift, alt)?;
         // On a Mac, letters with Control edit a field's text.
         let edits = event.ctrl_key() && key.len() == 1 && target(event).is_some_and(|at| is_field(&at));
         if edits && runs_on("Mac OS X") {

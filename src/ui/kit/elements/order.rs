@@ -152,7 +152,7 @@ impl Ticket {
     }
 
     /// A callback that updates the progress bar, and returns `false` once the ticket is cancelled.
-    pub fn goes_on(&self, doing: Label, on: &Callback<Msg>) -> ProgressCallback {
+    pub fn progress_callback(&self, doing: Label, on: &Callback<Msg>) -> ProgressCallback {
         let (ticket, on) = (self.clone(), on.clone());
         Rc::new(move |done, all| {
             let wanted = ticket.is_wanted();

@@ -2,7 +2,7 @@
 
 use super::message::arrivals::TraceMsg;
 use super::order::{Order, OrderOptions, RunSource};
-use crate::practice::{Question, Series, Wanted};
+use crate::practice::{Question, QuestionFilter, Series};
 use crate::run::RunId;
 use crate::script::{Challenge, Line, Script};
 use crate::sim::{Invariant, Micros};
@@ -99,7 +99,7 @@ pub struct PosedChallenge {
 pub struct PosedQuestion {
     pub question: Question,
     /// The filter for the questions of the series.
-    pub wanted: Wanted,
+    pub wanted: QuestionFilter,
     /// The questions so far, this one last, with what was answered.
     pub series: Series,
     /// The number of questions in the series.

@@ -15,7 +15,7 @@ const BRIEF: usize = 8;
 pub struct KvView {
     /// The cache key: the server's incarnation and lastApplied. The same entries make the same state.
     key: (u32, Index),
-    /// The first [`SHOWN`] pairs, in the order of their keys.
+    /// The first `SHOWN` pairs, in the order of their keys.
     pub pairs: Rc<[(String, String)]>,
     /// The number of pairs in the store.
     pub count: usize,

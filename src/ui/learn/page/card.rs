@@ -1,7 +1,7 @@
 //! The card beside the cluster: one frame for lessons, challenges and exam questions, its keyboard focus, and shared buttons.
 
 use crate::embed::Part;
-use crate::practice::{Kind, Wanted};
+use crate::practice::{Kind, QuestionFilter};
 use crate::text::challenges::{self, ChallengeCard};
 use crate::text::lessons::{self, Lesson};
 use crate::text::{self, finding};
@@ -154,5 +154,5 @@ pub fn next_challenge(card: &'static ChallengeCard) -> Button {
 
 /// Starts a series of exam questions of one kind.
 pub fn practise(kind: Kind) -> Msg {
-    LearnMsg::Practise(Wanted { kind: Some(kind), ..Wanted::default() }).into()
+    LearnMsg::Practise(QuestionFilter { kind: Some(kind), ..QuestionFilter::default() }).into()
 }

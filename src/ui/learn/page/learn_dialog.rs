@@ -5,7 +5,7 @@ mod exam_printing;
 use super::card::{lesson_button, practise};
 use super::{orders, page_address, progress_storage, question_orders};
 use crate::embed::Panel;
-use crate::practice::{Kind, Learner, Series, Skill, Wanted};
+use crate::practice::{Kind, Learner, QuestionFilter, Series, Skill};
 use crate::text::challenges::{self, CHALLENGES, ChallengeCard};
 use crate::text::lessons::{self as words, LESSONS, Lesson, Part};
 use crate::text::questions::{QUESTIONS, Question, SHORT_ANSWERS};
@@ -289,7 +289,7 @@ fn short_answer(question: &Question, on: &Callback<Msg>) -> Html {
 }
 
 fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
-    let any = Button::new(practising::START, LearnMsg::Practise(Wanted::default()).into());
+    let any = Button::new(practising::START, LearnMsg::Practise(QuestionFilter::default()).into());
     html! {
         <>
             <p class="practice-start">{ any.main().view(on) }</p>

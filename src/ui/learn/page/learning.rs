@@ -179,7 +179,7 @@ impl Learning {
             Some(OpenTask::Challenge(_)) => None,
             None => {
                 let can_continue = self.step.as_ref().is_some_and(StepView::can_continue);
-                (command == Command::GoOn && can_continue).then_some(TaskMsg::GoOn)
+                (command == Command::Continue && can_continue).then_some(TaskMsg::GoOn)
             }
         }
     }

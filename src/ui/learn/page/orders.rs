@@ -24,7 +24,7 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url, window};
 
-/// The maximum length of a script, in bytes.
+/// The maximum length of a script, in bytes: more than anybody writes.
 const MAX_LENGTH: usize = 1_000_000;
 
 /// Why a script could not be loaded, as sentences for the user.

@@ -32,7 +32,7 @@ pub fn forget() {
     _ = change(&CONTENT_PARAMETERS[..3], None, false);
 }
 
-/// Removes some parameters, and adds one. Does nothing in an iframe.
+/// Removes some parameters, and adds one. Does nothing in an iframe, whose address belongs to the host page.
 fn change(without: &[&str], with: Option<String>, push: bool) -> Option<()> {
     let window = window().filter(|window| window.parent().ok().flatten().as_ref() == Some(window))?;
     let (location, history) = (window.location(), window.history().ok()?);

@@ -294,6 +294,7 @@ impl Player {
         }
         if session.now() >= at || is_there(&self.performance) {
             self.before_start = false;
+            // The reader saw none of this: views take it for a jump, and skipped notes and questions are dropped.
             run.jumped |= at > Micros::ZERO;
             self.conversation = Conversation::starting_at(&self.performance);
             run.playback.playing = plays;

@@ -39,12 +39,12 @@ pub fn update_learner(change: impl FnOnce(&mut Learner)) {
 }
 
 pub fn save_task(run: &RunId, task: &TaskNote) {
-    browser::note(run, TASK, &task.to_string());
+    browser::set_run_note(run, TASK, &task.to_string());
 }
 
 pub fn finish_task(run: &RunId) {
     if let Some(task) = open_task(run) {
-        browser::note(run, TASK, &format!("{task}{OVER}"));
+        browser::set_run_note(run, TASK, &format!("{task}{OVER}"));
     }
 }
 
@@ -65,7 +65,7 @@ fn note_text(run: &RunId) -> Option<String> {
             notes.find(|(name, _)| *name == run.to_string()).map(|(_, task)| task.to_owned())
         })
     };
-    browser::noted(run, TASK).or_else(legacy)
+    browser::run_note(run, TASK).or_else(legacy)
 }
 
 /// The unfinished series of exam questions in a run, and its length.

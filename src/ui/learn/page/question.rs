@@ -166,7 +166,7 @@ impl QuestionTask {
             Command::SelectServer(number) if unanswered && !self.view.posed.question.options().is_empty() => {
                 Some(TaskMsg::Choose(usize::from(number).checked_sub(1)?))
             }
-            Command::GoOn => Some(if unanswered { TaskMsg::Answer } else { TaskMsg::GoOn }),
+            Command::Continue => Some(if unanswered { TaskMsg::Answer } else { TaskMsg::GoOn }),
             _ => None,
         }
     }

@@ -3,7 +3,7 @@
 use super::card::{Card, EnterKey, lesson_button, practise, shows_links};
 use super::question::QuestionView;
 use crate::exam::Table;
-use crate::practice::{Answer, Answers, Claim, Kind, Prompt, Wanted, Weak};
+use crate::practice::{Answer, Answers, Claim, Kind, Prompt, QuestionFilter, Weak};
 use crate::text::{exams, practice as words, practising, scripts, study, traces};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
@@ -286,7 +286,7 @@ impl QuestionView {
         }
         // The quiz has no other questions.
         let more = match self.posed.wanted.kind {
-            Some(Kind::Study) => LearnMsg::Practise(Wanted::default()).into(),
+            Some(Kind::Study) => LearnMsg::Practise(QuestionFilter::default()).into(),
             _ => TaskMsg::GoOn.into(),
         };
         Button::new(practising::AGAIN, more).main().view(on)

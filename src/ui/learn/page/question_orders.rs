@@ -3,7 +3,7 @@
 use super::progress_storage;
 use crate::browser::{self, pause};
 use crate::embed::{PRACTICE, SCRIPT_END, ScriptSource, Speed};
-use crate::practice::{self, Kind, Name, NextQuestion, Prompt, Question, Seed, Series, Wanted};
+use crate::practice::{self, Kind, Name, NextQuestion, Prompt, Question, QuestionFilter, Seed, Series};
 use crate::run::RunId;
 use crate::script::{Condition, Line, Script, Step};
 use crate::sim::{Generator, Invariant};
@@ -56,14 +56,14 @@ fn violated_at_end(lines: &[Line]) -> Option<Invariant> {
 
 impl PosedQuestion {
     /// The next question of a series, or the first of a new series if that one is complete.
-    pub fn after(series: Series, length: usize, question: Question, wanted: Wanted) -> PosedQuestion {
+    pub fn after(series: Series, length: usize, question: Question, wanted: QuestionFilter) -> PosedQuestion {
         let (mut series, length) =
             if series.answered() < length { (series, length) } else { (Series::default(), wanted.length()) };
         series.ask(question.name);
         PosedQuestion::new(question, wanted, series, length)
     }
 
-    fn new(question: Question, wanted: Wanted, series: Series, length: usize) -> PosedQuestion {
+    fn new(question: Question, wanted: QuestionFilter, series: Series, length: usize) -> PosedQuestion {
         PosedQuestion {
             question,
             wanted,
@@ -85,12 +85,12 @@ pub fn about_trace(
 ) -> Option<Order> {
     let question = traced.get(series.given().count())?.question.clone();
     series.ask(question.name);
-    let posed = PosedQuestion::new(question, Wanted::default(), series, traced.len());
+    let posed = PosedQuestion::new(question, QuestionFilter::default(), series, traced.len());
     Some(order(PosedQuestion { traced, ..posed }, run, speed))
 }
 
 /// Generates and opens the next question of a series; `run` is the open run.
-pub fn ask(wanted: Wanted, series: Series, length: usize, run: Option<RunId>) -> Order {
+pub fn ask(wanted: QuestionFilter, series: Series, length: usize, run: Option<RunId>) -> Order {
     Order::fetched(move |_| {
         let (series, run) = (series.clone(), run.clone());
         async move {
@@ -107,27 +107,28 @@ pub fn ask_again(series: Series, length: usize, run: RunId) -> Order {
         let (series, run) = (series.clone(), run.clone());
         async move {
             let last = series.last().map(|(name, _)| name);
-            let wanted =
-                last.map_or_else(Wanted::default, |name| filter_in_url(&name).unwrap_or_else(|| name.into()));
+            let wanted = last.map_or_else(QuestionFilter::default, |name| {
+                filter_in_url(&name).unwrap_or_else(|| name.into())
+            });
             OrderResult::Order(order(last_or_new(series, length, wanted).await, Some(&run), Speed::START))
         }
     })
 }
 
 /// The filter in the page's URL, if this question matches it.
-fn filter_in_url(name: &Name) -> Option<Wanted> {
+fn filter_in_url(name: &Name) -> Option<QuestionFilter> {
     let ScriptSource::Url(url) = options().script? else { return None };
     url.strip_prefix(PRACTICE)?.parse().ok().filter(|wanted| is_one_of(name, wanted))
 }
 
-fn is_one_of(name: &Name, wanted: &Wanted) -> bool {
+fn is_one_of(name: &Name, wanted: &QuestionFilter) -> bool {
     wanted.kind.is_none_or(|kind| kind == name.kind)
         && wanted.level.is_none_or(|level| level == name.level)
         && wanted.seed.is_none_or(|seed| seed == name.seed)
 }
 
 /// The last question of a series again, with its answer; a new question if the series is empty.
-async fn last_or_new(series: Series, length: usize, wanted: Wanted) -> PosedQuestion {
+async fn last_or_new(series: Series, length: usize, wanted: QuestionFilter) -> PosedQuestion {
     let Some((name, _)) = series.last() else {
         let question = QuestionGenerator::new(wanted, None).finish().await;
         return PosedQuestion::after(series, length, question, wanted);
@@ -138,13 +139,13 @@ async fn last_or_new(series: Series, length: usize, wanted: Wanted) -> PosedQues
 
 /// Opens the first of the questions that a URL names. If the name is invalid, others are asked.
 pub fn read(wanted: &str, seed: Option<u64>) -> Fetching {
-    let wanted = wanted.parse::<Wanted>().and_then(|wanted| wanted.with_seed(seed));
+    let wanted = wanted.parse::<QuestionFilter>().and_then(|wanted| wanted.with_seed(seed));
     let instead = wanted.as_ref().err().map(exams::unwanted);
     Box::pin(async move { OrderResult::Order(visit(wanted.unwrap_or_default(), instead).await) })
 }
 
 /// The first question of a visit. After a reload, that is the question that was open.
-async fn visit(wanted: Wanted, instead: Option<String>) -> Order {
+async fn visit(wanted: QuestionFilter, instead: Option<String>) -> Order {
     let run = browser::last_here();
     let asked = run.as_ref().and_then(progress_storage::questions_in);
     let asked = asked.filter(|(series, _)| series.last().is_some_and(|(name, _)| is_one_of(&name, &wanted)));
@@ -166,7 +167,7 @@ const SLICE: f64 = 6.0;
 const TRIES: usize = 30;
 
 pub struct QuestionGenerator {
-    wanted: Wanted,
+    wanted: QuestionFilter,
     random: Generator,
     next: NextQuestion,
     making: practice::Making,
@@ -175,7 +176,7 @@ pub struct QuestionGenerator {
 
 impl QuestionGenerator {
     /// Picks a question that matches the filter and suits the learner; `last` is the kind of the previous one.
-    pub fn new(wanted: Wanted, last: Option<Kind>) -> QuestionGenerator {
+    pub fn new(wanted: QuestionFilter, last: Option<Kind>) -> QuestionGenerator {
         let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
         let next = progress_storage::learner().next(wanted, last, &mut random);
         let making = practice::Making::new(draw_name(next, wanted, &mut random));
@@ -210,7 +211,7 @@ impl QuestionGenerator {
     }
 }
 
-fn draw_name(next: NextQuestion, wanted: Wanted, random: &mut Generator) -> Name {
+fn draw_name(next: NextQuestion, wanted: QuestionFilter, random: &mut Generator) -> Name {
     let first = (next.kind == Kind::Study).then(Seed::default);
     let seed = wanted.seed.or(first).unwrap_or_else(|| Seed::draw(random));
     Name { kind: next.kind, level: next.level, seed }

@@ -22,7 +22,7 @@ pub enum EntryFate {
 
 /// A log entry with a client's command. Retries can put one command into several entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Copy {
+pub struct CommandEntry {
     pub id: EntryId,
     pub fate: EntryFate,
     /// A server whose log has the entry.
@@ -37,7 +37,7 @@ pub struct Delivery {
     pub fate: Fate,
     /// Whether the client received the reply; `None` while it still can.
     pub reply_received: Option<bool>,
-    pub entry: Option<Copy>,
+    pub entry: Option<CommandEntry>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -85,7 +85,7 @@ impl<'a> CommandEntries<'a> {
         CommandEntries { world, committed }
     }
 
-    fn entry(&self, tag: Option<RequestTag>, entry: EntryId, server: ServerId) -> Copy {
+    fn entry(&self, tag: Option<RequestTag>, entry: EntryId, server: ServerId) -> CommandEntry {
         let holds = |server: &&Server| log_of(server).contains(entry);
         let own = self.world.server(server).filter(holds);
         let holder = own.or_else(|| self.world.servers().find(holds)).map(Server::id);
@@ -96,7 +96,7 @@ impl<'a> CommandEntries<'a> {
         } else {
             EntryFate::Waits
         };
-        Copy { id: entry, fate, holder }
+        CommandEntry { id: entry, fate, holder }
     }
 
     fn committed_fate(&self, tag: Option<RequestTag>, entry: EntryId) -> EntryFate {
@@ -116,7 +116,7 @@ impl<'a> CommandEntries<'a> {
     }
 
     /// The entry of a request that the user proposed directly.
-    pub fn of_request(&self, request: &Request) -> Copy {
+    pub fn of_request(&self, request: &Request) -> CommandEntry {
         self.entry(tag(&request.command), request.entry, request.server)
     }
 

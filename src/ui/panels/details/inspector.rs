@@ -34,7 +34,8 @@ impl InspectorContent {
             Selection::Nothing => Self::Nothing,
             Selection::Server(id) => {
                 let server = world.server(id)?;
-                cache.take_if(|cached| !cached.is_of(server.incarnation(), server.kv()));
+                let same_server = matches!(self, Self::Server(old, _) if old.view.id == id);
+                cache.take_if(|cached| !same_server || !cached.is_of(server.incarnation(), server.kv()));
                 let key_values = cache.get_or_insert_with(|| KvView::new(server.incarnation(), server.kv()));
                 let view = views::on_the_ring(world).nth(id.position())?;
                 let detail = ServerDetail::new(server, world, view, key_values.clone());

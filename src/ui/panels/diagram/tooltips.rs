@@ -1,4 +1,4 @@
-//! The text of the diagram's tooltips, and its summary for screen readers.
+//! The tooltips of the diagram's messages and marks, and its summary for screen readers.
 
 use super::chart::{Arrow, Chart, End, MarkSubject};
 use super::hit_test::Item;
@@ -8,7 +8,7 @@ use crate::text::{Sentence, diagram as text};
 #[must_use]
 pub fn tooltip(item: &Item) -> Sentence {
     match item {
-        Item::Arrow(arrow) => message(arrow),
+        Item::Arrow(arrow) => message_tooltip(arrow),
         Item::Mark(mark) => match &mark.subject {
             MarkSubject::Happening(what) => text::mark(what, mark.at),
             MarkSubject::Violation(violation) => text::broken(violation),
@@ -16,7 +16,7 @@ pub fn tooltip(item: &Item) -> Sentence {
     }
 }
 
-fn message(arrow: &Arrow) -> Sentence {
+fn message_tooltip(arrow: &Arrow) -> Sentence {
     let sent = arrow.sent;
     let ended = match arrow.end {
         End::Flying => text::Ended::Flying,

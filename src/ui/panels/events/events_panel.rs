@@ -118,7 +118,7 @@ impl EventsPanel {
         timeline: &mut Timeline,
     ) -> Option<TimelineMsg> {
         let onward = match command {
-            Command::DecisionBefore => false,
+            Command::PreviousDecision => false,
             Command::NextDecision => true,
             _ => return None,
         };

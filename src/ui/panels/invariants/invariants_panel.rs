@@ -2,7 +2,7 @@
 
 mod highlight;
 
-use super::promises::{Highlight, Promises as Status, ViolatedProperty};
+use super::promises::{Highlight, SafetyStatus, ViolatedProperty};
 use crate::embed::Panel;
 use crate::sim::{Invariant, Setup, Violation, World};
 use crate::text::{self, promises as words};
@@ -18,7 +18,7 @@ use crate::ui::panels::panel::{PanelContext, PanelState};
 use yew::{AttrValue, Callback, Html, html};
 
 pub struct SafetyPanel {
-    status: Status,
+    status: SafetyStatus,
     /// Whether the simulator checks the properties.
     checks: bool,
     /// The violation that has stopped the run, until the run continues.
@@ -32,7 +32,13 @@ pub struct SafetyPanel {
 impl SafetyPanel {
     pub fn new(world: &World) -> SafetyPanel {
         let (checks, modified) = (world.checks_invariants(), modified(world.setup()));
-        SafetyPanel { status: Status::default(), checks, stopped_by: None, highlighted: false, modified }
+        SafetyPanel {
+            status: SafetyStatus::default(),
+            checks,
+            stopped_by: None,
+            highlighted: false,
+            modified,
+        }
     }
 
     pub fn react(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
@@ -104,7 +110,7 @@ impl Part for Banner {
 
 #[derive(PartialEq)]
 struct List {
-    status: Status,
+    status: SafetyStatus,
     checks: bool,
     modified: Option<AttrValue>,
     on: Callback<Msg>,

@@ -5,7 +5,7 @@ use crate::sim::{Invariant, Violation, World};
 use std::rc::Rc;
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Promises {
+pub struct SafetyStatus {
     /// The violated properties, in the order of their first violations.
     pub broken: Rc<[ViolatedProperty]>,
     /// The violations that `broken` was made from.
@@ -19,7 +19,7 @@ pub struct ViolatedProperty {
     pub times: usize,
 }
 
-impl Promises {
+impl SafetyStatus {
     /// Reads the world's violations again; `true` if they changed.
     pub fn refresh(&mut self, world: &World) -> bool {
         let violations = world.violations();
@@ -33,7 +33,7 @@ impl Promises {
                 None => broken.push(ViolatedProperty { first: *violation, times: 1 }),
             }
         }
-        *self = Promises { broken: broken.into(), violations: violations.into() };
+        *self = SafetyStatus { broken: broken.into(), violations: violations.into() };
         true
     }
 
@@ -80,7 +80,7 @@ mod tests {
     fn what_is_broken_is_told_once_with_its_first_event() {
         let script = Script::parse(SCRIPT).unwrap();
         let mut world = script.world().unwrap();
-        let mut promises = Promises::default();
+        let mut promises = SafetyStatus::default();
         assert!(!promises.refresh(&world));
         let mut performance = Performance::new(&script);
         let mut news = 0;

@@ -55,8 +55,8 @@ const VIEWS: Views = Views { tools: toolbox::tools, dialog: dialogs::dialog, sto
 browser::fetched_with!(later, fetch_views() -> Views { VIEWS });
 browser::fetched_with!(later, fetch_search() -> () { worker::serve() });
 browser::fetched_with!(later, read_address(options: Options) -> Fetching { orders::read(&options) });
-browser::fetched_with!(later, open_parcel(parcel: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
-    inbox::open(parcel, ticket, on)
+browser::fetched_with!(later, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+    inbox::open(source, ticket, on)
 });
 browser::fetched_with!(trace, fetch_trace() -> traces::TraceReader { traces::read });
 browser::fetched_with!(write, fetch_write_raft() -> write_raft::Draw { write_raft::draw });
@@ -119,13 +119,13 @@ pub fn addressed(options: Options, on: Callback<Msg>) -> Fetching {
 }
 
 /// Opens the run or trace in a link or file.
-pub fn open(parcel: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         if views().is_none() {
-            let doing = if let ImportSource::File(_) = parcel { text::ARRIVING_FILE } else { text::ARRIVING };
+            let doing = if let ImportSource::File(_) = source { text::ARRIVING_FILE } else { text::ARRIVING };
             on.emit(Msg::Progress(ticket.clone(), doing, (0, 0)));
         }
-        match (load(&on).await, open_parcel(parcel, ticket, on).await) {
+        match (load(&on).await, open_import(source, ticket, on).await) {
             (Some(_), Ok(opening)) => opening.await,
             _ => OrderResult::NotFetched,
         }

@@ -93,15 +93,15 @@ pub fn another_seed() -> u64 {
 }
 
 /// Opens a run. A new one is taken to the place in time `at` before anybody sees it.
-pub async fn open(start: Start, at: Option<Micros>, goes_on: ProgressCallback) -> Opened {
-    let progress = Rc::clone(&goes_on);
+pub async fn open(start: Start, at: Option<Micros>, on_progress: ProgressCallback) -> Opened {
+    let progress = Rc::clone(&on_progress);
     let mut opened = match start {
-        Start::Request(request) => browser::open(request, goes_on).await,
-        Start::Anew { run, area, setup, own } => browser::anew(run, area, setup, own, goes_on).await,
-        Start::Elsewhere(elsewhere, Access::Itself) => elsewhere.again(goes_on).await,
-        Start::Elsewhere(elsewhere, Access::Copy) => elsewhere.copy(goes_on).await,
-        Start::Elsewhere(elsewhere, Access::View) => elsewhere.view(goes_on).await,
-        Start::Disks(run) => run.start_from_disks(goes_on).await,
+        Start::Request(request) => browser::open(request, on_progress).await,
+        Start::Anew { run, area, setup, own } => browser::anew(run, area, setup, own, on_progress).await,
+        Start::Elsewhere(elsewhere, Access::Itself) => elsewhere.again(on_progress).await,
+        Start::Elsewhere(elsewhere, Access::Copy) => elsewhere.copy(on_progress).await,
+        Start::Elsewhere(elsewhere, Access::View) => elsewhere.view(on_progress).await,
+        Start::Disks(run) => run.start_from_disks(on_progress).await,
     };
     if let (Opened::Ready(session), Some(at)) = (&mut opened, at) {
         browser::fast_forward(session, at, progress).await;

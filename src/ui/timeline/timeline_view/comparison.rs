@@ -1,7 +1,7 @@
 //! Compares two branches side by side, at their first difference and a little later.
 
 use super::{Timeline, labels};
-use crate::run::travel::Differs;
+use crate::run::travel::Difference;
 use crate::script::print_action;
 use crate::sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
 use crate::text::{self as words, Label, timeline as text};
@@ -183,9 +183,9 @@ fn row(row: &Row) -> Html {
     }
 }
 
-fn column(column: &Column, differs: &[Differs]) -> Html {
+fn column(column: &Column, differs: &[Difference]) -> Html {
     let view = &column.view;
-    let highlight = |which: fn(&Differs) -> bool, inside: Html| {
+    let highlight = |which: fn(&Difference) -> bool, inside: Html| {
         if differs.iter().any(which) {
             html! { <mark>{ inside }</mark> }
         } else {
@@ -205,10 +205,10 @@ fn column(column: &Column, differs: &[Differs]) -> Html {
     };
     html! {
         <div class="tl-column">
-            { highlight(|differs| matches!(differs, Differs::Runs(..) | Differs::Role(..)), role) }
-            { highlight(|differs| matches!(differs, Differs::Term(..)), html! { <span>{ text::term(view.term) }</span> }) }
-            { highlight(|differs| matches!(differs, Differs::CommitIndex(..)), html! { <span>{ text::commit(view.commit_index) }</span> }) }
-            { highlight(|differs| matches!(differs, Differs::Log { .. }), log) }
+            { highlight(|differs| matches!(differs, Difference::Runs(..) | Difference::Role(..)), role) }
+            { highlight(|differs| matches!(differs, Difference::Term(..)), html! { <span>{ text::term(view.term) }</span> }) }
+            { highlight(|differs| matches!(differs, Difference::CommitIndex(..)), html! { <span>{ text::commit(view.commit_index) }</span> }) }
+            { highlight(|differs| matches!(differs, Difference::Log { .. }), log) }
         </div>
     }
 }

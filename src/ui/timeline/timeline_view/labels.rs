@@ -1,7 +1,7 @@
 //! The timeline's labels: names of branches, tooltips of marks, differences between branches.
 
 use crate::raft::{Index, ServerId, Term};
-use crate::run::travel::{Differs, Title, Travel};
+use crate::run::travel::{Difference, Title, Travel};
 use crate::sim::{BranchId, Record};
 use crate::text::{Label, timeline as text};
 use crate::ui::timeline::{Kind, Mark, MarkTarget, Row};
@@ -36,23 +36,25 @@ pub fn first_difference(rows: &[Row]) -> Option<String> {
     Some(text::differs(&difference(row.server, differs), more))
 }
 
-fn difference(server: ServerId, differs: &Differs) -> String {
+fn difference(server: ServerId, differs: &Difference) -> String {
     let between = |what: &str, one: String, other: String| text::value_differs(server, what, &one, &other);
     match differs {
-        Differs::Runs(one, _) => text::runs_on_one_side(server, *one),
-        Differs::Role(one, other) => text::role_differs(server, title(*one), title(*other)),
-        Differs::Term(Term(one), Term(other)) => between("currentTerm", one.to_string(), other.to_string()),
-        Differs::Vote(one, other) => between("votedFor", vote(*one), vote(*other)),
-        Differs::Log { from, .. } => text::log_differs(server, *from),
-        Differs::CommitIndex(Index(one), Index(other)) => {
+        Difference::Runs(one, _) => text::runs_on_one_side(server, *one),
+        Difference::Role(one, other) => text::role_differs(server, title(*one), title(*other)),
+        Difference::Term(Term(one), Term(other)) => {
+            between("currentTerm", one.to_string(), other.to_string())
+        }
+        Difference::Vote(one, other) => between("votedFor", vote(*one), vote(*other)),
+        Difference::Log { from, .. } => text::log_differs(server, *from),
+        Difference::CommitIndex(Index(one), Index(other)) => {
             between("commitIndex", one.to_string(), other.to_string())
         }
-        Differs::LastApplied(Index(one), Index(other)) => {
+        Difference::LastApplied(Index(one), Index(other)) => {
             between("lastApplied", one.to_string(), other.to_string())
         }
-        Differs::Disk => text::disk_differs(server),
-        Differs::Service => text::service_differs(server),
-        Differs::Standing => text::standing_differs(server),
+        Difference::Disk => text::disk_differs(server),
+        Difference::Service => text::service_differs(server),
+        Difference::Standing => text::standing_differs(server),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The messages of the Learn dialog, and of a task's card.
 
 use super::super::script_start::PosedChallenge;
-use crate::practice::Wanted;
+use crate::practice::QuestionFilter;
 use crate::run::RunId;
 use crate::text::challenges::ChallengeCard;
 use crate::text::lessons::Lesson;
@@ -19,7 +19,7 @@ pub enum LearnMsg {
     Rules,
     Try(&'static ChallengeCard),
     /// Starts a series of exam questions.
-    Practise(Wanted),
+    Practise(QuestionFilter),
     Print(PrintMsg),
     /// Opens the dialog at this tab.
     Show(LearnTab),

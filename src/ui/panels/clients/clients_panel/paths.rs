@@ -7,7 +7,7 @@ use crate::text::{CommandState, clients as text};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::part::{Part, keyed_part, on_click};
-use crate::ui::panels::clients::{CommandPath, Copy, Delivery, EntryFate, WhyAsked};
+use crate::ui::panels::clients::{CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
 
@@ -108,7 +108,7 @@ pub fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
 }
 
 /// A command's log entry; a button that selects it as long as some log has it.
-pub fn entry_badge(Copy { id: entry, fate, holder }: Copy, on: &Callback<Msg>) -> Html {
+pub fn entry_badge(CommandEntry { id: entry, fate, holder }: CommandEntry, on: &Callback<Msg>) -> Html {
     let (class, sign, label) = match fate {
         EntryFate::Waits => ("waits", "…", text::COPY_WAITS),
         EntryFate::Done => ("counts", "✓", text::COPY_DONE),

@@ -79,11 +79,11 @@ impl App {
             self.dialog = None;
         }
         self.close();
-        let goes_on = ticket.goes_on(text::OPENING, &self.on);
+        let on_progress = ticket.progress_callback(text::OPENING, &self.on);
         await_order(
             ctx,
             ticket,
-            Box::pin(async move { OrderResult::Opened(opening::open(start, at, goes_on).await) }),
+            Box::pin(async move { OrderResult::Opened(opening::open(start, at, on_progress).await) }),
         );
     }
 

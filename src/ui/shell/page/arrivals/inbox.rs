@@ -1,8 +1,9 @@
-//! Listens for drag and drop, paste and address changes, opens the files and links, and holds the trace viewer.
+//! Opens dropped files (drag and drop), pasted traces and links in the address, and holds the trace viewer. `browser/import.rs`
+//! reads them.
 
 use super::history::HistoryEntry;
 use super::{link, served, trace_view, traces};
-use crate::browser::{self, ImportSource, Opened, unwrap};
+use crate::browser::{self, ImportSource, Opened, import};
 use crate::text;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::ScriptProblem;
@@ -23,7 +24,7 @@ use yew::{Callback, Html, html};
 
 /// The most lines that are pasted into a field: browsers need seconds to lay out more.
 const LONGEST_PASTE: usize = 10_000;
-/// The start of a line that the hook writes. Pasted text with such lines is opened as a trace.
+/// The start of a line that the recording hook for Go labs (`hook/`) writes. Pasted text with such lines is opened as a trace.
 const TRACE_LINE: &str = "{\"t\":";
 
 pub struct Inbox {
@@ -206,14 +207,14 @@ fn fetch(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fetching +
 }
 
 /// Opens the run in a link or file, or shows the file if it is a trace.
-pub fn open(parcel: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         let (mut doing, mut unread) = (text::ARRIVING, false);
-        if let ImportSource::File(file) = &parcel {
+        if let ImportSource::File(file) = &source {
             doing = text::ARRIVING_FILE;
             // The parser may have to be loaded first.
             on.emit(Msg::Progress(ticket.clone(), doing, (0, 0)));
-            match traces::parse(file, ticket.goes_on(text::traces::READING, &on)).await {
+            match traces::parse(file, ticket.progress_callback(text::traces::READING, &on)).await {
                 Contents::NoTrace => {}
                 Contents::NotFetched => unread = true,
                 Contents::Unreadable(advice) => return refuse(advice, &ticket, &on),
@@ -225,7 +226,7 @@ pub fn open(parcel: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
                 }
             }
         }
-        match unwrap(parcel, ticket.goes_on(doing, &on)).await {
+        match import(source, ticket.progress_callback(doing, &on)).await {
             Ok(None) => OrderResult::Nothing(Vec::new()),
             Ok(Some(session)) => {
                 on.emit(ArrivalMsg::Navigated.into());
@@ -272,7 +273,7 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
     let leave =
         move |event: &Event| (*left.borrow() == event.target()).then_some(ArrivalMsg::Dragging(false));
     let dropped = on.clone();
-    let drop = move |event: &Event| {
+    let ondrop = move |event: &Event| {
         let files = files(event)?.files();
         event.prevent_default();
         let Some((files, first)) = files.and_then(|files| files.get(0).map(|first| (files, first))) else {
@@ -305,7 +306,7 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
         listen("dragenter", handler(on, enter)),
         listen("dragover", handler(on, drag_over)),
         listen("dragleave", handler(on, leave)),
-        listen("drop", handler(on, drop)),
+        listen("drop", handler(on, ondrop)),
         listen("paste", handler(on, paste)),
     ]
 }

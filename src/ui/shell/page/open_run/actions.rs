@@ -1,6 +1,6 @@
 //! The open run's update function: actions, commands, playback, selection and keyboard shortcuts.
 
-use super::last_command::{LastCommand, NotTaken, refused};
+use super::last_command::{CommandError, LastCommand, refused};
 use super::{OpenRun, Reason};
 use crate::embed::{Layout, Panel};
 use crate::kv;
@@ -164,8 +164,8 @@ impl OpenRun {
             (Err(kv::ParseError::UnknownVerb { .. }), _) if self.notify(RunEvent::Typed(typed)) => {
                 LastCommand::Nothing
             }
-            (Err(error), _) => LastCommand::Not(NotTaken::NoCommand(error)),
-            (Ok(_), None) => LastCommand::Not(NotTaken::NoLeader(command.to_string())),
+            (Err(error), _) => LastCommand::Not(CommandError::NoCommand(error)),
+            (Ok(_), None) => LastCommand::Not(CommandError::NoLeader(command.to_string())),
             (Ok(_), Some(server)) => self.propose_to(server, command),
         };
     }
@@ -174,7 +174,7 @@ impl OpenRun {
         match self.try_to(Action::Propose { server, command: command.to_owned() }) {
             Ok(Outcome::Proposed { request, .. }) => LastCommand::Request(request),
             Ok(_) => LastCommand::Nothing,
-            Err(refused) => LastCommand::Not(NotTaken::Refused(command.to_string(), refused)),
+            Err(refused) => LastCommand::Not(CommandError::Refused(command.to_string(), refused)),
         }
     }
 

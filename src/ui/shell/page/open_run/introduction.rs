@@ -78,7 +78,7 @@ impl OpenRun {
             return msg;
         }
         match msg {
-            Msg::Key(Command::GoOn | Command::PlayPause | Command::Step) => Msg::IntroductionNext,
+            Msg::Key(Command::Continue | Command::PlayPause | Command::Step) => Msg::IntroductionNext,
             Msg::Key(Command::Back) => Msg::IntroductionBack,
             Msg::Key(Command::Deselect) => Msg::EndIntroduction,
             // Nothing can be looked into yet; the click goes on.

@@ -9,11 +9,11 @@ use crate::ui::shell::page::command_line::CommandStatus;
 pub enum LastCommand {
     Nothing,
     /// Its sentence is made when it is shown: the language may have changed by then.
-    Not(NotTaken),
+    Not(CommandError),
     Request(RequestId),
 }
 
-pub enum NotTaken {
+pub enum CommandError {
     NoCommand(ParseError),
     NoLeader(String),
     Refused(String, Refused),
@@ -23,12 +23,14 @@ impl LastCommand {
     pub fn answer(&self, world: &World) -> Option<CommandStatus> {
         let (standing, sentence) = match self {
             LastCommand::Nothing => return None,
-            LastCommand::Not(NotTaken::NoLeader(command)) => text::no_leader(command),
-            LastCommand::Not(NotTaken::NoCommand(error)) => text::no_command(error),
-            LastCommand::Not(NotTaken::Refused(command, Refused::Action(error))) => {
+            LastCommand::Not(CommandError::NoLeader(command)) => text::no_leader(command),
+            LastCommand::Not(CommandError::NoCommand(error)) => text::no_command(error),
+            LastCommand::Not(CommandError::Refused(command, Refused::Action(error))) => {
                 text::not_taken(command, error)
             }
-            LastCommand::Not(NotTaken::Refused(_, refused)) => (CommandState::Failed, self::refused(refused)),
+            LastCommand::Not(CommandError::Refused(_, refused)) => {
+                (CommandState::Failed, self::refused(refused))
+            }
             LastCommand::Request(id) => {
                 text::request(world.requests().iter().rev().find(|request| request.id == *id)?)
             }

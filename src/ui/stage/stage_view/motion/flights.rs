@@ -1,4 +1,5 @@
 //! Messages in flight. Their SVG elements are pooled outside yew, because at real speed hundreds come and go in a second.
+//! A message has no tooltip here: a click opens it in the inspector. In the diagram it has one (`panels/diagram/tooltips.rs`).
 
 use super::{MESSAGE_ID, Scene};
 use crate::sim::{InFlight, MessageId, Micros};

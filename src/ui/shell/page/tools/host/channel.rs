@@ -29,7 +29,7 @@ pub struct Channel {
     /// The frame's name, for hosts with several of them.
     id: Option<String>,
     calls: RefCell<VecDeque<Call>>,
-    /// Why no run is open, if none will be by itself.
+    /// The error that keeps any run from opening, as it was sent to the host.
     pub closed: RefCell<Option<Failure>>,
     /// The height that was asked for last.
     pub height: Cell<Option<u32>>,
@@ -58,12 +58,12 @@ impl Failure {
 }
 
 thread_local! {
-    static LINK: RefCell<Option<Rc<Channel>>> = const { RefCell::new(None) };
+    static CHANNEL: RefCell<Option<Rc<Channel>>> = const { RefCell::new(None) };
 }
 
 /// `None` outside of a frame, and without `embed`: such a frame shows the visitor's saved runs, which its host must not read.
 pub fn to_host(on: &Callback<Msg>) -> Option<Rc<Channel>> {
-    LINK.with(|channel| {
+    CHANNEL.with(|channel| {
         let mut channel = channel.borrow_mut();
         match &*channel {
             Some(channel) => drop(channel.on.replace(on.clone())),

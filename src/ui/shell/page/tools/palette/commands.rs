@@ -1,7 +1,7 @@
 //! The table of the page's commands in the command palette: name, shortcut, message and synonyms.
 
 use crate::embed::{Panel, Theme};
-use crate::practice::Wanted;
+use crate::practice::QuestionFilter;
 use crate::sim::Action;
 use crate::text::debugging::DEBUG;
 use crate::text::embedding::EMBED;
@@ -66,7 +66,7 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
         command(names::NEXT_MARK, "L", onward),
         command(names::MARK_BEFORE, "J", back),
         key(events::NEXT_DECISION, ">", Command::NextDecision),
-        key(events::DECISION_BEFORE, "<", Command::DecisionBefore),
+        key(events::DECISION_BEFORE, "<", Command::PreviousDecision),
         command(names::NOW, "End", TimelineMsg::Now),
         command(names::BRANCHES, "", TimelineMsg::Menu(true)).synonyms(synonyms::PAST),
         key(names::LEADER, "0", Command::SelectLeader),
@@ -84,7 +84,8 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
         dialog(DEBUG, "", Dialog::Debug).synonyms(synonyms::DEBUG),
         dialog(WRITE_RAFT, "", Dialog::WriteRaft).synonyms(synonyms::WRITE_RAFT),
         command(challenges::TITLE, "", LearnMsg::Show(LearnTab::Challenges)),
-        command(practising::TITLE, "", LearnMsg::Practise(Wanted::default())).synonyms(synonyms::PRACTICE),
+        command(practising::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
+            .synonyms(synonyms::PRACTICE),
         command(AGAIN, "", introduction()).synonyms(synonyms::INTRODUCTION),
         key(text::PRESENTER, "P", Command::Present),
         command(text::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
