@@ -72,3 +72,7 @@ pub use run_notes::{moment, note_use, run_note, set_run_note, used_last};
 pub use wait::{drawn, pause};
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 pub use web_storage::{Area, WebStorage};
+
+#[cfg(all(target_arch = "wasm32", feature = "page"))]
+#[doc(hidden)]
+pub use crate::released::browser::*;

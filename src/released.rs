@@ -2,7 +2,7 @@
 //! not use them; `tests/released/names` does. Old names of methods stay beside the new ones, as `#[deprecated]`.
 #![allow(missing_docs, reason = "each is documented under its new name")]
 
-/// `module = path { New as Old }` defines a module of aliases. A `*` among them re-exports all that is at the path.
+/// `module = path { New as Old }` defines a module of aliases.
 macro_rules! aliases {
     ($($(#[$only:meta])* $module:ident = $($path:ident)::+ { $($names:tt)* })+) => {$(
         $(#[$only])*
@@ -23,7 +23,7 @@ aliases! {
 aliases! {
     page_commands = text::embedding { LANGUAGE as CHINESE, LANGUAGE as ENGLISH }
     practice = practice { NextQuestion as Next, Prompt as Asked, ServerInScene as Seen, QuestionFilter as Wanted, FilterError as Unwanted }
-    promises = text::promises { properties_hold as promises_hold }
+    promises_text = text::promises { properties_hold as promises_hold }
     run = run { OpenResult as How }
     search = search { BrokenRun as Found, SearchProgress as News }
     synonyms = text::palette_synonyms { INTRODUCTION as TOUR }
@@ -98,43 +98,106 @@ pub mod timeline {
 }
 
 #[cfg(feature = "simulator")]
+aliases! {
+    clients = ui::panels::clients {
+        ClientRequest as Asked, EntryFate as Counted, WhyAsked as Way, CommandPath as Path, Delivery as Stop,
+        CommandEntries as Copies, KeyRow as Pair, CommandEntry as Copy,
+    }
+    diagram = ui::panels::diagram {
+        DiagramItem as Thing, DiagramView as Shown, DrawingArea as Place, LanePiece as Piece, MergedItem as Drawn, OverviewMark as Spot, VisibleItems as Sight, tooltip as told, ChartBuilder as Gatherer,
+        ChartCache as Weaver, MarkKind as Sign, HitTargets as Targets, Viewport as View,
+    }
+    ear = ui::shell::event_follower { EventFollower as Ear, FollowedEvent as Sound }
+    editing = ui::panels::script::editing { ErrorMark as Marked, error_marks as marked }
+    embedding = ui::kit::embedding { EmbeddedContent as What }
+    events = ui::panels::events {
+        EventLine as Line, Occurrence as Told, VisibleRows as Sight, EventWindow as Page, EventWindow as Reader, EventWindow as Window, classified as sorted,
+    }
+    first_things = ui::kit::first_things { Checklist as Tried }
+    keys = ui::kit::keys { normalized_key as meant }
+    knobs = ui::kit::knobs { reset_dials as as_it_began, InvalidNumber as NotTaken }
+    log_window = ui::panels::logs::window { ColumnKeys as Elements }
+    menu = ui::kit::menu { MenuPlace as Place }
+    moving = ui::stage::moving { opacity as seen }
+    narration = ui::stage::narration { RecentEvents as Diary }
+    palette = ui::shell::palette { KeyResult as Done, CommandName as Named }
+    picture = ui::picture { Clip as Cut }
+    promises = ui::panels::invariants::promises {
+        SafetyStatus as Promises, ViolatedProperty as Broken, Highlight as Pointer,
+    }
+    quorum = ui::kit::quorum { EntryPresence as Holds }
+    rows = ui::kit::rows { VisibleRows as Sight }
+    rules = ui::panels::rules {
+        chart::{BAR_WIDTH as WIDTH, Bar, SIZE, bars, export, svg}, progress::Progress,
+    }
+    spoken = ui::shell::spoken { EventSummary as Gathered }
+    timing = ui::panels::network::timing { TimeoutConflict as Compared, TimingWarning as Hint }
+    views = ui::kit::views { LinkState as Way, MemoryAndDisk as Line, RoleView as Standing }
+    shell = ui { kit::{embedding, first_things}, shell::event_follower as ear }
+    stage = ui::kit { geometry }
+    #[cfg(all(feature = "page", target_arch = "wasm32"))]
+    browser = browser {
+        ImportSource as Parcel, NextFrame as Next, ProgressCallback as GoesOn, RunChoice as Which,
+        RunInOtherTab as Elsewhere, RunSlot as Shelf, fast_forward as go_ahead, import as unwrap,
+        set_preference as prefer,
+    }
+}
+
+#[cfg(feature = "simulator")]
 pub mod ui {
-    pub use crate::ui::kit::{geometry, glyph, keys, why};
-    pub use crate::ui::panels::logs::walk as entry_walk;
-    pub use crate::ui::panels::network::partition;
-    pub use crate::ui::panels::script::listing;
+    pub use crate::ui::kit::{
+        embedding, first_things, geometry, glyph, keys, knobs, menu, quorum, views, why,
+    };
+    pub use crate::ui::panels::invariants::promises;
+    pub use crate::ui::panels::logs::{walk as entry_walk, window as log_window};
+    pub use crate::ui::panels::network::{partition, timing};
+    pub use crate::ui::panels::script::{editing, listing};
+    pub use crate::ui::panels::{clients, diagram, events};
     #[cfg(all(feature = "page", target_arch = "wasm32"))]
     pub use crate::ui::shell::page;
-    pub use crate::ui::shell::{dial, presenter};
+    pub use crate::ui::shell::{dial, event_follower as ear, palette, presenter, spoken};
+    pub use crate::ui::stage::narration;
+}
 
-    aliases! {
-        clients = ui::panels::clients {
-            *, ClientRequest as Asked, EntryFate as Counted, WhyAsked as Way,
-            CommandPath as Path, Delivery as Stop, CommandEntries as Copies, KeyRow as Pair, CommandEntry as Copy
-        }
-        diagram = ui::panels::diagram {
-            *, DiagramItem as Thing, DiagramView as Shown, DrawingArea as Place, LanePiece as Piece,
-            MergedItem as Drawn, OverviewMark as Spot, VisibleItems as Sight, tooltip as told,
-            ChartBuilder as Gatherer, ChartCache as Weaver, MarkKind as Sign, HitTargets as Targets, Viewport as View
-        }
-        ear = ui::shell::event_follower { EventFollower as Ear, FollowedEvent as Sound }
-        editing = ui::panels::script::editing { *, ErrorMark as Marked, error_marks as marked }
-        embedding = ui::kit::embedding { *, EmbeddedContent as What }
-        events = ui::panels::events {
-            *, EventLine as Line, Occurrence as Told, VisibleRows as Sight, EventWindow as Page,
-            EventWindow as Reader, EventWindow as Window, classified as sorted
-        }
-        first_things = ui::kit::first_things { *, Checklist as Tried }
-        knobs = ui::kit::knobs { *, reset_dials as as_it_began }
-        log_window = ui::panels::logs::window { *, ColumnKeys as Elements }
-        menu = ui::kit::menu { *, MenuPlace as Place }
-        narration = ui::stage::narration { *, RecentEvents as Diary }
-        palette = ui::shell::palette { *, KeyResult as Done }
-        promises = ui::panels::invariants::promises { *, SafetyStatus as Promises, ViolatedProperty as Broken, Highlight as Pointer }
-        quorum = ui::kit::quorum { *, EntryPresence as Holds }
-        spoken = ui::shell::spoken { *, EventSummary as Gathered }
-        timing = ui::panels::network::timing { *, TimeoutConflict as Compared, TimingWarning as Hint }
-        views = ui::kit::views { *, LinkState as Way, MemoryAndDisk as Line, RoleView as Standing }
+#[cfg(feature = "simulator")]
+pub mod script_panel {
+    aliases! { learn = ui { kit::bookmark::Bookmark, learn::progress::Progress } }
+}
+
+#[cfg(feature = "simulator")]
+pub mod names {
+    pub trait Rename {
+        fn rename(&self, sentence: &str) -> String;
+    }
+}
+
+#[cfg(feature = "simulator")]
+pub mod trace_view {
+    use crate::raft::{Index, ServerId, Term};
+    use crate::trace::{Event, EventKind, Verdict};
+    pub use crate::ui::shell::trace::{
+        Divergence as Parting, MessageDiagram as Messages, ReplayScript as Retry, TestTimeline as Course,
+    };
+
+    pub struct Difference {
+        pub at: u64,
+        pub server: ServerId,
+        pub differs: Differs,
+    }
+
+    pub enum Differs {
+        Term(Term, Term),
+        Vote(Term, ServerId, ServerId),
+        Entry(Index, Term, Term),
+        Commit(Index, Index),
+    }
+
+    pub fn is_wrong(verdict: &Verdict) -> bool {
+        matches!(verdict, Verdict::Wrong(_) | Verdict::Follows(_))
+    }
+
+    pub fn asked(event: &Event) -> Option<(ServerId, ServerId, Term)> {
+        if let EventKind::Call(call) = &event.what { call.parties() } else { None }
     }
 }
 

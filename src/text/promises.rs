@@ -1,7 +1,7 @@
 //! The panel “Safety”: Raft's safety properties (invariants), and the banner of a violation.
 
 #[doc(hidden)]
-pub use crate::released::promises::*;
+pub use crate::released::promises_text::*;
 
 use super::servers::LISTED;
 use super::units::seconds;

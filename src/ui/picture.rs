@@ -40,3 +40,6 @@ pub fn picture(world: World, record: &Record, cut: &Clip) -> Result<Picture, Ref
     let recording = Recording::new(world, record, cut)?;
     Ok(svg::draw(&recording, cut))
 }
+
+#[doc(hidden)]
+pub use crate::released::picture::*;

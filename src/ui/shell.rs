@@ -9,3 +9,6 @@ pub mod palette;
 pub mod presenter;
 pub mod spoken;
 pub mod trace;
+
+#[doc(hidden)]
+pub use crate::released::shell::*;

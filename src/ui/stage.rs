@@ -6,3 +6,6 @@ pub mod narration;
 pub mod server_shape;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub(crate) mod stage_view;
+
+#[doc(hidden)]
+pub use crate::released::stage::*;

@@ -183,6 +183,9 @@ fn escaped(text: &str) -> String {
     markup::escaped(text).replace('\n', "&#10;")
 }
 
+#[doc(hidden)]
+pub use crate::released::embedding::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

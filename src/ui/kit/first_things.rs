@@ -104,6 +104,9 @@ fn stopped(world: &World) -> impl Iterator<Item = ServerId> {
     world.servers().filter(|server| server.running().is_none()).map(|server| server.id())
 }
 
+#[doc(hidden)]
+pub use crate::released::first_things::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -211,6 +211,9 @@ pub const LIST: [(&[&str], text::Label); 28] = [
     (&["←", "→", "Home", "End"], text::KEY_STRIP),
 ];
 
+#[doc(hidden)]
+pub use crate::released::keys::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

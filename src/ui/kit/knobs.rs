@@ -233,6 +233,9 @@ impl Unit {
 
 const MILLION: u32 = 1_000_000;
 
+#[doc(hidden)]
+pub use crate::released::knobs::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -48,6 +48,9 @@ fn within(wanted: f64, length: f64, all: f64) -> f64 {
     wanted.min(all - length - GAP).max(GAP)
 }
 
+#[doc(hidden)]
+pub use crate::released::menu::*;
+
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests {

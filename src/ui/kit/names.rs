@@ -32,3 +32,6 @@ impl Names {
         }
     }
 }
+
+#[doc(hidden)]
+pub use crate::released::names::*;

@@ -65,6 +65,9 @@ impl Quorum {
     }
 }
 
+#[doc(hidden)]
+pub use crate::released::quorum::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

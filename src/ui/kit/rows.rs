@@ -88,6 +88,9 @@ impl Rows {
     }
 }
 
+#[doc(hidden)]
+pub use crate::released::rows::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

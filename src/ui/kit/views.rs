@@ -87,3 +87,6 @@ pub fn is_split_vote(servers: &[ServerView], term: Term) -> bool {
 pub fn latest_term(world: &World) -> Term {
     world.servers().filter_map(Server::raft).map(|raft| raft.term()).max().unwrap_or_default()
 }
+
+#[doc(hidden)]
+pub use crate::released::views::*;

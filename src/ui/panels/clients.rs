@@ -137,6 +137,9 @@ fn duplicate_table(kv: &KvStore) -> Vec<(RequestTag, String)> {
     kv.newest().map(|(tag, answer)| (tag, words::answer(answer))).collect()
 }
 
+#[doc(hidden)]
+pub use crate::released::clients::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -45,3 +45,6 @@ pub use overview::{Column, LanePiece, Overview, OverviewMark};
 pub use tooltips::{summary, tooltip};
 pub use viewport::Viewport;
 pub use visible_items::{MergedItem, VisibleItems};
+
+#[doc(hidden)]
+pub use crate::released::diagram::*;

@@ -18,3 +18,6 @@ pub use crate::ui::kit::why;
 pub use filter::Filter;
 pub use kinds::{Kind, Kinds, about, classified};
 pub use window::{EventLine, EventWindow, Occurrence, Side};
+
+#[doc(hidden)]
+pub use crate::released::events::*;

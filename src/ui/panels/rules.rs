@@ -9,3 +9,6 @@ mod question;
 pub mod rules_panel;
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub mod worker;
+
+#[doc(hidden)]
+pub use crate::released::rules::*;

@@ -11,3 +11,6 @@ pub mod listing {
     /// The height of a line in CSS pixels.
     pub const LINE: f64 = 20.0;
 }
+
+#[doc(hidden)]
+pub use crate::released::script_panel::*;

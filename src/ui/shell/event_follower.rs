@@ -121,3 +121,6 @@ fn fork_position(history: Option<&History>, branch: BranchId, live: &World) -> P
 
 #[cfg(test)]
 mod tests;
+
+#[doc(hidden)]
+pub use crate::released::ear::*;

@@ -314,3 +314,6 @@ pub fn byte_at(text: &str, units: usize) -> usize {
 
 #[cfg(test)]
 mod tests;
+
+#[doc(hidden)]
+pub use crate::released::palette::*;

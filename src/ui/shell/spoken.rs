@@ -137,6 +137,9 @@ impl Speaker {
     }
 }
 
+#[doc(hidden)]
+pub use crate::released::spoken::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

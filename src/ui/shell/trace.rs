@@ -103,6 +103,9 @@ pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
     })
 }
 
+#[doc(hidden)]
+pub use crate::released::trace_view::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

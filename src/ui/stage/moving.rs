@@ -56,6 +56,9 @@ fn passed(start: Micros, end: Micros, now: Micros) -> f64 {
     (now.since(start).0 as f64 / whole as f64).min(1.0)
 }
 
+#[doc(hidden)]
+pub use crate::released::moving::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

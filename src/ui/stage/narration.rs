@@ -103,6 +103,9 @@ impl RecentEvents {
     }
 }
 
+#[doc(hidden)]
+pub use crate::released::narration::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -69,6 +69,9 @@ impl Highlight {
     }
 }
 
+#[doc(hidden)]
+pub use crate::released::promises::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -135,6 +135,9 @@ impl Extent {
     }
 }
 
+#[doc(hidden)]
+pub use crate::released::log_window::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -140,6 +140,9 @@ fn losses(dials: &Dials, servers: usize) -> Option<TimingWarning> {
 /// How many evenly spaced timeouts approximate their distribution.
 const SAMPLES: u64 = 16;
 
+#[doc(hidden)]
+pub use crate::released::timing::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -6,7 +6,7 @@ use crate::ui::kit::shape::{escaped, lines_of};
 use std::fmt::Write as _;
 
 /// A stacked bar, in SVG units: the runs that answered yes are below the others.
-struct Bar {
+pub struct Bar {
     /// Where it begins, in milliseconds of virtual time.
     from: u64,
     /// How many runs have yes, and how many have not.
@@ -17,12 +17,12 @@ struct Bar {
 }
 
 /// The width and height of the plot, without labels.
-const SIZE: (f64, f64) = (300.0, 80.0);
-const BAR_WIDTH: f64 = 30.0;
+pub const SIZE: (f64, f64) = (300.0, 80.0);
+pub const BAR_WIDTH: f64 = 30.0;
 const MAX_BARS: u64 = 8;
 
 /// Bars that are equally long in time, from the first answer to the last. The highest one fills the drawing.
-fn bars(samples: &[Sample]) -> Vec<Bar> {
+pub fn bars(samples: &[Sample]) -> Vec<Bar> {
     let millis = |sample: &Sample| sample.at.0 / 1_000;
     let first = samples.iter().map(millis).min().unwrap_or_default();
     let last = samples.iter().map(millis).max().unwrap_or_default();

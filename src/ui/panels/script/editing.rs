@@ -105,6 +105,9 @@ fn byte_offset(text: &str, character: usize) -> usize {
     text.char_indices().nth(character).map_or(text.len(), |(at, _)| at)
 }
 
+#[doc(hidden)]
+pub use crate::released::editing::*;
+
 #[cfg(test)]
 mod tests {
     use super::*;
