@@ -404,7 +404,9 @@ async function reason() {
 
 async function load({ css, js, wasm }) {
   if (typeof WebAssembly !== "object") throw new Failure("noWasm", "WebAssembly is not defined");
-  if (!document.querySelector(`link[href="${css}"]`).sheet) throw new Failure("missing", css);
+  // This script runs after the style sheet has come or failed. A hidden frame may have no computed style at all.
+  const style = getComputedStyle(root);
+  if (style.display && !style.getPropertyValue("--font")) throw new Failure("missing", css);
   const [glue, response] = await Promise.all([
     importGlue(new URL(js, document.baseURI).href),
     fetchProgram(new URL(wasm, document.baseURI).href),
