@@ -139,7 +139,7 @@ function language(wanted) {
  */
 function preferred() {
   const traditional = (tag) => {
-    // The first `Intl.Locale` loads its tables, which delays the first paint.
+    // The first `Intl.Locale` loads its tables, which delays the still picture.
     if (!tag.startsWith("zh")) return false;
     try {
       return new Intl.Locale(tag).maximize().script === "Hant";
@@ -351,6 +351,16 @@ async function replaceStill() {
   ring.querySelector(".links")?.animate([{ opacity: 0 }, {}], SETTLES);
 }
 
+/** Links the page's style sheet, which nothing that stands here before it needs. */
+function style(url) {
+  const link = element("link", { rel: "stylesheet", href: url });
+  return new Promise((resolve, reject) => {
+    link.addEventListener("load", resolve);
+    link.addEventListener("error", () => reject(new Failure("missing", url)));
+    document.head.append(link);
+  });
+}
+
 /** How long after its start the page is kept for when there is no network, in milliseconds: what is on the way comes first. */
 const KEEP_AFTER = 4_000;
 
@@ -404,12 +414,10 @@ async function reason() {
 
 async function load({ css, js, wasm }) {
   if (typeof WebAssembly !== "object") throw new Failure("noWasm", "WebAssembly is not defined");
-  // This script runs after the style sheet has come or failed. A hidden frame may have no computed style at all.
-  const style = getComputedStyle(root);
-  if (style.display && !style.getPropertyValue("--font")) throw new Failure("missing", css);
   const [glue, response] = await Promise.all([
     importGlue(new URL(js, document.baseURI).href),
     fetchProgram(new URL(wasm, document.baseURI).href),
+    style(css),
   ]);
   watchForTraps();
   await start(glue, response);
