@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { leaderOf } from "./harness/cluster.mjs";
 import { keyboard } from "./harness/keys.mjs";
 import { openCluster, openPlaces } from "./harness/open.mjs";
+import { restOften } from "./harness/rests.mjs";
 import { soon } from "./harness/soon.mjs";
 
 const FAST = { query: "?speed=10&seed=33" };
@@ -328,6 +329,25 @@ test("a dialog gives the focus back, also when its own button closes it", async 
   await dialog.getByRole("button", { name: "Close" }).press("Enter");
   await dialog.waitFor({ state: "detached" });
   assert.equal(await focused(page), "Search");
+});
+
+test("the key right after Escape opens the next dialog, however busy the page is", async (t) => {
+  const { page } = await openStill(t, { ...FAST, before: (page) => page.addInitScript(restOften) });
+  const help = page.getByRole("heading", { name: "Keyboard shortcuts" });
+  for (const target of ["dialog input", "body"]) {
+    await page.keyboard.press("Control+k");
+    await page.getByRole("combobox", { name: "Question or command" }).waitFor();
+    // Until its next frame the browser may leave the focus in the closed dialog, and tells nobody that it is closed.
+    await page.evaluate((target) => {
+      const dialog = document.querySelector("dialog");
+      dialog.close();
+      document.querySelector(target).dispatchEvent(new KeyboardEvent("keydown", { key: "?", code: "Slash", shiftKey: true, bubbles: true }));
+      dialog.dispatchEvent(new Event("close"));
+    }, target);
+    await help.waitFor();
+    await page.keyboard.press("Escape");
+    await page.locator("dialog").waitFor({ state: "detached" });
+  }
 });
 
 test("what is typed right after the key for a line is for that line, however busy the page is", async (t) => {

@@ -31,6 +31,12 @@ pub fn open(root: &Element) {
     }
 }
 
+/// Whether the browser has closed a dialog, for Escape, and the page has shown no other one since.
+pub fn is_dismissed() -> bool {
+    let document = web_sys::window().and_then(|window| window.document());
+    document.is_some_and(|it| matches!(it.query_selector("dialog[data-seen]:not([open])"), Ok(Some(_))))
+}
+
 /// The `close` handler. Browsers fire it a frame late: if the dialog is open again by then, it stays.
 pub fn on_close(on: &Callback<Msg>, closed: impl Fn() -> Msg + 'static) -> Callback<Event> {
     on_event(on, move |event: Event| {

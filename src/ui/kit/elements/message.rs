@@ -57,6 +57,8 @@ pub enum Msg {
     /// Loads the lazy views now.
     LoadViews,
     Dialog(Option<Dialog>),
+    /// The browser has closed a dialog. A key for the next one may have come first.
+    DialogClosed,
     Open(Box<Order>),
     /// The progress of an order: label, done and total.
     Progress(Ticket, Label, (u64, u64)),

@@ -42,7 +42,8 @@ pub fn listen(window: &Window, on: Callback<Msg>, keys_on: Rc<Cell<bool>>) -> [E
 
 /// The command of a key, if nothing else on the page has a use for it.
 fn command_of(event: &Event, press: &KeyPress) -> Option<Command> {
-    let target = key_press::target(event);
+    // A dialog that was just closed may keep the focus until the next frame.
+    let target = key_press::target(event).filter(|target| !is_in(target, "dialog:not([open])"));
     let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
     if press.key == "Enter" && press.repeat && within("button:not(.step), summary") {
         // A browser would press the button again and again.

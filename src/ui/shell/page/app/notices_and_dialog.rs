@@ -77,7 +77,7 @@ impl App {
         };
         html! {
             // Another dialog is another element: it opens anew.
-            <dialog key={which as u64} {class} aria-labelledby="dialog-title" onclose={dialog::on_close(&self.on, || Msg::Dialog(None))}>
+            <dialog key={which as u64} {class} aria-labelledby="dialog-title" onclose={dialog::on_close(&self.on, || Msg::DialogClosed)}>
                 { inside }
             </dialog>
         }

@@ -4,9 +4,8 @@ use super::{App, AppMsg, spawn};
 use crate::browser;
 use crate::embed;
 use crate::text::{self, Catalogue, Language};
-use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::message::Dialog;
-use crate::ui::kit::elements::typed_ahead;
+use crate::ui::kit::elements::{Msg, dialog, typed_ahead};
 use crate::ui::kit::keys::Command;
 use crate::ui::shell::page::loading::Loading;
 use crate::ui::shell::page::opening;
@@ -46,6 +45,8 @@ impl App {
             Msg::Trace(msg) => return self.arrivals.react_to_trace(msg),
             Msg::LoadViews => self.load(ctx),
             Msg::Dialog(dialog) => self.show_dialog(ctx, dialog),
+            Msg::DialogClosed if dialog::is_dismissed() => self.show_dialog(ctx, None),
+            Msg::DialogClosed => return false,
             Msg::Key(Command::Help) | Msg::Command(Command::Help) => {
                 self.show_dialog(ctx, Some(Dialog::Help))
             }
