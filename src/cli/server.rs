@@ -42,7 +42,13 @@ impl ServedTrace {
         let Some(path) = &self.grows else { return Some(Cow::Borrowed(&self.trace)) };
         let known = target.rsplit_once("?known=").and_then(|(_, known)| known.parse().ok()).unwrap_or(0);
         let length = fs::metadata(path).map_or(0, |file| file.len());
-        if length == known || length > LARGEST as u64 { None } else { fs::read(path).ok().map(Cow::Owned) }
+        if length == known {
+            return None;
+        }
+        // One byte more than a trace may have shows the page that it is too large.
+        let mut trace = Vec::new();
+        fs::File::open(path).ok()?.take(LARGEST as u64 + 1).read_to_end(&mut trace).ok()?;
+        Some(Cow::Owned(trace))
     }
 }
 

@@ -125,6 +125,20 @@ for (const [origin, start] of [
       await trace.waitFor({ state: "detached" });
     });
 
+    test("a watched trace that grows beyond a limit says so", async (t) => {
+      for (const [name, grow, limit] of [
+        ["long", (file) => fs.appendFile(file, "\n".repeat(1_000_000)), /more than 1\D?000\D?000 lines/],
+        ["large", (file) => fs.truncate(file, (128 << 20) + 2), /more than 128 MB/],
+      ]) {
+        const file = join(folder, `${origin}.${name}`);
+        await fs.writeFile(file, voteForgotten());
+        const { page } = await visit(t, (await serves(t, start(["check", "--watch", file]))).address);
+        await page.getByRole("dialog", { name: `${origin}.${name}` }).waitFor();
+        await grow(file);
+        assert.match(await page.getByText("This trace cannot be read").innerText(), limit);
+      }
+    });
+
     test("a port that is taken is named, and without one the next is taken", async (t) => {
       const [first, second] = [await serve(t, start), await serve(t, start)];
       assert.notEqual(first.address, second.address);

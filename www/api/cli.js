@@ -97,7 +97,7 @@ function more({ file, trace, grows }, url) {
   try {
     const { size } = statSync(file);
     const known = Number(new URL(url, "http://page").searchParams.get("known"));
-    return size === known || size > longestFile() ? null : readFileSync(file);
+    return size === known ? null : beginning(file, longestFile());
   } catch {
     return null;
   }

@@ -37,7 +37,10 @@ pub enum Contents {
     Notes(Notes, Box<dyn OpenTrace>),
     /// A trace that cannot be read, and why.
     Unreadable(String),
+    /// No trace, but perhaps a run or a script.
     NoTrace,
+    /// None of these.
+    Foreign,
     /// The parser could not be loaded.
     NotFetched,
     Cancelled,

@@ -110,10 +110,14 @@ impl Inbox {
             }
             ArrivalMsg::Read(file, contents) => return self.show(file, contents.take()),
             ArrivalMsg::Grown(contents) => {
-                let Some(Contents::Trace(mut trace) | Contents::Notes(_, mut trace)) =
-                    contents.take().filter(|_| self.watch.is_some())
-                else {
-                    return false;
+                let mut trace = match contents.take().filter(|_| self.watch.is_some()) {
+                    Some(Contents::Trace(trace) | Contents::Notes(_, trace)) => trace,
+                    // It only grows, so it stays unreadable.
+                    Some(Contents::Unreadable(why)) => {
+                        self.watch = None;
+                        return self.react(&ArrivalMsg::Notice(why));
+                    }
+                    _ => return false,
                 };
                 if let Some(before) = self.trace.take() {
                     trace.restore(before.into_state());
@@ -217,6 +221,7 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
             match traces::parse(file, ticket.progress_callback(text::traces::READING, &on)).await {
                 Contents::NoTrace => {}
                 Contents::NotFetched => unread = true,
+                Contents::Foreign => return refuse(text::traces::NOT_KNOWN.to_string(), &ticket, &on),
                 Contents::Unreadable(advice) => return refuse(advice, &ticket, &on),
                 contents => {
                     if ticket.is_wanted() {

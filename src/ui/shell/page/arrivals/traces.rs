@@ -55,9 +55,7 @@ pub fn read(
             Some(Ok((File::Notes(notes), _))) => {
                 Contents::Notes(notes.clone(), Box::new(NotesView::new(name, notes)))
             }
-            Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => {
-                Contents::Unreadable(words::NOT_KNOWN.to_string())
-            }
+            Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => Contents::Foreign,
             Some(Err(Unreadable::NoTrace)) => Contents::NoTrace,
             Some(Err(why)) => Contents::Unreadable(words::not_read(why)),
         }
