@@ -134,6 +134,9 @@ test("a question is written with completion, and a run of each answer is watched
   await field.fill("");
   await field.press("Enter");
   await questions(page).getByText("expected a question such as “wait until leader within 300ms”").waitFor();
+  await field.fill("raftglass servers=3 latency=100..200s; wait until leader");
+  await field.press("Enter");
+  await questions(page).getByText("The settings are not valid: the latency").waitFor();
   await field.fill("elect S1; cra");
   await page.locator('#rules-offers option[value="elect S1; crash"]').waitFor({ state: "attached" });
 

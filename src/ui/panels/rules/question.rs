@@ -4,9 +4,9 @@ use super::chart;
 use super::worker::Workers;
 use crate::script::{Script, ScriptError, Surroundings, complete};
 use crate::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
-use crate::sim::{Setup, Span};
+use crate::sim::{Setup, SetupError, Span};
 use crate::text::rules as words;
-use crate::text::scripts;
+use crate::text::{impossible, scripts};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
 use crate::ui::kit::elements::files::{Content, File};
@@ -25,12 +25,18 @@ pub struct QuestionForm {
     completions: Vec<String>,
     /// The shortest and the longest election timeout, in milliseconds.
     timeouts: (u64, u64),
-    error: Option<ScriptError>,
+    error: Option<QuestionError>,
     /// The answers so far, while the workers run.
     running: Option<Survey>,
     /// The last answer, and the one before, to be compared with it.
     last: Option<Rc<Survey>>,
     previous: Option<Rc<Survey>>,
+}
+
+#[derive(Clone, PartialEq)]
+enum QuestionError {
+    Script(ScriptError),
+    Setup(SetupError),
 }
 
 /// A question and the answers of the runs.
@@ -86,8 +92,8 @@ impl QuestionForm {
                 let (text, question) = (self.text.clone(), Rc::new(question));
                 self.running = Some(Survey { text, question, samples: Vec::new() });
             }
-            Ok(_) => {}
-            Err(errors) => self.error = errors.into_iter().next(),
+            Ok(question) => self.error = question.setup.check().err().map(QuestionError::Setup),
+            Err(errors) => self.error = errors.into_iter().next().map(QuestionError::Script),
         }
     }
 
@@ -232,10 +238,13 @@ impl QuestionForm {
         }
     }
 
-    /// The parse error, the progress, or the result.
+    /// The error, the progress, or the result.
     fn status(&self) -> Html {
         match (&self.error, &self.running, &self.last) {
-            (Some(error), ..) => html! { <p class="failed">{ scripts::mistake(error) }</p> },
+            (Some(QuestionError::Script(error)), ..) => {
+                html! { <p class="failed">{ scripts::mistake(error) }</p> }
+            }
+            (Some(QuestionError::Setup(error)), ..) => html! { <p class="failed">{ impossible(error) }</p> },
             (None, Some(running), _) => {
                 html! { <p>{ words::asked(running.samples.len(), Question::USUAL) }</p> }
             }
