@@ -123,7 +123,7 @@ impl MarkKind {
 /// An icon on a lane.
 #[derive(Clone, Debug)]
 pub struct Mark {
-    /// The number of its happening; 0 for a violation that the checker found.
+    /// The number of its happening; for a violation that the checker found, one that no happening has.
     pub number: u64,
     pub at: Micros,
     /// The event in which, or right after which, it happened.

@@ -6,6 +6,9 @@ use crate::sim::{Action, Happening, HappeningKind, InFlight, Journal, Micros, Se
 use crate::ui::timeline::{HeartbeatDetector, standing, turned};
 use std::collections::VecDeque;
 
+/// Marks of violations are numbered beyond all happenings: two at one moment need keys of their own.
+const FIRST_VIOLATION: u64 = 1 << 63;
+
 #[derive(Clone, Debug)]
 pub struct ChartBuilder {
     chart: Chart,
@@ -110,8 +113,8 @@ impl ChartBuilder {
     fn add_violations(&mut self, world: &World) -> bool {
         let known = self.chart.violations.len();
         let found = world.violations().get(known..).unwrap_or_default();
-        self.chart.violations.extend(found.iter().map(|violation| Mark {
-            number: 0,
+        self.chart.violations.extend(found.iter().zip(known as u64..).map(|(violation, place)| Mark {
+            number: FIRST_VIOLATION + place,
             at: violation.at,
             event: violation.event,
             server: Some(violation.server),

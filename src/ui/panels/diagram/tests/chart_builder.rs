@@ -172,6 +172,23 @@ fn what_is_broken_is_marked() {
 }
 
 #[test]
+fn each_of_two_violations_at_one_moment_can_be_pointed_at() {
+    let mut setup = Setup::new(1, 3);
+    setup.rules.persist_vote_before_answer = false;
+    let mut run = Run::new(setup);
+    for number in 1..=3 {
+        run.act(Action::Timeout { server: server(number) });
+    }
+    run.pass(1_000);
+    let marks = run.marks(MarkKind::Violation);
+    assert!(marks.windows(2).any(|pair| pair[0].at == pair[1].at), "no two are at one moment: {marks:?}");
+    for mark in &marks {
+        let found = run.chart().item(super::super::Item::Mark(mark).key());
+        assert_eq!(format!("{found:?}"), format!("Some(Mark({mark:?}))"));
+    }
+}
+
+#[test]
 fn who_begins_late_knows_what_is_on_its_way() {
     let mut run = Run::new(Setup::new(3, 3));
     run.leader();
