@@ -9,8 +9,7 @@
 //   window.dispatchEvent(new CustomEvent("raftglass-panic", { detail: { message, record } }))
 // where `record` is the run's text, or empty when there is none. `raftglassIsOutdated()` tells the program whether the host has
 // another version by now, `raftglassCannotAnswer(message)` tells the page around this one that nobody will answer it, and
-// `raftglassEarly` has what that page has said before the program listens, and `raftglassFile` the file that has come. Of
-// localStorage, only the language that was chosen is read here, and whether there is a run.
+// `raftglassEarly` has what that page has said before the program listens, and `raftglassFile` the file that has come.
 
 const ENGLISH = {
   progress: (kilobytes) => `${kilobytes} kB`,
@@ -122,66 +121,11 @@ const CHINESE = {
 
 const root = document.documentElement;
 
-/** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/ui/shell/page/languages.rs), by the browser. */
-function wanted() {
-  return [new URLSearchParams(location.search).get("lang"), remembered(), ...preferred()].filter(Boolean);
-}
-
-/** The first of them that this script speaks; the program may speak another one. */
-function language(wanted) {
-  const known = (tag) => ({ zh: "zh-Hans", en: "en" })[tag.toLowerCase().split("-")[0]];
-  return wanted.map(known).find(Boolean) ?? "en";
-}
-
-/**
- * What the browser prefers. Who reads traditional Chinese is better served by the next language than by simplified
- * characters; browsers add a plain "zh" after "zh-TW", which is no wish of its own.
- */
-function preferred() {
-  const traditional = (tag) => {
-    // The first `Intl.Locale` loads its tables, which delays the still picture.
-    if (!tag.startsWith("zh")) return false;
-    try {
-      return new Intl.Locale(tag).maximize().script === "Hant";
-    } catch {
-      // The tag is malformed.
-      return false;
-    }
-  };
-  const plain = navigator.languages.some(traditional) ? "zh" : "";
-  return navigator.languages.filter((tag) => tag !== plain && !traditional(tag));
-}
-
-function remembered() {
-  try {
-    return localStorage.getItem("raftglass/preference/language");
-  } catch {
-    // The storage is blocked.
-    return null;
-  }
-}
-
-root.dataset.languages = wanted().join(" ");
-root.lang = language(wanted());
+/** www/visit.js has chosen the language. */
 const TEXT = root.lang === "en" ? ENGLISH : CHINESE;
 
-/** Whether somebody comes for the first time, and for nothing in particular: then the introduction comes. */
-function isFirstVisit() {
-  try {
-    return parent === window && !location.search && !location.hash && !localStorage.getItem("raftglass/last");
-  } catch {
-    return false;
-  }
-}
-
 const still = document.getElementById("still");
-if (isFirstVisit()) {
-  // www/frame.css shows the still picture as soon as it is there.
-  root.dataset.visit = "first";
-  root.dataset.theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
-} else {
-  still?.remove();
-}
+if (root.dataset.visit !== "first") still?.remove();
 const panel = document.getElementById("boot");
 
 /** Why the page could not start: a key of TEXT, and what the browser said. */
@@ -326,15 +270,20 @@ async function drawn() {
   await new Promise((resolve) => { new MutationObserver(resolve).observe(app, { childList: true }); });
 }
 
+/** Waits until what is on the page is painted. A page that is not seen has no frames. */
+function painted() {
+  const frame = () => new Promise(requestAnimationFrame);
+  return Promise.race([frame().then(frame), new Promise((resolve) => { setTimeout(resolve, 100); })]);
+}
+
 /** How long the servers take to their places, in milliseconds. */
 const SETTLES = 350;
 
 /** The running cluster takes the place of the still picture: each server comes from where it stood there. */
 async function replaceStill() {
   if (!still?.isConnected) return;
-  const frame = () => new Promise(requestAnimationFrame);
-  // The ring is arranged once its stage is measured. A page that is not seen has no frames.
-  await Promise.race([frame().then(frame), new Promise((resolve) => { setTimeout(resolve, 100); })]);
+  // The ring is arranged once its stage is measured.
+  await painted();
   const discs = (side) => [...side.querySelectorAll(".ring .disc")].map((disc) => disc.getBoundingClientRect());
   const places = discs(still).filter(({ width }) => width > 0);
   still.remove();
@@ -351,14 +300,9 @@ async function replaceStill() {
   ring.querySelector(".links")?.animate([{ opacity: 0 }, {}], SETTLES);
 }
 
-/** Links the page's style sheet, which nothing that stands here before it needs. */
-function style(url) {
-  const link = element("link", { rel: "stylesheet", href: url });
-  return new Promise((resolve, reject) => {
-    link.addEventListener("load", resolve);
-    link.addEventListener("error", () => reject(new Failure("missing", url)));
-    document.head.append(link);
-  });
+/** Whether the page's style sheet has come. The browser has waited for it, and says nothing of one that is missing. */
+function isStyled() {
+  return getComputedStyle(panel).position === "fixed";
 }
 
 /** How long after its start the page is kept for when there is no network, in milliseconds: what is on the way comes first. */
@@ -414,10 +358,12 @@ async function reason() {
 
 async function load({ css, js, wasm }) {
   if (typeof WebAssembly !== "object") throw new Failure("noWasm", "WebAssembly is not defined");
+  // Compiling would delay the still picture. The files are on their way meanwhile: index.html preloads them.
+  if (still?.isConnected) await painted();
+  if (!isStyled()) throw new Failure("missing", css);
   const [glue, response] = await Promise.all([
     importGlue(new URL(js, document.baseURI).href),
     fetchProgram(new URL(wasm, document.baseURI).href),
-    style(css),
   ]);
   watchForTraps();
   await start(glue, response);

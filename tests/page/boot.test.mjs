@@ -85,6 +85,14 @@ test("a first visit sees the servers before the program is there, and then the c
   await page.locator(".introduction").getByText("Five servers, and no leader yet.").waitFor();
 });
 
+test("the still picture does not wait for the loader", async (t) => {
+  const { page, url } = await openPage(t, { query: "?servers=3&persist=none" });
+  await page.route("**/boot.js", () => {});
+  await page.goto(url.split("?")[0], { waitUntil: "commit" });
+  await page.locator("#still").getByText("Five servers, and no leader yet.").waitFor();
+  assert.equal(await page.locator("#still .ring:visible .server").count(), 5);
+});
+
 test("whoever comes back, or for something else, sees no picture that is not theirs", async (t) => {
   const before = (page) => page.route(isWasmUrl, () => {});
   const { page } = await openPage(t, { query: "?servers=3", before, ready: "loading" });

@@ -1,4 +1,4 @@
-//! The page's language, and its menu. `boot.js` lists the preferred languages: from the URL, the stored choice and the
+//! The page's language, and its menu. `visit.js` lists the preferred languages: from the URL, the stored choice and the
 //! browser. The first known one wins. Catalogues other than English are fetched on demand.
 
 use crate::browser;
@@ -9,7 +9,7 @@ use crate::ui::kit::elements::icons::{self, icon};
 use web_sys::{Element, HtmlSelectElement};
 use yew::{Callback, Event, Html, TargetCast as _, html};
 
-/// `boot.js` reads it, too.
+/// `visit.js` reads it, too.
 const PREFERENCE_KEY: &str = "language";
 
 /// The language to start with.
