@@ -35,6 +35,8 @@ pub use hidden::{Hidden, NotParts, Part};
 pub use layout::{Dock, Layout, NotALayout};
 pub use messages::{Call, LATEST, LONGEST_TEXT, Method, Mistake, VERSION, Value, WhyNot, read_call};
 pub use panel::Panel;
+#[cfg(all(feature = "page", target_arch = "wasm32"))]
+pub(crate) use panel::panels;
 pub use parameters::{MAX_AT, MAX_SEED, MAX_SERVERS, Options, PRACTICE, SCRIPT_END, ScriptSource, parse};
 pub use persist::Persist;
 pub use problem::{Because, Parameter, Problem};

@@ -1,6 +1,7 @@
 //! The trait of a panel's state. The panels' messages are in
 //! [`message::panels`](crate::ui::kit::elements::message::panels).
 
+use crate::sim::World;
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::safety_stop::SafetyStop;
@@ -14,6 +15,9 @@ pub struct PanelContext<'a, 'r> {
 }
 
 pub trait PanelState {
+    fn new(world: &World) -> Self
+    where
+        Self: Sized;
     /// Refreshes after the run may have changed. A hidden panel should do nothing.
     fn refresh(&mut self, _: &mut PanelContext, _in_sight: bool) {}
     fn view(&self, on: &Callback<Msg>) -> Html;

@@ -2,7 +2,9 @@
 
 use super::Msg;
 use super::icons::{self, icon};
+use super::message::Selection;
 use super::part::on_click;
+use crate::raft::ServerId;
 use crate::text::{self, Label};
 use crate::ui::kit::actions::ActionButton;
 use crate::ui::kit::keys::Command;
@@ -78,4 +80,10 @@ pub fn picture_button(
 
 pub fn close_button(on: &Callback<Msg>, msg: Msg) -> Html {
     picture_button("quiet bare", text::CLOSE, icons::CLOSE, None, on, msg)
+}
+
+/// A server's name, which selects it.
+pub fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
+    let select = on_click(on, Msg::Select(Selection::Server(server)));
+    html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }
 }

@@ -4,9 +4,11 @@ mod paths;
 
 use super::{ClientRequest, Clients, Column, KeyRow};
 use crate::raft::ServerId;
+use crate::sim::World;
 use crate::text::clients as text;
 use crate::text::{self as words, Label};
 use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::buttons::server_button;
 use crate::ui::kit::elements::part::{Part, keyed_part, part};
 use crate::ui::panels::panel::{PanelContext, PanelState};
 use std::rc::Rc;
@@ -18,6 +20,10 @@ pub struct ClientsPanel {
 }
 
 impl PanelState for ClientsPanel {
+    fn new(_: &World) -> ClientsPanel {
+        ClientsPanel::default()
+    }
+
     fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if in_sight {
             self.clients = Rc::new(Clients::of(context.run.session.world()));
@@ -69,7 +75,7 @@ fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
     if clients.pairs.is_empty() {
         return html! { <p class="hint">{ text::NO_PAIRS }</p> };
     }
-    let name = |column: &Column| html! { <th scope="col">{ paths::server_button(column.id, on) }</th> };
+    let name = |column: &Column| html! { <th scope="col">{ server_button(column.id, on) }</th> };
     let applied = |column: &Column| {
         let applied = column.applied.map_or_else(|| words::STOPPED.to_string(), |index| index.to_string());
         html! { <td>{ applied }</td> }

@@ -22,15 +22,6 @@ pub struct DetailsPanel {
 }
 
 impl DetailsPanel {
-    pub fn new(world: &World) -> DetailsPanel {
-        DetailsPanel {
-            inspected: InspectorContent::Nothing,
-            key_values: None,
-            feed: Rc::default(),
-            setup: world.setup().clone(),
-        }
-    }
-
     /// Updates the list of recent events, and reuses the sentences that it has already.
     fn refresh_feed(&mut self, world: &World) {
         let known = |number: u64| self.feed.iter().find(|item| item.number == number).cloned();
@@ -46,6 +37,15 @@ impl DetailsPanel {
 }
 
 impl PanelState for DetailsPanel {
+    fn new(world: &World) -> DetailsPanel {
+        DetailsPanel {
+            inspected: InspectorContent::Nothing,
+            key_values: None,
+            feed: Rc::default(),
+            setup: world.setup().clone(),
+        }
+    }
+
     fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if in_sight {
             let (world, selection) = (context.run.session.world(), *context.run.selection);

@@ -4,9 +4,9 @@ use crate::raft::{Index, ServerId};
 use crate::sim::Milestone;
 use crate::text::{self, Label};
 use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::buttons::server_button;
 use crate::ui::kit::elements::buttons::{close_button, picture_button};
 use crate::ui::kit::elements::message::Selection;
-use crate::ui::kit::elements::part::on_click;
 use crate::ui::kit::quorum::EntryPresence;
 use crate::ui::kit::views::{EntryDetail, term_colour};
 use yew::{Callback, Html, classes, html};
@@ -106,9 +106,4 @@ fn replica_row(server: ServerId, holds: EntryPresence, knows: bool, on: &Callbac
             }
         </li>
     }
-}
-
-fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
-    let select = on_click(on, Msg::Select(Selection::Server(server)));
-    html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }
 }

@@ -12,7 +12,7 @@ mod tooltip;
 
 use super::{ChartCache, DiagramView, DrawingArea, Key, Overview, Viewport};
 use crate::embed::Panel;
-use crate::sim::{BranchId, Micros};
+use crate::sim::{BranchId, Micros, World};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::context::RunState;
 use crate::ui::kit::elements::message::panels::DiagramMsg;
@@ -141,6 +141,10 @@ impl DiagramPanel {
 }
 
 impl PanelState for DiagramPanel {
+    fn new(_: &World) -> DiagramPanel {
+        DiagramPanel::default()
+    }
+
     fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         let PanelContext { run, timeline, .. } = context;
         if !in_sight {

@@ -58,28 +58,6 @@ pub struct EventsPanel {
 }
 
 impl EventsPanel {
-    pub fn new(world: &World) -> EventsPanel {
-        EventsPanel {
-            list: EventWindow::at(&Journal::default(), 0, Filter::default()),
-            decisions: EventWindow::at(&Journal::default(), 0, Filter::decisions_of(None)),
-            branch: BranchId(1),
-            newest_first: true,
-            kinds_open: false,
-            why_open: true,
-            chosen: None,
-            decided: None,
-            pending_step: None,
-            load_list: None,
-            load_decisions: None,
-            visible: false,
-            model: EventRows::default(),
-            servers: world.setup().servers,
-            card: None,
-            decider: None,
-            paused: false,
-        }
-    }
-
     pub fn react(&mut self, context: &mut PanelContext, msg: &EventsMsg) {
         let PanelContext { run, timeline, .. } = context;
         let mut change_filter = |change: &dyn Fn(&mut Filter)| {
@@ -260,6 +238,28 @@ impl EventsPanel {
 }
 
 impl PanelState for EventsPanel {
+    fn new(world: &World) -> EventsPanel {
+        EventsPanel {
+            list: EventWindow::at(&Journal::default(), 0, Filter::default()),
+            decisions: EventWindow::at(&Journal::default(), 0, Filter::decisions_of(None)),
+            branch: BranchId(1),
+            newest_first: true,
+            kinds_open: false,
+            why_open: true,
+            chosen: None,
+            decided: None,
+            pending_step: None,
+            load_list: None,
+            load_decisions: None,
+            visible: false,
+            model: EventRows::default(),
+            servers: world.setup().servers,
+            card: None,
+            decider: None,
+            paused: false,
+        }
+    }
+
     fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if in_sight {
             self.refresh(context.run, context.timeline);

@@ -30,7 +30,14 @@ pub struct SafetyPanel {
 }
 
 impl SafetyPanel {
-    pub fn new(world: &World) -> SafetyPanel {
+    pub fn react(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
+        context.safety.before_time(context.run);
+        context.run.playback.playing = true;
+    }
+}
+
+impl PanelState for SafetyPanel {
+    fn new(world: &World) -> SafetyPanel {
         let (checks, modified) = (world.checks_invariants(), modified(world.setup()));
         SafetyPanel {
             status: SafetyStatus::default(),
@@ -41,13 +48,6 @@ impl SafetyPanel {
         }
     }
 
-    pub fn react(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
-        context.safety.before_time(context.run);
-        context.run.playback.playing = true;
-    }
-}
-
-impl PanelState for SafetyPanel {
     fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         self.stopped_by = context.safety.violation().copied();
         if in_sight {

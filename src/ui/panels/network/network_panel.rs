@@ -80,20 +80,6 @@ impl NetworkView {
 }
 
 impl NetworkPanel {
-    pub fn new(world: &World) -> NetworkPanel {
-        NetworkPanel {
-            model: Rc::new(NetworkView::of(world)),
-            draw_mode: false,
-            stroke: None,
-            plan: ServerSet::EMPTY,
-            preview: None,
-            input_error: None,
-            chaos: None,
-            chaos_seed: random::seed().unwrap_or_default() % SEEDS,
-            last_time: world.now(),
-        }
-    }
-
     /// Advances the run by a frame's time with random faults; `false` if chaos is off.
     pub fn advance(&mut self, run: &mut RunState, passed: f64) -> bool {
         let Some(chaos) = &mut self.chaos else { return false };
@@ -219,6 +205,20 @@ impl NetworkPanel {
 }
 
 impl PanelState for NetworkPanel {
+    fn new(world: &World) -> NetworkPanel {
+        NetworkPanel {
+            model: Rc::new(NetworkView::of(world)),
+            draw_mode: false,
+            stroke: None,
+            plan: ServerSet::EMPTY,
+            preview: None,
+            input_error: None,
+            chaos: None,
+            chaos_seed: random::seed().unwrap_or_default() % SEEDS,
+            last_time: world.now(),
+        }
+    }
+
     fn refresh(&mut self, context: &mut PanelContext, _: bool) {
         let world = context.run.session.world();
         // A seek backwards turns chaos off: it would start another branch.

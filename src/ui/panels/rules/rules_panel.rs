@@ -7,7 +7,7 @@ use super::worker::Workers;
 use crate::browser::pause;
 use crate::script::{Script, Surroundings};
 use crate::search::{Breach, Goal, Search};
-use crate::sim::{Invariant, Setup};
+use crate::sim::{Invariant, Setup, World};
 use crate::text::promises::rules_off;
 use crate::text::rules::{self as words, RULES, Rule};
 use crate::ui::kit::elements::Msg;
@@ -46,24 +46,6 @@ struct RulesView {
 
 impl RulesPanel {
     /// Restores the last figure if the run fits it, and otherwise shows the rules of the run's servers.
-    pub fn new(setup: &Setup) -> RulesPanel {
-        let saved = SAVED_FIGURE.with_borrow(Clone::clone);
-        let model = RulesView {
-            figure: saved.filter(|figure| figure.fits(setup)).unwrap_or_else(|| Figure::of(setup)),
-            expanded: None,
-            warns_of_gaps: false,
-            servers: setup.servers,
-            progress: None,
-            question: QuestionForm::restore(),
-        };
-        RulesPanel {
-            model,
-            search_workers: Workers::default(),
-            question_workers: Workers::default(),
-            to_watch: None,
-        }
-    }
-
     /// The script that the user wants to watch instead of the open run, and the property that it violates.
     pub fn take_script(&mut self) -> Option<(Script, Option<Invariant>)> {
         let script = self.to_watch.take()?;
@@ -189,6 +171,25 @@ impl RulesPanel {
 }
 
 impl PanelState for RulesPanel {
+    fn new(world: &World) -> RulesPanel {
+        let setup = world.setup();
+        let saved = SAVED_FIGURE.with_borrow(Clone::clone);
+        let model = RulesView {
+            figure: saved.filter(|figure| figure.fits(setup)).unwrap_or_else(|| Figure::of(setup)),
+            expanded: None,
+            warns_of_gaps: false,
+            servers: setup.servers,
+            progress: None,
+            question: QuestionForm::restore(),
+        };
+        RulesPanel {
+            model,
+            search_workers: Workers::default(),
+            question_workers: Workers::default(),
+            to_watch: None,
+        }
+    }
+
     fn view(&self, on: &Callback<Msg>) -> Html {
         part(View { model: self.model.clone(), on: on.clone() })
     }

@@ -6,7 +6,7 @@ mod examples;
 mod listing;
 
 use crate::script::{PerformanceState, Script};
-use crate::sim::{Actions, Micros, Setup};
+use crate::sim::{Actions, Micros, Setup, World};
 use crate::text::{Label, language, scripts as words};
 use crate::ui::kit::elements::Msg;
 use crate::ui::kit::elements::buttons::Button;
@@ -33,12 +33,8 @@ pub struct ScriptPanel {
 }
 
 impl ScriptPanel {
-    pub fn new(player: Option<&Player>, now: Micros) -> ScriptPanel {
-        let played = player.map(|player| player.view(now));
-        let active_tab = if played.is_some() { ScriptTab::Script } else { ScriptTab::Record };
-        // Loads the draft now, before another frame in this tab can store its own.
-        draft::text();
-        ScriptPanel { active_tab, played, editing: false, line: None, record: None }
+    pub fn show_script(&mut self) {
+        self.active_tab = ScriptTab::Script;
     }
 
     /// Updates the progress of the script that plays.
@@ -73,6 +69,12 @@ impl ScriptPanel {
 }
 
 impl PanelState for ScriptPanel {
+    fn new(_: &World) -> ScriptPanel {
+        // Loads the draft now, before another frame in this tab can store its own.
+        draft::text();
+        ScriptPanel { active_tab: ScriptTab::Record, played: None, editing: false, line: None, record: None }
+    }
+
     fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
         if !in_sight {
             return;

@@ -1,10 +1,10 @@
 //! A row of the clients panel: one command and the servers that it was sent to.
 
-use crate::raft::ServerId;
 use crate::sim::Fate;
 use crate::text as words;
 use crate::text::{CommandState, clients as text};
 use crate::ui::kit::elements::Msg;
+use crate::ui::kit::elements::buttons::server_button;
 use crate::ui::kit::elements::message::Selection;
 use crate::ui::kit::elements::part::{Part, keyed_part, on_click};
 use crate::ui::panels::clients::{CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
@@ -100,11 +100,6 @@ fn sign(sign: &'static str, class: &'static str, label: &str) -> Html {
             <span class="unseen">{ label }{" "}</span>
         </>
     }
-}
-
-pub fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
-    let select = on_click(on, Msg::Select(Selection::Server(server)));
-    html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }
 }
 
 /// A command's log entry; a button that selects it as long as some log has it.

@@ -14,7 +14,7 @@ use super::share::{self, Share};
 use super::spoken::LiveRegion;
 use super::{RunEvent, Slot, Tools};
 use crate::browser;
-use crate::embed::Panel;
+use crate::embed::{self, Panel};
 use crate::script::Script;
 use crate::sim::World;
 use crate::ui::kit::elements::Msg;
@@ -27,18 +27,10 @@ use crate::ui::kit::elements::script_start::ScriptStart;
 use crate::ui::kit::elements::why;
 use crate::ui::kit::geometry::Ring;
 use crate::ui::kit::keys::Command;
-use crate::ui::learn::page::Player;
 use crate::ui::learn::page::learn_dialog::LearnDialog;
 use crate::ui::learn::page::learning::Learning;
-use crate::ui::panels::clients::clients_panel::ClientsPanel;
-use crate::ui::panels::details::details_panel::DetailsPanel;
-use crate::ui::panels::diagram::diagram_panel::DiagramPanel;
-use crate::ui::panels::events::events_panel::EventsPanel;
-use crate::ui::panels::invariants::invariants_panel::{self, SafetyPanel};
-use crate::ui::panels::network::network_panel::NetworkPanel;
 use crate::ui::panels::panel::{PanelContext, PanelState};
-use crate::ui::panels::rules::rules_panel::RulesPanel;
-use crate::ui::panels::script::script_panel::ScriptPanel;
+use crate::ui::panels::{self, invariants::invariants_panel};
 use crate::ui::shell::page::runs;
 use crate::ui::stage::stage_view::ring::Overlay;
 use std::rc::Rc;
@@ -70,8 +62,12 @@ pub fn tools(
     let run = &mut *context.run;
     run.session.run().into_iter().for_each(runs::delete_leftovers);
     let learning = Learning::new(run, made_by, ordered);
+    let mut panels = Panels::new(run.session.world());
+    if learning.player.is_some() {
+        panels.script.show_script();
+    }
     let toolbox = Toolbox {
-        panels: Panels::new(run.session.world(), learning.player.as_ref()),
+        panels,
         embedding: EmbeddingTool::default(),
         learning,
         share: Share::new(run),
@@ -90,43 +86,34 @@ pub fn tools(
     Box::new(toolbox)
 }
 
-/// Defines `Panels`, the states of all panels, from a row for each: its field and how it is created.
-macro_rules! panels {
-    (|$world:ident, $player:ident| $($panel:ident => $field:ident: $state:ty = $new:expr,)+) => {
+/// Defines `Panels`, the states of all panels, from the table in `embed/panel.rs`.
+macro_rules! define_panels {
+    ($(#[$doc:meta] $panel:ident $(($field:ident: $($state:ident)::+))? { $($entry:tt)+ })+) => {
         struct Panels {
-            $($field: $state,)+
+            $($($field: panels::$($state)::+,)?)+
         }
 
         impl Panels {
-            fn new($world: &World, $player: Option<&Player>) -> Panels {
-                Panels { $($field: $new,)+ }
+            fn new(world: &World) -> Panels {
+                Panels { $($($field: PanelState::new(world),)?)+ }
             }
 
             /// `None` for the logs, which the run draws itself.
             fn get(&self, panel: Panel) -> Option<&dyn PanelState> {
                 match panel {
-                    $(Panel::$panel => Some(&self.$field),)+
+                    $($(Panel::$panel => Some(&self.$field),)?)+
                     Panel::Logs => None,
                 }
             }
 
             fn each(&mut self, mut act: impl FnMut(Panel, &mut dyn PanelState)) {
-                $(act(Panel::$panel, &mut self.$field);)+
+                $($(act(Panel::$panel, &mut self.$field);)?)+
             }
         }
     };
 }
 
-panels! { |world, player|
-    Details => details: DetailsPanel = DetailsPanel::new(world),
-    Events => events: EventsPanel = EventsPanel::new(world),
-    Clients => clients: ClientsPanel = ClientsPanel::default(),
-    Network => network: NetworkPanel = NetworkPanel::new(world),
-    Script => script: ScriptPanel = ScriptPanel::new(player, world.now()),
-    Promises => safety: SafetyPanel = SafetyPanel::new(world),
-    Diagram => diagram: DiagramPanel = DiagramPanel::default(),
-    Rules => rules: RulesPanel = RulesPanel::new(world.setup()),
-}
+embed::panels!(define_panels);
 
 impl Toolbox {
     /// Sends the host page its events. Call it before a message can replace the run.
