@@ -169,17 +169,7 @@ fn what_is_broken_is_marked() {
     run.pass(1_000);
     assert!(!run.world.violations().is_empty(), "nothing was broken");
     assert_eq!(run.marks(MarkKind::Violation).len(), run.world.violations().len());
-}
-
-#[test]
-fn each_of_two_violations_at_one_moment_can_be_pointed_at() {
-    let mut setup = Setup::new(1, 3);
-    setup.rules.persist_vote_before_answer = false;
-    let mut run = Run::new(setup);
-    for number in 1..=3 {
-        run.act(Action::Timeout { server: server(number) });
-    }
-    run.pass(1_000);
+    // Each of two at one moment can be pointed at.
     let marks = run.marks(MarkKind::Violation);
     assert!(marks.windows(2).any(|pair| pair[0].at == pair[1].at), "no two are at one moment: {marks:?}");
     for mark in &marks {
