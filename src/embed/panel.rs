@@ -5,7 +5,7 @@ use crate::text::{self, Label};
 
 /// The table of panels, in the order in which they stand in a dock. `panels!(define)` hands its rows to the macro `define`.
 ///
-/// A row has a case of [`Panel`], in brackets the toolbox's field and the type in `ui::panels` that draws it, and an [`Entry`].
+/// A row has a case of [`Panel`], in parentheses the toolbox's field and the type in `ui::panels` that draws it, and an [`Entry`].
 /// The logs have no type: the run draws them itself, before the other panels are loaded.
 macro_rules! panels {
     ($define:ident) => {

@@ -39,7 +39,7 @@ pub enum Contents {
     Unreadable(String),
     /// No trace, but perhaps a run or a script.
     NoTrace,
-    /// None of these.
+    /// Neither a trace nor a run nor a script.
     Foreign,
     /// The parser could not be loaded.
     NotFetched,
