@@ -8,6 +8,12 @@ on:
 permissions: {}
 
 jobs:
+  # The long test round. It runs in parallel with the builds, and must pass before anything is published.
+  test:
+    uses: ./.github/workflows/test.yml
+    permissions:
+      contents: read
+
   site:
     runs-on: ubuntu-24.04
     permissions:
@@ -77,8 +83,8 @@ jobs:
           path: release
 
   publish:
-    needs: [site, program]
-    if: ${{ !cancelled() && needs.site.result == 'success' }}
+    needs: [test, site, program]
+    if: ${{ !cancelled() && needs.test.result == 'success' && needs.site.result == 'success' }}
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -1,0 +1,52 @@
+# Runs the quick test round on pull requests. Runs the long one nightly, on demand, and when release.yml calls this workflow.
+name: Test
+
+on:
+  pull_request:
+  schedule:
+    # Not on the hour, when GitHub delays or drops scheduled runs.
+    - cron: "23 2 * * *"
+  workflow_dispatch:
+  workflow_call:
+
+permissions: {}
+
+# A push to a pull request cancels the run for its previous commit.
+concurrency:
+  group: test-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    # This image has Rust, Node, Go, Chrome with its driver, and a Firefox that is not a snap. ./dev installs the rest.
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ github.event_name == 'pull_request' && 60 || 180 }}
+    permissions:
+      contents: read
+    env:
+      ROUND: ${{ github.event_name == 'pull_request' && 'quick' || 'long' }}
+      # Incremental compilation only costs time and disk space in a clean checkout.
+      CARGO_INCREMENTAL: 0
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      # A cache entry is immutable, and the long round needs more tools than the quick one or page.yml, so each has its own key.
+      # A new pull request starts from the entry of the nightly run.
+      - uses: actions/cache@v5
+        with:
+          path: ~/.cache/raftglass
+          key: test-tools-${{ runner.os }}-${{ hashFiles('tools/setup.sh', 'Cargo.lock') }}-${{ env.ROUND }}
+          restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/setup.sh', 'Cargo.lock') }}-
+      - if: env.ROUND == 'quick'
+        run: ./dev test
+      - if: env.ROUND == 'long'
+        run: ./dev test --all
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-logs-${{ github.run_attempt }}
+          path: |
+            target/test-logs
+            test-results
+          retention-days: 14
