@@ -10,12 +10,17 @@ import { fileURLToPath } from "node:url";
 
 const [command, rounds = "5"] = process.argv.slice(2);
 const AIM = 10;
+/** @param {string} name */
 const program = (name) => fileURLToPath(new URL(`../tests/programs/${name}`, import.meta.url));
 /** The interpreter itself: what stands for it on the path may be a script that looks for it at each start. */
 const python = execFileSync("python3", ["-c", "import sys; print(sys.executable)"], { encoding: "utf8" }).trim();
 const PROGRAMS = { Python: [python, program("raft.py")], JavaScript: [process.execPath, program("raft.js")] };
 
-/** Seconds of all tests. A test that fails ends this. */
+/**
+ * Seconds of all tests. A test that fails ends this.
+ * @param {string[]} words
+ * @param {string} folder
+ */
 function measure(words, folder) {
   const begin = performance.now();
   execFileSync(resolve(command), ["lab", "--json", "--", ...words], { cwd: folder });
@@ -31,7 +36,7 @@ slowest).
 for (const [language, words] of Object.entries(PROGRAMS)) {
   const times = Array.from({ length: Number(rounds) }, () => measure(words, folder)).sort((one, other) => one - other);
   const median = times[Math.floor(times.length / 2)];
-  console.log(`| ${language} | ${median.toFixed(1)} (${times[0].toFixed(1)}–${times.at(-1).toFixed(1)}) |`);
+  console.log(`| ${language} | ${median.toFixed(1)} (${times[0].toFixed(1)}–${times[times.length - 1].toFixed(1)}) |`);
   if (language === "Python") console.error(`The aim is ${median < AIM ? "met" : "missed"}: below ${AIM} seconds in Python.`);
 }
 rmSync(folder, { recursive: true });

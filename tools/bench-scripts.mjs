@@ -11,10 +11,15 @@ const LENGTHS = [100, 1_000, 10_000, 100_000];
 /** How many times as much as in the one before it a line of the longest script may cost. */
 const AIM = 2;
 
+/** @type {(count: number, line: (number: number) => string) => string} */
 const lines = (count, line) => Array.from({ length: count }, (_, number) => line(number)).join("\n");
+/** @param {number} count */
 const commands = (count) => lines(count, (number) => `propose S1 "set x ${number}"`);
 
-/** Scripts of so many lines, and at most four more. */
+/**
+ * Scripts of so many lines, and at most four more.
+ * @type {Record<string, (count: number) => string>}
+ */
 const KINDS = {
   "`propose`": (count) => `elect S1\n${commands(count)}`,
   "`propose`, until all have committed": (count) => `elect S1\n${commands(count)}\nwait until all commit ${count + 1} within 3600s`,
@@ -29,9 +34,14 @@ const KINDS = {
   "a record, with places": (count) => lines(count, (number) => `@${number} #0 ${number % 2 ? "heal" : "cut"} S1 S2`),
 };
 
-/** Seconds and megabytes of one script, in this process: a program's memory never shrinks. */
+/**
+ * Seconds and megabytes of one script, in this process: a program's memory never shrinks.
+ * @param {string} kind
+ * @param {number} count
+ */
 async function measure(kind, count) {
-  const at = (file) => import(pathToFileURL(resolve(api, file)));
+  /** @param {string} file */
+  const at = (file) => import(pathToFileURL(resolve(api, file)).href);
   const { Cluster } = await at("node.js");
   const { memory } = (await at("raftglass.js")).initSync();
   const text = KINDS[kind](count);
@@ -41,12 +51,18 @@ async function measure(kind, count) {
   return { seconds: (performance.now() - begin) / 1000, megabytes: memory.buffer.byteLength / 1e6 };
 }
 
-/** The same in a process of its own. */
+/**
+ * The same in a process of its own.
+ * @param {string} kind
+ * @param {number} count
+ * @returns {{ seconds: number, megabytes: number }}
+ */
 function measured(kind, count) {
   const program = [fileURLToPath(import.meta.url), api, "--one", kind, String(count)];
   return JSON.parse(execFileSync(process.execPath, program, { encoding: "utf8" }));
 }
 
+/** @param {number[]} lengths */
 function table(lengths) {
   console.log(`One call of \`run\` in the JavaScript API, with three servers and all invariants checked after every event: seconds, and the
 megabytes of the program's memory after it. Each script has a process of its own, run by node.
@@ -57,7 +73,7 @@ megabytes of the program's memory after it. Each script has a process of its own
   for (const kind of Object.keys(KINDS)) {
     const costs = lengths.map((length) => measured(kind, length));
     console.log(`| ${kind} | ${costs.map(({ seconds, megabytes }) => `${seconds.toFixed(seconds < 1 ? 3 : 1)} s, ${megabytes.toFixed(0)} MB`).join(" | ")} |`);
-    const [before, last] = costs.slice(-2).map(({ seconds }, place) => seconds / lengths.at(place - 2));
+    const [before, last] = costs.slice(-2).map(({ seconds }, place) => seconds / lengths[lengths.length - 2 + place]);
     if (last > AIM * before) missed.push(`${kind}: ${(last / before).toFixed(1)} times`);
   }
   const aim = `a line of the longest script costs at most ${AIM} times what one of the script before it does`;

@@ -10,6 +10,8 @@ import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 
+/** @import { AddressInfo } from "node:net" */
+
 const [program, folder, rounds = "25"] = process.argv.slice(2);
 
 const SERVERS = 3;
@@ -21,12 +23,16 @@ const LINE = `${"x".repeat(95)}\n`;
 async function freePort() {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
-  const { port } = server.address();
+  const { port } = /** @type {AddressInfo} */ (server.address());
   server.close();
   await once(server, "close");
   return port;
 }
 
+/**
+ * @param {number} id
+ * @param {number[]} ports
+ */
 async function start(id, ports) {
   const peers = ports.map((port, place) => `${place + 1}=127.0.0.1:${port}`).filter((_, place) => place + 1 !== id);
   const line = ["--id", id, "--listen", `127.0.0.1:${ports[id - 1]}`, "--peers", peers.join(","), "--data", join(folder, `S${id}`)];
@@ -35,12 +41,16 @@ async function start(id, ports) {
   return server;
 }
 
-/** A connection to a server: a function that sends a line and resolves to the reply. */
+/**
+ * A connection to a server: a function that sends a line and resolves to the reply.
+ * @param {number} port
+ */
 async function client(port) {
   const socket = connect({ port, host: "127.0.0.1", noDelay: true });
   await once(socket, "connect");
   const replies = createInterface({ input: socket })[Symbol.asyncIterator]();
   socket.write("raftglass client\n");
+  /** @param {string} line */
   const ask = async (line) => {
     socket.write(`${line}\n`);
     const { value } = await replies.next();
@@ -49,7 +59,10 @@ async function client(port) {
   return { ask, close: () => socket.destroy() };
 }
 
-/** The port of the server that takes commands. */
+/**
+ * The port of the server that takes commands.
+ * @param {number[]} ports
+ */
 async function leader(ports) {
   for (;;) {
     for (const port of ports) {
@@ -61,7 +74,11 @@ async function leader(ports) {
   }
 }
 
-/** How many commands a second so many clients have answered, each asking for one after the other. */
+/**
+ * How many commands a second so many clients have answered, each asking for one after the other.
+ * @param {number} port
+ * @param {number} count
+ */
 async function commits(port, count) {
   const clients = await Promise.all(Array.from({ length: count }, () => client(port)));
   const begin = performance.now();
@@ -94,15 +111,20 @@ function plain() {
   return done / seconds;
 }
 
+/** @param {number[]} values */
 const median = (values) => values.toSorted((one, other) => one - other)[Math.floor(values.length / 2)];
+/** @param {number} number */
 const whole = (number) => number.toFixed(0);
+/** @param {number[]} values */
 const range = (values) => `${whole(median(values))} (${whole(Math.min(...values))}–${whole(Math.max(...values))})`;
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
+/** @type {number[]} */
 const ports = [];
 while (ports.length < SERVERS) ports.push(await freePort());
 const servers = await Promise.all(ports.map((_, place) => start(place + 1, ports)));
+/** @type {{ count: number, commits: number[], plain: number[], ratios: number[] }[]} */
 const rows = CLIENTS.map((count) => ({ count, commits: [], plain: [], ratios: [] }));
 try {
   const port = await leader(ports);

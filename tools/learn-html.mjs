@@ -16,6 +16,7 @@
  * @property {Reference[]} [paper]
  * @property {Step[]} [steps]
  * @property {string} [lesson] that shows more of a short answer
+ * @typedef {Topic & { picture: Picture }} Illustrated Any topic except a short answer, which shows the picture of its lesson.
  * @typedef {{ name: "lessons" | "challenges" | "rules" | "answers", title: string, pages: Topic[] }} Section
  * @typedef {{ path: string, html: string, title: string, kind: string, picture: string }} Page with its place in the site, and what its preview shows
  */
@@ -59,13 +60,14 @@ const KINDS = {
     kind: "Lesson",
     run: ({ name }) => `lesson=${name}`,
     about: ({ minutes }) => `${minutes} minutes, with questions`,
-    rest: ({ steps }) => `<h2>Step by step</h2>\n${list(steps)}`,
+    rest: ({ steps }) => `<h2>Step by step</h2>\n${list(/** @type {Step[]} */ (steps))}`,
   },
   challenges: {
     kind: "Challenge",
     run: ({ name }) => `challenge=${name}`,
     about: ({ difficulty }) => `${difficulty} challenge`,
-    rest: ({ hints, solution }) => {
+    rest: (topic) => {
+      const { hints, solution } = /** @type {Required<Topic>} */ (topic);
       const help = hints.map((hint, place) => `<details><summary>Hint ${place + 1}</summary>${escaped(hint)}</details>`);
       return `<h2>Help</h2>\n${help.join("\n")}
 <details><summary>Solution</summary>${image(solution.picture, "The solution as a moving picture")}\n${list(solution.steps)}</details>`;
@@ -75,7 +77,7 @@ const KINDS = {
     kind: "Rule",
     run: ({ name }) => `script-url=learn/rules/${name}.raft`,
     about: () => "A cluster without this rule",
-    rest: ({ steps }) => `<h2>What happens without this rule</h2>\n${list(steps)}`,
+    rest: ({ steps }) => `<h2>What happens without this rule</h2>\n${list(/** @type {Step[]} */ (steps))}`,
   },
   answers: {
     kind: "Short answer",
@@ -132,8 +134,8 @@ ${main}
 export function pageOf(sections, section, place, url) {
   const topic = section.pages[place];
   const { kind, run, about, rest } = KINDS[section.name];
-  const lessons = sections.find(({ name }) => name === "lessons").pages;
-  const shown = topic.lesson ? lessons.find(({ name }) => name === topic.lesson) : topic;
+  const lessons = /** @type {Section} */ (sections.find(({ name }) => name === "lessons")).pages;
+  const shown = /** @type {Illustrated} */ (topic.lesson ? lessons.find(({ name }) => name === topic.lesson) : topic);
   const next = section.pages[place + 1];
   const main = `<article>
 <div class="told">
@@ -164,6 +166,6 @@ export function indexPage(sections, url) {
   });
   const path = "learn/index.html";
   const main = `<h1>${INDEX.title}</h1>\n<p class="about">${INDEX.about}</p>\n${lists.join("\n")}`;
-  const { picture } = sections[0].pages[0];
+  const { picture } = /** @type {Illustrated} */ (sections[0].pages[0]);
   return { path, html: html({ ...INDEX, path, up: "../", url, main }), title: INDEX.title, kind: "Raft in your browser", picture: picture.file };
 }

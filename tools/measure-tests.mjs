@@ -3,9 +3,16 @@
 import { fileURLToPath } from "node:url";
 import { openWriteRaft } from "../tests/page/harness/write-raft.mjs";
 
+/** @import { Browser, ViewportSize } from "playwright-core" */
+
 const RAFT = fileURLToPath(new URL("../tests/programs/raft.js", import.meta.url));
 
-/** Milliseconds from pressing the button until all tests have passed. */
+/**
+ * Milliseconds from pressing the button until all tests have passed.
+ * @param {Browser} browser
+ * @param {string} address
+ * @param {ViewportSize} viewport
+ */
 export async function measureTests(browser, address, viewport) {
   const context = await browser.newContext({ viewport });
   try {
@@ -13,7 +20,7 @@ export async function measureTests(browser, address, viewport) {
     await page.goto(new URL("?paused", address).href);
     const dialog = await openWriteRaft(page);
     await dialog.locator("input[type=file]").setInputFiles(RAFT);
-    await page.waitForFunction(() => document.querySelector("code-editor textarea").value.includes("class Raft"));
+    await page.waitForFunction(() => /** @type {HTMLTextAreaElement} */ (document.querySelector("code-editor textarea")).value.includes("class Raft"));
     const start = performance.now();
     await dialog.getByRole("button", { name: "Run the tests" }).click();
     await dialog.getByText("21 of 21 tests passed").waitFor({ timeout: 120_000 });

@@ -9,6 +9,9 @@ import { serve } from "../tests/page/harness/server.mjs";
 import { dropTrace, voteForOldLog } from "../tests/page/harness/traces.mjs";
 import { launchChromium } from "./chromium.mjs";
 
+/** @import { Browser, Page } from "playwright-core" */
+/** @typedef {{ size: [width: number, height: number], query: string, bring: (page: Page) => Promise<void> }} Picture */
+
 const DOCS = new URL("../docs/", import.meta.url);
 const WORDS = new URL("../tests/page/pictures.json", import.meta.url);
 
@@ -25,7 +28,10 @@ wait 9ms
 propose S2 "incr x"
 wait until S2 commit 4`;
 
-/** Each picture: how large the window is, the page's address, and what is done there. */
+/**
+ * Each picture: how large the window is, the page's address, and what is done there.
+ * @type {Record<string, Picture>}
+ */
 export const PICTURES = {
   "page.png": {
     size: [1280, 800],
@@ -55,10 +61,18 @@ export const MOVING = {
   "election.svg": { script: ELECTION, options: ["--from", "150ms", "--title", "Five servers elect a leader, which then commits a command"] },
 };
 
-/** Draws one: its text. */
+/**
+ * Draws one: its text.
+ * @param {{ script: string, options: string[] }} picture
+ */
 export const draw = ({ script, options }) => raftglass(["picture", "-", "-o", "-", ...options], script);
 
-/** Brings a picture about on a page of its own; gives it, and the lines that can be read in it. */
+/**
+ * Brings a picture about on a page of its own; gives it, and the lines that can be read in it.
+ * @param {Browser} browser
+ * @param {string} url
+ * @param {Picture} picture
+ */
 export async function take(browser, url, { size: [width, height], query, bring }) {
   const context = await browser.newContext({ viewport: { width, height }, reducedMotion: "reduce", serviceWorkers: "block" });
   try {
@@ -67,12 +81,12 @@ export async function take(browser, url, { size: [width, height], query, bring }
     await page.locator("[data-digest]").waitFor({ state: "attached" });
     await bring(page);
     await fontsAreThere(page);
-    await page.evaluate(() => document.activeElement.blur());
+    await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
     const shot = await page.screenshot({ animations: "disabled" });
     const words = await page.evaluate(() => {
-      const inFront = document.querySelector("dialog[open]") ?? document.body;
+      const inFront = /** @type {HTMLElement} */ (document.querySelector("dialog[open]") ?? document.body);
       // What a screen reader says last depends on when it could say it.
-      const heard = document.querySelector(".unseen[role=log]")?.innerText.trim();
+      const heard = /** @type {HTMLElement | null} */ (document.querySelector(".unseen[role=log]"))?.innerText.trim();
       return inFront.innerText.split("\n").map((line) => line.trim()).filter((line) => line !== heard);
     });
     return { shot, words: [...new Set(words)].filter((line) => /\p{L}{2}/u.test(line)) };
@@ -81,9 +95,13 @@ export async function take(browser, url, { size: [width, height], query, bring }
   }
 }
 
-/** All of them, with what is read in each; `keep` is given each as it is there. */
+/**
+ * All of them, with what is read in each; `keep` is given each as it is there.
+ * @param {(name: string, taken: { shot: Buffer, words: string[] }) => unknown} keep
+ */
 export async function takeAll(keep) {
-  const server = await serve({ respondInstead: withTestFonts });
+  // The inferred type of the options lacks those that have no default value.
+  const server = await serve(/** @type {object} */ ({ respondInstead: withTestFonts }));
   const browser = await launchChromium(["--font-render-hinting=none", "--disable-lcd-text"]);
   try {
     for (const [name, picture] of Object.entries(PICTURES)) await keep(name, await take(browser, server.url, picture));
@@ -97,6 +115,7 @@ export async function takeAll(keep) {
 export const written = () => JSON.parse(readFileSync(WORDS, "utf8"));
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  /** @type {Record<string, string[]>} */
   const words = {};
   await takeAll((name, taken) => {
     writeFileSync(new URL(name, DOCS), taken.shot);

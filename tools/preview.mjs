@@ -15,19 +15,19 @@ const PICTURE = { left: 568, width: 592, height: 542 };
 /** The picture's style sheet without what resvg does not know: it has no variables, no `:is()`, no animations, and no media.
  * @param {string} sheet */
 function plain(sheet) {
-  const [, declared] = /^svg\{(.*?)\}/.exec(sheet);
+  const [, declared] = /** @type {RegExpExecArray} */ (/^svg\{(.*?)\}/.exec(sheet));
   const tokens = new Map([...declared.matchAll(/--([\w-]+):([^;]+)/g)].map(([, name, value]) => [name, value]));
   // A gradient would make the file three times as large.
-  tokens.set("stage-edge", tokens.get("stage-middle"));
+  tokens.set("stage-edge", /** @type {string} */ (tokens.get("stage-middle")));
   return sheet
     .replaceAll(/^@media.*$/gm, "")
     .replace(/^svg\{.*\n/, "")
     // These two are inherited, as `color` is.
     .replaceAll(/--(term|kind):/g, "color:")
     .replaceAll(/var\(--(term|kind)\)/g, "currentColor")
-    .replaceAll(/var\(--([\w-]+)\)/g, (_, name) => tokens.get(name))
+    .replaceAll(/var\(--([\w-]+)\)/g, (_, name) => String(tokens.get(name)))
     .replaceAll(/url\("(.*?)"\)/g, "url($1)")
-    .replaceAll(/^(.*?):is\((.*?)\)(.*?)\{/gm, (_, before, each, after) => `${each.split(",").map((one) => before + one + after).join()}{`)
+    .replaceAll(/^(.*?):is\((.*?)\)(.*?)\{/gm, (_, before, /** @type {string} */ each, after) => `${each.split(",").map((one) => before + one + after).join()}{`)
     .replace(/font:12px [^}]*/, "font-size:12px");
 }
 

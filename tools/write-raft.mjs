@@ -11,11 +11,18 @@ const SOURCES = fileURLToPath(new URL("../www/write/", import.meta.url));
 const SKELETON = fileURLToPath(new URL("../src/cli/lab/skeleton/", import.meta.url));
 const PACKAGE = /^(.*node_modules\/((?:@[^/]+\/)?[^/]+))\//;
 
-/** The packages of which something is in what esbuild has made, each with its folder. */
+/**
+ * The packages of which something is in what esbuild has made, each with its folder.
+ * @param {import("esbuild").Metafile} metafile
+ */
 function packages({ inputs }) {
-  return new Map(Object.keys(inputs).map((file) => PACKAGE.exec(file)).filter(Boolean).map(([, folder, name]) => [name, folder]));
+  return new Map(Object.keys(inputs).map((file) => PACKAGE.exec(file)).filter((match) => match !== null).map(([, folder, name]) => [name, folder]));
 }
 
+/**
+ * @param {string} file
+ * @param {Map<string, string>} found
+ */
 async function addLicences(file, found) {
   const parts = [];
   for (const [name, folder] of [...found].sort()) {

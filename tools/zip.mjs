@@ -8,7 +8,11 @@ import { zipSync } from "fflate";
 /** What zip files call a system whose files have modes. */
 const UNIX = 3;
 
-/** A file with its mode, or the files in a folder by their names. */
+/**
+ * A file with its mode, or the files in a folder by their names.
+ * @param {string} path
+ * @returns {import("fflate").ZippableFile}
+ */
 function read(path) {
   const stat = statSync(path);
   if (!stat.isDirectory()) return [readFileSync(path), { os: UNIX, attrs: (stat.mode << 16) >>> 0 }];

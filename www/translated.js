@@ -5,7 +5,9 @@
 // Here each such text is put back, empty, before its translation. What is written to it takes the translation's place, and
 // the browser translates it in its turn.
 
-/** The translation of each text that has one, and what the text said. @type {WeakMap<Node, { font: Element, said: string }>} */
+/** @typedef {{ font: Element, said: string }} Translation */
+
+/** The translation of each text that has one, and what the text said. @type {WeakMap<Node, Translation>} */
 const translations = new WeakMap();
 /** The text of each translation. @type {WeakMap<Node, Text>} */
 const texts = new WeakMap();
@@ -22,7 +24,7 @@ function pair(text, font, said = text.data) {
 
 /** Takes a text's translation away; returns what the text said. @param {Node} text */
 function part(text) {
-  const { font, said } = translations.get(text);
+  const { font, said } = /** @type {Translation} */ (translations.get(text));
   translations.delete(text);
   texts.delete(font);
   font.remove();
@@ -37,17 +39,17 @@ function removed(node, { target, addedNodes, previousSibling, nextSibling }) {
   const text = texts.get(node);
   if (translations.has(node)) {
     // The page moves it, or has no use for it: it is a text as before.
-    node.data = part(node);
+    /** @type {Text} */ (node).data = part(node);
   } else if (text?.parentNode === target) {
     // The browser shows the original again, or another language.
     const said = part(text);
     const [instead] = addedNodes;
-    if (isNewTranslation(instead, target)) return pair(text, instead, said);
-    if (instead?.nodeType === Node.TEXT_NODE) instead.remove();
+    if (isNewTranslation(instead, target)) return pair(text, /** @type {Element} */ (instead), said);
+    if (instead?.nodeType === Node.TEXT_NODE) /** @type {Text} */ (instead).remove();
     text.data = said;
   } else if (node.nodeType === Node.TEXT_NODE) {
     const font = [...addedNodes, previousSibling, nextSibling].find((other) => isNewTranslation(other, target));
-    if (font) pair(node, font);
+    if (font) pair(/** @type {Text} */ (node), /** @type {Element} */ (font));
   }
 }
 

@@ -7,11 +7,15 @@
 {
   /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/ui/shell/page/languages.rs), by the browser. */
   function wanted() {
-    return [new URLSearchParams(location.search).get("lang"), remembered(), ...preferred()].filter(Boolean);
+    return /** @type {string[]} */ ([new URLSearchParams(location.search).get("lang"), remembered(), ...preferred()].filter(Boolean));
   }
 
-  /** The first of them that www/boot.js speaks; the program may speak another one. */
+  /**
+   * The first of them that www/boot.js speaks; the program may speak another one.
+   * @param {string[]} wanted
+   */
   function language(wanted) {
+    /** @param {string} tag */
     const known = (tag) => ({ zh: "zh-Hans", en: "en" })[tag.toLowerCase().split("-")[0]];
     return wanted.map(known).find(Boolean) ?? "en";
   }
@@ -21,6 +25,7 @@
    * characters; browsers add a plain "zh" after "zh-TW", which is no wish of its own.
    */
   function preferred() {
+    /** @param {string} tag */
     const traditional = (tag) => {
       // The first `Intl.Locale` loads its tables, which delays the still picture.
       if (!tag.startsWith("zh")) return false;

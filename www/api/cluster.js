@@ -119,4 +119,4 @@ export class Cluster {
 }
 
 // `using cluster = new Cluster()` frees it at the block's end, where JavaScript has that.
-if (Symbol.dispose) Cluster.prototype[Symbol.dispose] = Cluster.prototype.free;
+if (Symbol.dispose) /** @type {Cluster & Disposable} */ (Cluster.prototype)[Symbol.dispose] = Cluster.prototype.free;

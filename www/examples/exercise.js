@@ -1,5 +1,7 @@
 // The buttons of exercise.html. They may come to the page after this script.
 
+/** @import { CallError, RaftGlassElement } from "../embed.js" */
+
 /** What must be true, and what the reader is told if it is not. */
 const CHECKS = [
   ["expect S1 running", "Not yet: S1 has stopped."],
@@ -8,25 +10,32 @@ const CHECKS = [
   ["expect all key x 5", "Not yet: some servers do not know that x is 5."],
 ];
 
+/** @param {RaftGlassElement} cluster */
 async function check(cluster) {
   try {
     await cluster.run(CHECKS.map(([line]) => line).join("\n"));
     return "Right! S1 follows a leader with a higher term.";
-  } catch ({ line, message }) {
+  } catch (error) {
+    const { line = 0, message } = /** @type {CallError} */ (error);
     return CHECKS[line - 1]?.[1] ?? message;
   }
 }
 
-/** Does what a button says, and returns what to tell the reader. */
+/**
+ * Does what a button says, and returns what to tell the reader.
+ * @param {HTMLElement} button
+ */
 async function press(button) {
-  const cluster = document.querySelector("#exercise");
+  const cluster = /** @type {RaftGlassElement} */ (document.querySelector("#exercise"));
   if (button.id === "check") return check(cluster);
-  await (button.id === "again" ? cluster.reset() : cluster.run(button.dataset.run));
+  await (button.id === "again" ? cluster.reset() : cluster.run(/** @type {string} */ (button.dataset.run)));
   return "";
 }
 
-addEventListener("click", async ({ target }) => {
+addEventListener("click", async (event) => {
+  const target = /** @type {HTMLElement} */ (event.target);
   if (!target.matches("#check, #again, [data-run]")) return;
   const answer = await press(target).catch(({ message }) => message);
-  document.querySelector("#verdict").textContent = answer.replace("<raft-glass> run: ", "");
+  const verdict = /** @type {HTMLElement} */ (document.querySelector("#verdict"));
+  verdict.textContent = answer.replace("<raft-glass> run: ", "");
 });

@@ -1,5 +1,17 @@
 // Tells the learning platform around this page, by the JavaScript API of SCORM 1.2, what its reader has reached.
 
+/** @import { RaftGlassElement } from "../embed.js" */
+
+/**
+ * The calls of the SCORM 1.2 API that this script uses. Results should be strings, but platforms differ.
+ * @typedef {object} ScormApi
+ * @property {(empty: "") => unknown} LMSInitialize
+ * @property {(name: string) => unknown} LMSGetValue
+ * @property {(name: string, value: string) => unknown} LMSSetValue
+ * @property {(empty: "") => unknown} LMSCommit
+ * @property {(empty: "") => unknown} LMSFinish
+ */
+
 /** Platforms put a page into frames, but not into more than so many. */
 const HIGHEST = 20;
 /** The longest text that a platform keeps for a page. */
@@ -7,7 +19,7 @@ const LONGEST = 4096;
 
 /**
  * The platform's API: in a window around this one.
- * @param {Window & { API?: any } | null} window
+ * @param {Window & { API?: ScormApi } | null} window
  */
 function apiAbove(window) {
   for (let place = window, left = HIGHEST; place && left > 0; left -= 1) {
@@ -23,15 +35,15 @@ function apiAbove(window) {
   return null;
 }
 
-/** It may have opened a window of its own, too. */
-const platform = apiAbove(window) ?? apiAbove(window.top?.opener ?? null);
+/** It may have opened a window of its own, too. Null without a platform, in which case no function below is called. */
+const platform = /** @type {ScormApi} */ (apiAbove(window) ?? apiAbove(window.top?.opener ?? null));
 let begun = 0;
 /** Whether the platform keeps what it is told: it does not while somebody looks at a finished attempt again. */
 let isKept = false;
 /** Whether the platform has refused the last result. */
 let isUnsaved = false;
 /** What is marked: other lessons, and scripts that a student writes, can be opened here, too. */
-const unit = /** @type {HTMLElement | null} */ (document.querySelector("raft-glass"));
+const unit = /** @type {RaftGlassElement | null} */ (document.querySelector("raft-glass"));
 
 /** @param {string} name */
 const get = (name) => String(platform.LMSGetValue(`cmi.${name}`));
@@ -133,7 +145,7 @@ function end() {
 
 if (platform && begin()) {
   document.querySelector("[role=status]")?.remove();
-  unit?.addEventListener("raft-result", /** @type {any} */ (report));
+  unit?.addEventListener("raft-result", report);
   addEventListener("pagehide", end);
   // Back from the browser's memory, the page is as it was, but its visit is over.
   addEventListener("pageshow", ({ persisted }) => persisted && begin());

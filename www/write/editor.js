@@ -13,6 +13,8 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, drawSelection, highlightActiveLine, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
+/** @import { Diagnostic } from "@codemirror/lint" */
+
 /** The page's colours, which are dark where the page is. */
 const THEME = EditorView.theme({
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--panel)", fontSize: "var(--text)" },
@@ -44,6 +46,7 @@ const COLOURS = HighlightStyle.define([
 
 /** The words of the editor's own controls; the attribute `words` says them in the page's language, one a line. */
 const WORDS = ["Find", "Replace", "next", "previous", "all", "match case", "by word", "regexp", "replace", "replace all", "close"];
+/** @param {string} words */
 const phrases = (words) => Object.fromEntries(words.split("\n").map((word, place) => [WORDS[place], word]));
 
 class CodeEditor extends HTMLElement {
@@ -53,23 +56,24 @@ class CodeEditor extends HTMLElement {
     this.field = this.querySelector("textarea");
     if (this.view || !this.field) return;
     const root = this.attachShadow({ mode: "open" });
-    this.view = new EditorView({ root, parent: root, doc: this.field.value, extensions: this.#extensions() });
+    this.view = new EditorView({ root, parent: root, doc: this.field.value, extensions: this.#extensions(this.field) });
     // What the page has put into the field, as from a file, comes into the editor, too. It can be undone.
     this.field.addEventListener("change", () => this.#take());
     this.#mark();
   }
 
   attributeChangedCallback() {
-    if (this.view) this.#mark();
+    this.#mark();
   }
 
-  #extensions() {
+  /** @param {HTMLTextAreaElement} field */
+  #extensions(field) {
     return [
       lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(), history(), drawSelection(),
       EditorState.allowMultipleSelections.of(true), indentOnInput(), bracketMatching(), closeBrackets(), highlightActiveLine(),
       EditorView.lineWrapping, highlightSelectionMatches(), search({ top: true }), lintGutter(), javascript(), syntaxHighlighting(COLOURS), THEME,
-      EditorState.phrases.of(phrases(this.getAttribute("words"))),
-      EditorView.contentAttributes.of({ "aria-label": this.field.getAttribute("aria-label") ?? "", tabindex: "0" }),
+      EditorState.phrases.of(phrases(/** @type {string} */ (this.getAttribute("words")))),
+      EditorView.contentAttributes.of({ "aria-label": field.getAttribute("aria-label") ?? "", tabindex: "0" }),
       EditorView.updateListener.of((update) => update.docChanged && this.#give()),
       // Tab indents, so Escape leads out.
       keymap.of([...closeBracketsKeymap, ...searchKeymap, ...historyKeymap, ...defaultKeymap, indentWithTab, { key: "Escape", run: () => this.#leave() }]),
@@ -78,26 +82,31 @@ class CodeEditor extends HTMLElement {
 
   /** The field has what is in the editor, and the page is told. */
   #give() {
+    if (!this.view || !this.field) return;
     this.field.value = this.view.state.doc.toString();
     this.field.dispatchEvent(new Event("input", { bubbles: true }));
   }
 
   #take() {
+    if (!this.view || !this.field) return;
     const { doc } = this.view.state;
     if (this.field.value !== doc.toString()) this.view.dispatch({ changes: { from: 0, to: doc.length, insert: this.field.value } });
   }
 
   #leave() {
-    document.querySelector(this.getAttribute("leads-to"))?.focus();
+    const selector = /** @type {string} */ (this.getAttribute("leads-to"));
+    /** @type {HTMLElement | null} */ (document.querySelector(selector))?.focus();
     return true;
   }
 
   /** Shows what is wrong at a line: the attribute `line` is `12 what is wrong`. */
   #mark() {
+    if (!this.view) return;
     const [, number, message] = /^(\d+) ([^]*)$/.exec(this.getAttribute("line") ?? "") ?? [];
     const { doc } = this.view.state;
     const line = number && doc.line(Math.min(Math.max(1, Number(number)), doc.lines));
-    const diagnostics = line ? [{ from: line.from + /^\s*/.exec(line.text)[0].length, to: line.to, severity: "error", message }] : [];
+    /** @type {Diagnostic[]} */
+    const diagnostics = line ? [{ from: line.from + line.text.search(/\S|$/), to: line.to, severity: "error", message }] : [];
     this.view.dispatch(setDiagnostics(this.view.state, diagnostics));
     if (line) this.view.dispatch({ effects: EditorView.scrollIntoView(line.from, { y: "center" }) });
   }

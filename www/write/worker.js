@@ -5,5 +5,5 @@ import { load } from "./programs.js";
 
 const [js, wasm] = self.name.split("\n");
 const [programs, glue] = await Promise.all([load(new URL("quickjs.wasm", import.meta.url).href), import(js)]);
-globalThis.raftglassPrograms = programs;
+Object.assign(globalThis, { raftglassPrograms: programs });
 await glue.default({ module_or_path: wasm });
