@@ -1,4 +1,4 @@
-// Run by hook.rs, beside the files of the hook. The types have only what the hook needs of a lab.
+// Tests of the Go hook. tools/hook.sh runs them in one package with hook/*.go. The types below are the part of a lab that the hook uses.
 
 package labrpc
 
