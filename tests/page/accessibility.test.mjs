@@ -75,7 +75,7 @@ test("the colours can be switched", async (t) => {
 });
 
 test("with reduced motion messages jump instead of gliding", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=43&speed=1/100", realTime: true, context: { reducedMotion: "reduce" } });
+  const { page, cluster } = await openCluster(t, { query: "?seed=43&speed=1/100", context: { reducedMotion: "reduce" } });
   await cluster.until(({ messages }) => messages.length > 0, "a message");
   const places = await page.evaluate(async () => {
     const places = new Map();
@@ -85,7 +85,7 @@ test("with reduced motion messages jump instead of gliding", async (t) => {
         if (!places.has(key)) places.set(key, new Set());
         places.get(key).add(element.getAttribute("transform"));
       }
-      await new Promise(requestAnimationFrame);
+      await globalThis.frameClock.advance(16);
     }
     return [...places.values()].map((seen) => seen.size);
   });
@@ -93,6 +93,7 @@ test("with reduced motion messages jump instead of gliding", async (t) => {
 });
 
 test("with reduced motion nothing on the page moves by itself, from the moment that it is asked for", async (t) => {
+  // CSS animations run in real time.
   const { page, cluster } = await openCluster(t, { query: "?seed=44&speed=1", realTime: true, context: { reducedMotion: "no-preference" } });
   /** What is animated while a leader is lost and another found. */
   const animated = async () => {

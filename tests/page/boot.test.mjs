@@ -255,6 +255,7 @@ test("markup in a panic's message stays text", async (t) => {
   const { page } = await openPage(t);
   await panic(page, { message: "<img src=x id=injected>", record: "<b id=injected>" });
   await bootState(page, "panicked");
+  assert.match(await page.getByRole("alertdialog").textContent(), /<img src=x id=injected>/);
   assert.equal(await page.locator("#injected").count(), 0);
 });
 

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 
 const challenge = (page) => page.getByRole("region", { name: "Challenges" });
@@ -12,7 +13,7 @@ const command = async (page, line) => {
   const field = page.getByRole("combobox", { name: "Question or command" });
   await field.fill(line);
   await page.keyboard.press("Enter");
-  await field.waitFor({ state: "detached" });
+  await advanceUntil(field, { state: "detached" });
 };
 
 test("a challenge is solved, undone and solved with fewer actions", async (t) => {
@@ -22,81 +23,84 @@ test("a challenge is solved, undone and solved with fewer actions", async (t) =>
   await list.getByText("0 of 20 done").waitFor();
   assert.deepEqual(await violations(page), []);
   await list.getByRole("button", { name: "Elect S3 Easy" }).click();
-  await challenge(page).getByText("S1 leads five servers. Make S3 the leader.").waitFor();
-  await challenge(page).getByText("0 actions so far").waitFor();
+  await advanceUntil(challenge(page).getByText("S1 leads five servers. Make S3 the leader."));
+  await advanceUntil(challenge(page).getByText("0 actions so far"));
   // Time passes only on the way to where somebody takes over.
   await cluster.until(({ playing }) => !playing, "time to stand still for the reader");
   assert.deepEqual(await violations(page), []);
   await press(page, "Hint 1 of 3");
-  await challenge(page).getByText("A server starts an election when").waitFor();
+  await advanceUntil(challenge(page).getByText("A server starts an election when"));
 
   await command(page, "freeze S2");
-  await challenge(page).getByText("1 action so far").waitFor();
+  await advanceUntil(challenge(page).getByText("1 action so far"));
   await page.keyboard.press("Control+z");
-  await challenge(page).getByText("0 actions so far").waitFor();
+  await advanceUntil(challenge(page).getByText("0 actions so far"));
   await command(page, "freeze S2");
   await command(page, "timeout S3");
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await challenge(page).getByText("Solved with 2 actions. Best known: 1.").waitFor();
+  await advanceUntil(challenge(page).getByText("Solved with 2 actions. Best known: 1."));
   assert.deepEqual(await violations(page), []);
   assert.equal(new URL(page.url()).search, "?challenge=elect-s3&speed=1");
   await page.reload();
-  await challenge(page).getByText("Solved with 2 actions. Best known: 1.").waitFor();
+  await advanceUntil(challenge(page).getByText("Solved with 2 actions. Best known: 1."));
   await press(page, "All challenges");
   await list.getByText("1 of 20 done").waitFor();
   await list.getByText("solved with 2 actions").waitFor();
 });
 
 test("what is not allowed is undone; a solution is watched, and there is a way back", async (t) => {
-  const { page } = await openCluster(t, { query: "?script-url=challenges/behind.raft&speed=10" });
-  await challenge(page).getByText("S3 was cut off").waitFor();
+  const { page, cluster } = await openCluster(t, { query: "?script-url=challenges/behind.raft&speed=10" });
+  await advanceUntil(challenge(page).getByText("S3 was cut off"));
+  await cluster.until(({ playing }) => !playing, "the start of the challenge");
   await command(page, "disk S3 fill");
-  await challenge(page).getByText("“disk S3 fill” is not allowed in this challenge.").waitFor();
+  await advanceUntil(challenge(page).getByText("“disk S3 fill” is not allowed in this challenge."));
   await press(page, "Undo");
-  await challenge(page).getByText("0 actions so far").waitFor();
+  await advanceUntil(challenge(page).getByText("0 actions so far"));
   await command(page, "connect S3");
-  await challenge(page).getByText("1 action so far").waitFor();
+  await advanceUntil(challenge(page).getByText("1 action so far"));
   for (const hint of [1, 2, 3]) await press(page, `Hint ${hint} of 3`);
   await press(page, "Watch the solution");
 
   const solution = page.getByRole("region", { name: "Notes of the script" });
-  await solution.getByText("1 of 2", { exact: true }).waitFor();
+  await advanceUntil(solution.getByText("1 of 2", { exact: true }));
   await solution.getByRole("button", { name: "Next", exact: true }).click();
-  await solution.getByText("S3's log was as new as the others'").waitFor();
+  await advanceUntil(solution.getByText("S3's log was as new as the others'"));
   await solution.getByRole("button", { name: "Back to your attempt" }).click();
-  await challenge(page).getByText("1 action so far").waitFor();
+  await advanceUntil(challenge(page).getByText("1 action so far"));
 });
 
 test("a goal that is missed says why, and there is a way back", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?challenge=unknown-outcome&speed=10" });
-  await challenge(page).getByText("A client has just sent S1").waitFor();
+  await advanceUntil(challenge(page).getByText("A client has just sent S1"));
+  await cluster.until(({ playing }) => !playing, "the start of the challenge");
   assert.equal(await challenge(page).getByRole("button", { name: "Start again" }).count(), 0);
   await cluster.play();
-  await challenge(page).getByText("The client already has its reply.").waitFor();
-  await challenge(page).getByRole("button", { name: "Start again" }).waitFor();
+  await advanceUntil(challenge(page).getByText("The client already has its reply."));
+  await advanceUntil(challenge(page).getByRole("button", { name: "Start again" }));
   await cluster.stop();
   assert.deepEqual(await violations(page), []);
   await press(page, "Go back to just before");
-  await challenge(page).getByText("The client already has its reply.").waitFor({ state: "detached" });
+  await advanceUntil(challenge(page).getByText("The client already has its reply."), { state: "detached" });
   await command(page, "crash S1");
   await cluster.play();
-  await challenge(page).getByText("Solved with 1 action.").waitFor();
+  await advanceUntil(challenge(page).getByText("Solved with 1 action."));
 });
 
 test("a get is no read, and nobody waits for a heartbeat of 60 s", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?challenge=old-value&speed=10" });
-  await challenge(page).getByText("S1 leads, and x is 1.").waitFor();
+  await advanceUntil(challenge(page).getByText("S1 leads, and x is 1."));
+  await cluster.until(({ playing }) => !playing, "the start of the challenge");
   for (const line of ["disconnect S1", "elect S3"]) await command(page, line);
   await cluster.until(({ servers }) => cluster.server({ servers }, "S3").role === "leader", "S3 to lead");
   await command(page, 'propose S3 "set x 2"');
   await cluster.play();
-  await challenge(page).getByText("heartbeats are 60 s apart here").waitFor();
+  await advanceUntil(challenge(page).getByText("heartbeats are 60 s apart here"));
   await press(page, "Time out S3");
-  await challenge(page).getByText("✓ x is 2 on a majority").waitFor();
+  await advanceUntil(challenge(page).getByText("✓ x is 2 on a majority"));
   await command(page, 'propose S1 "get x"');
-  await challenge(page).getByText("get x is a command in the log.").waitFor();
+  await advanceUntil(challenge(page).getByText("get x is a command in the log."));
   await press(page, "Read from S1");
-  await challenge(page).getByText("Solved with 6 actions.").waitFor();
+  await advanceUntil(challenge(page).getByText("Solved with 6 actions."));
 });
 
 test("what was done comes along in a link", async (t) => {

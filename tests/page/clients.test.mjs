@@ -5,7 +5,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
+import { soon } from "./harness/soon.mjs";
 
 test("services differ until all have applied, and each request says how it stands", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=7&paused&speed=0.5&panels=details,clients*;logs" });
@@ -80,7 +82,7 @@ test("services differ until all have applied, and each request says how it stand
     await page.keyboard.press("Enter");
     await page.getByRole("dialog").waitFor({ state: "detached" });
     await cluster.play();
-    await page.waitForFunction(() => document.querySelectorAll(".duplicates tr td:not(:empty)").length === 5);
+    await soon(() => page.locator(".duplicates tr td:not(:empty)").count(), 5, passing(page));
     const rows = await panel.locator(".duplicates tr").allInnerTexts();
     assert.deepEqual(rows.map((row) => row.slice(0, 2)), ["S1", "S2", "S3", "S4", "S5"]);
     assert.ok(rows.every((row) => /c1/.test(row)), rows.join("\n"));

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderOf } from "./harness/cluster.mjs";
+import { advance, rendered } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -14,13 +15,14 @@ function focused(page) {
 }
 
 test("play and pause by mouse", async (t) => {
-  const { cluster } = await openCluster(t, PAUSED);
+  const { page, cluster } = await openCluster(t, PAUSED);
   const before = await cluster.view();
   assert.equal(before.playing, false);
   await cluster.button("Play").click();
   await cluster.until(({ playing, timeUs }) => playing && timeUs > before.timeUs, "time to pass");
   await cluster.button("Pause").click();
   const { timeUs } = await cluster.until(({ playing }) => !playing, "the pause");
+  await advance(page);
   assert.equal((await cluster.view()).timeUs, timeUs);
 });
 
@@ -132,6 +134,7 @@ test("keys do nothing while somebody types, and can be switched off", async (t) 
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await page.keyboard.press("k");
+  await rendered(page);
   assert.equal((await cluster.view()).playing, false);
 });
 

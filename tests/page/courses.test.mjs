@@ -12,6 +12,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import * as jsx from "react/jsx-runtime";
 import { Cluster } from "./harness/cluster.mjs";
+import { advanceDuring } from "./harness/frames.mjs";
 import { openAt } from "./harness/host.mjs";
 import { serve } from "./harness/server.mjs";
 
@@ -66,7 +67,7 @@ async function assertLesson({ page }) {
   assert.equal(address.searchParams.get("script").trim(), SCRIPT.trim());
   await glass.first().evaluate((glass) => glass.setAttribute("speed", "10"));
   const expected = [...SCRIPT.matchAll(/^expect (.*)$/gm)].map(([, condition]) => [condition, true]);
-  await page.waitForFunction((count) => globalThis.expectations.length >= count, expected.length, { timeout: 60_000 });
+  await advanceDuring(page, page.waitForFunction((count) => globalThis.expectations.length >= count, expected.length, { timeout: 60_000 }));
   assert.deepEqual(await page.evaluate(() => globalThis.expectations), expected);
 
   assert.equal(await glass.count(), 2);
@@ -160,9 +161,9 @@ test("an exercise: its start state, wrong answers, and two ways to a right one",
   const { page } = await openAt(t, `${host.url}examples/exercise.html`, { servers: [host] });
   const glass = page.locator("#exercise");
   /** Time passes by itself: nobody but the reader does anything. */
-  const until = (...conditions) => glass.evaluate(async (glass, lines) => {
+  const until = (...conditions) => advanceDuring(page, glass.evaluate(async (glass, lines) => {
     while (!await glass.run(lines).then(() => true, () => false));
-  }, conditions.map((condition) => `expect ${condition}`).join("\n"));
+  }, conditions.map((condition) => `expect ${condition}`).join("\n")));
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
   const check = async (text) => {
     await press("Check");

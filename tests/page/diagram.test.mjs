@@ -5,8 +5,9 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { allCommitted } from "./harness/cluster.mjs";
+import { passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
-import { atRest, until as eventually, soon } from "./harness/soon.mjs";
+import { PATIENCE, atRest, soon, until as eventually } from "./harness/soon.mjs";
 
 const FIELD = ".dg-field";
 
@@ -18,7 +19,7 @@ function read() {
 }
 
 /** Waits until the drawing fits, and returns it. */
-const until = (page, holds, what) => eventually(() => page.evaluate(read), holds, what);
+const until = (page, holds, what) => eventually(() => page.evaluate(read), holds, what, PATIENCE, passing(page));
 
 /** A paused cluster with a leader, at the same moment on every machine, and the diagram in sight. */
 async function openDiagram(t, seed, context = {}) {
@@ -127,8 +128,8 @@ test("one looks nearer, elsewhere, and at what is no heartbeat", async (t) => {
   await key(page, "Shift+ArrowRight");
   await until(page, ({ from }) => from > 0, "what comes after");
   const held = await page.evaluate(read);
-  await cluster.play();
-  await page.waitForTimeout(300);
+  const { timeUs: resumed } = await cluster.play();
+  await cluster.until((view) => view.timeUs >= resumed + 300_000, "300 ms to pass");
   assert.equal((await page.evaluate(read)).from, held.from, "it moves although it does not follow");
   await key(page, "End");
   const { timeUs: later } = await cluster.stop();

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cluster, storage } from "./harness/cluster.mjs";
+import { advance } from "./harness/frames.mjs";
 import { bootState, openCluster, openPage } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -116,6 +117,7 @@ test("a full storage is a full disk: the server stops and says so, and goes on w
   for (let number = 0; !(await cluster.view()).servers.some(isStopped); number += 8) {
     assert.ok(number < 200, "no disk was ever full");
     await cluster.proposeAll(Array.from({ length: 8 }, (_, more) => `set long${number + more} ${"y".repeat(100)}`));
+    await advance(page);
   }
   const { servers } = await cluster.stop();
   const { id } = servers.find(isStopped);

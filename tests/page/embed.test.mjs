@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { advanceDuring } from "./harness/frames.mjs";
 import { hostPage, openAt, openHost } from "./harness/host.mjs";
 import { serve } from "./harness/server.mjs";
 
@@ -35,7 +36,7 @@ test("several on one page: each has its own run, is told what to do, and tells w
   assert.ok(stepped.now > 0);
   assert.equal((await page.locator("#two").evaluate((glass) => glass.state())).now, 0);
 
-  const told = await one.evaluate(async (glass) => {
+  const told = await advanceDuring(page, one.evaluate(async (glass) => {
     const heard = [];
     for (const name of ["leader", "commit", "crash"]) glass.addEventListener(`raft-${name}`, ({ detail }) => heard.push(detail));
     await glass.run('elect S1\npropose S1 "set x 5"\nwait until all key x 5\ncrash S1');
@@ -44,7 +45,7 @@ test("several on one page: each has its own run, is told what to do, and tells w
     const past = await glass.state();
     await glass.seek(after);
     return { heard, past, back: await glass.state(), after };
-  });
+  }));
   assert.deepEqual(told.heard.map(({ kind, server }) => `${kind} ${server}`), ["leader S1", "commit S1", "commit S1", "crash S1"]);
   assert.ok(told.heard.every(({ at, text }) => at > 0 && text.length > 5));
   assert.deepEqual([told.past.now, told.past.past, told.past.playing], [20, true, false]);
@@ -54,7 +55,7 @@ test("several on one page: each has its own run, is told what to do, and tells w
 
 test("what goes wrong is an error with its place", async (t) => {
   const { page } = await openHost(t, { body: `<raft-glass id="one" paused loading="eager"></raft-glass>` });
-  const errors = await page.locator("#one").evaluate(async (glass) => {
+  const errors = await advanceDuring(page, page.locator("#one").evaluate(async (glass) => {
     const of = (promise) => promise.then(() => "no error", ({ message, line, column }) => ({ message, line, column }));
     const removed = document.createElement("raft-glass");
     const waiting = of(removed.play());
@@ -70,7 +71,7 @@ test("what goes wrong is an error with its place", async (t) => {
       late: await of(glass.run("wait 3s", { timeout: 50 })),
       still: (await glass.state()).servers.length,
     };
-  });
+  }));
   assert.deepEqual([errors.word.line, errors.word.column], [2, 1]);
   assert.match(errors.held.message, /run: expected `S2 leader`/);
   assert.equal(errors.held.line, 2);
@@ -88,7 +89,7 @@ test("attributes that change, a reset, a move, and the end", async (t) => {
   });
   const one = page.locator("#one");
   const until = (condition) => page.waitForFunction(condition);
-  await one.evaluate((glass) => glass.run("elect S1"));
+  await advanceDuring(page, one.evaluate((glass) => glass.run("elect S1")));
   // Live: the run goes on.
   await one.evaluate((glass) => glass.setAttribute("speed", "1/50"));
   await one.evaluate((glass) => glass.setAttribute("theme", "dark"));
@@ -136,7 +137,7 @@ test("a frame begins when it is near, or at a click; its text is a script, or wh
 
 test("a script of the host is watched, and its expectations are told", async (t) => {
   const { page } = await openHost(t, { body: `<raft-glass id="one" speed="10" paused loading="eager"></raft-glass>` });
-  const told = await page.locator("#one").evaluate(async (glass, script) => {
+  const told = await advanceDuring(page, page.locator("#one").evaluate(async (glass, script) => {
     const heard = [];
     const failed = new Promise((resolve) => {
       for (const name of ["leader", "crash", "expectation"]) {
@@ -149,7 +150,7 @@ test("a script of the host is watched, and its expectations are told", async (t)
     await glass.reset(script);
     await glass.play();
     return { text: await failed, heard };
-  }, SCRIPT);
+  }, SCRIPT));
   assert.deepEqual(told.heard.slice(0, 3), ["leader S1", "expectation 5 S1 key x 5 true", "crash S1"]);
   assert.match(told.heard.at(-1), /^expectation 8 S1 leader false$/);
   assert.ok(told.text.length > 10);
@@ -212,22 +213,22 @@ test("one frame for each run that is asked for, and calls wait for the last one"
   assert.deepEqual([made, frames()], [[4, 0.02, false], "4"]);
 
   // Moved once it runs, it begins anew.
-  const moved = await page.evaluate(async () => {
+  const moved = await advanceDuring(page, page.evaluate(async () => {
     const two = document.querySelector("#two");
     await two.run("wait 5ms");
     document.querySelector("#a").append(two);
     return (await two.state()).now;
-  });
+  }));
   assert.deepEqual([moved, frames()], [0, "4"]);
 
   // Lines are for the run that they were sent to.
-  const lines = await page.evaluate(async () => {
+  const lines = await advanceDuring(page, page.evaluate(async () => {
     const one = document.querySelector("#one");
     const late = one.run("wait 100s").then(() => "done", ({ message }) => message);
     await one.state();
     one.setAttribute("servers", "5");
     return [await late, (await one.state()).servers.length];
-  });
+  }));
   assert.match(lines[0], /run: its run has ended/);
   assert.deepEqual([lines[1], frames()], [5, "5"]);
 });
@@ -235,7 +236,7 @@ test("one frame for each run that is asked for, and calls wait for the last one"
 test("an attribute may be given as React gives it, and no method is lost", async (t) => {
   const link = (await readFile(new URL("../links/a_hundred_actions.link", import.meta.url), "utf8")).trim().replace("run=", "");
   const { page } = await openHost(t, { body: `<raft-glass id="one" loading="eager" paused></raft-glass>` });
-  const found = await page.locator("#one").evaluate(async (glass, link) => {
+  const found = await advanceDuring(page, page.locator("#one").evaluate(async (glass, link) => {
     const methods = ["play", "pause", "step", "seek", "run", "state", "reset"];
     const lost = [];
     for (const name of glass.constructor.observedAttributes) {
@@ -251,7 +252,7 @@ test("an attribute may be given as React gives it, and no method is lost", async
     const later = (await glass.state()).now;
     glass.run = undefined;
     return [lost, now > 0, Math.round(later - now), glass.hasAttribute("run")];
-  }, link);
+  }, link));
   assert.deepEqual(found, [[], true, 5, false]);
 });
 

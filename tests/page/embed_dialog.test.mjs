@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { Cluster } from "./harness/cluster.mjs";
 import { violations } from "./harness/axe.mjs";
 import { openCluster } from "./harness/open.mjs";
-import { soon } from "./harness/soon.mjs";
+import { soon, until } from "./harness/soon.mjs";
 
 const SCRIPT = `raftglass servers=3 seed=4
 elect S2
@@ -73,12 +73,9 @@ test("choices go into the code, and a page with the code shows what was chosen",
   assert.deepEqual(await framed.locator("iframe").evaluate((frame) => [frame.clientWidth, frame.clientHeight]), [640, 480]);
 
   await choose("Copy as", "<raft-glass>");
-  await shown("element.html", await code.inputValue(), async (other) => {
-    for (;;) {
-      const inside = other.frames().find((frame) => frame !== other.mainFrame() && frame.url().includes("embed"));
-      if (inside) return inside;
-      await other.waitForTimeout(50);
-    }
+  await shown("element.html", await code.inputValue(), (other) => {
+    const inside = () => other.frames().find((frame) => frame !== other.mainFrame() && frame.url().includes("embed"));
+    return until(inside, Boolean, "the iframe of the element");
   });
 
   await choose("Copy as", "link");

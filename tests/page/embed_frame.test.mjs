@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { Cluster } from "./harness/cluster.mjs";
+import { advance, advanceDuring, browserFrames } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { serve } from "./harness/server.mjs";
@@ -29,7 +30,7 @@ function measure() {
 test("at every size all is in the frame, without a scroll bar, also when something is looked into", async (t) => {
   const { page, frameOf } = await openHost(t, { body: `<raft-glass id="one" paused seed="3" loading="eager"></raft-glass>`, context: { viewport: { width: 1000, height: 1000 } } });
   const one = page.locator("#one");
-  await one.evaluate((glass) => glass.run('elect S1\npropose S1 "set x 5"\nwait 100ms'));
+  await advanceDuring(page, one.evaluate((glass) => glass.run('elect S1\npropose S1 "set x 5"\nwait 100ms')));
   const frame = await frameOf("#one");
   const measured = () => atRest(frame, () => frame.evaluate(measure));
   for (const [width, height] of SIZES) {
@@ -68,9 +69,9 @@ test("without a height it gets the one that is good for its width, and asks no m
   for (const width of [800, 1200, 360, 800]) {
     await one.evaluate((glass, width) => { glass.style.width = `${width}px`; }, width);
     let last;
-    // Quiet for half a second: there is no loop.
+    // Quiet for 30 frames: there is no loop.
     for (let quiet = 0; quiet < 5; quiet += 1) {
-      await page.waitForTimeout(100);
+      await browserFrames(page, 6);
       const { height } = await one.boundingBox();
       if (height !== last) quiet = 0;
       last = height;
@@ -129,7 +130,7 @@ test("out of sight time stands still, of the same origin and of another", async 
   const times = () => Promise.all(frames.map(async (frame) => (await new Cluster(frame).drawn()).timeUs));
   const passes = async () => {
     const before = await times();
-    await page.waitForTimeout(500);
+    await advance(page);
     return (await times()).map((time, at) => time > before[at]);
   };
   await Promise.all(frames.map((frame) => new Cluster(frame).leader()));

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { Cluster } from "./harness/cluster.mjs";
+import { advanceDuring, advanceUntil } from "./harness/frames.mjs";
 import { openAt } from "./harness/host.mjs";
 import { DIST, serve } from "./harness/server.mjs";
 
@@ -40,14 +41,16 @@ test("a course page: a plain frame, a script, buttons of the page's own", async 
   await page.locator("#crash").getByRole("button", { name: "Start the cluster" }).click();
   await page.locator("#crash").evaluate((glass) => glass.setAttribute("speed", "10"));
   const script = await (await page.waitForSelector("#crash >> iframe")).contentFrame();
-  await script.getByRole("button", { name: "Next", exact: true }).click();
-  assert.equal(await heard, "S1");
+  const next = script.getByRole("button", { name: "Next", exact: true });
+  await advanceUntil(next);
+  await next.click();
+  assert.equal(await advanceDuring(page, heard), "S1");
 
   await page.locator("#controlled").scrollIntoViewIfNeeded();
   const told = page.locator("#told");
-  await told.filter({ hasText: /leader|commits/ }).waitFor();
+  await advanceUntil(told.filter({ hasText: /leader|commits/ }));
   await page.getByRole("button", { name: "Crash the leader" }).click();
-  await told.filter({ hasText: /crash/ }).waitFor();
+  await advanceUntil(told.filter({ hasText: /crash/ }));
   assert.equal((await state(page, "#controlled")).servers.filter(({ state }) => state === "stopped").length, 1);
   await page.getByRole("button", { name: "Restart all" }).click();
   await page.waitForFunction(async () => (await document.querySelector("#controlled").state()).servers.every(({ state }) => state === "running"));
@@ -57,7 +60,7 @@ test("slides: each fragment does its lines, and going back shows the moment befo
   const { page } = await openExample(t, "slides.html");
   await page.waitForSelector(".reveal.ready");
   const cluster = page.locator("#cluster");
-  const done = (count) => page.waitForFunction((count) => Number(document.querySelector("#cluster").dataset.done) === count, count);
+  const done = (count) => advanceDuring(page, page.waitForFunction((count) => Number(document.querySelector("#cluster").dataset.done) === count, count));
   await page.keyboard.press("ArrowRight");
   await state(page, "#cluster");
   for (let step = 1; step <= 3; step += 1) {
@@ -104,11 +107,11 @@ test("a page of another origin has the element from where the cluster is", async
   const host = await serve({ policy: null, respondInstead });
   const { page } = await openAt(t, `${host.url}elsewhere.html`, { servers: [host, raftglass] });
   assert.notEqual(new URL(host.url).origin, new URL(raftglass.url).origin);
-  const told = await page.locator("#cluster").evaluate(async (glass) => {
+  const told = await advanceDuring(page, page.locator("#cluster").evaluate(async (glass) => {
     const leader = new Promise((resolve) => glass.addEventListener("raft-leader", ({ detail }) => resolve(detail.server)));
     await glass.run("elect S2");
     return [await leader, (await glass.state()).servers[1].role, glass.shadowRoot.querySelector("iframe").contentDocument];
-  });
+  }));
   assert.deepEqual(told, ["S2", "leader", null]);
   await page.locator("body > iframe").scrollIntoViewIfNeeded();
   await new Cluster(await (await page.waitForSelector("body > iframe")).contentFrame()).leader();

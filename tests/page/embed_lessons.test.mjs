@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { until } from "./harness/soon.mjs";
 
@@ -19,7 +20,7 @@ test("on a phone it asks for a height with its logs, and other clusters for one 
     context: { viewport: { width: 390, height: 844 } },
   });
   const frame = await frameOf("#one");
-  await frame.locator(".lesson-card").waitFor();
+  await advanceUntil(frame.locator(".lesson-card"));
   await until(() => isWhole(frame, ".logs"), Boolean, "the logs");
   assert.ok(await isWhole(frame, ".stage"));
   assert.ok((await frame.locator(".stage").boundingBox()).height > 250);
@@ -30,7 +31,7 @@ test("on a phone it asks for a height with its logs, and other clusters for one 
 test("on paper there are its text, the ring and the logs, and nothing to press", async (t) => {
   const { page, frameOf } = await openHost(t, { body: LESSON, context: { viewport: { width: 900, height: 800 } } });
   const frame = await frameOf("#one");
-  await frame.getByRole("button", { name: "Next", exact: true }).waitFor();
+  await advanceUntil(frame.getByRole("button", { name: "Next", exact: true }));
   // The width of A4 without its margins.
   await page.setViewportSize({ width: 700, height: 1000 });
   await page.emulateMedia({ media: "print" });

@@ -4,7 +4,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cluster } from "./harness/cluster.mjs";
+import { STEP_MS, advance, advanceDuring, passing } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
+import { PATIENCE, until } from "./harness/soon.mjs";
 
 /** The host's side by hand: `frame.call(method, fields)`, and all that it is sent in `frame.said`. */
 const BY_HAND = `
@@ -70,7 +72,7 @@ function throwMessages(count) {
 
 test("whatever a host throws at the frame, nothing is thrown and the run stays what it is", async (t) => {
   const { page, call, said, frame } = await openByHand(t, "paused&seed=8&id=hurt");
-  await call("run", { lines: 'elect S1\npropose S1 "set x 5"\nwait until all key x 5' });
+  await advanceDuring(page, call("run", { lines: 'elect S1\npropose S1 "set x 5"\nwait until all key x 5' }));
   const { digest } = await new Cluster(frame).until((view) => view.digest && !view.playing, "the digest");
   const html = await frame.evaluate(() => document.querySelector(".page").innerHTML.length);
   await page.evaluate(throwMessages, 3_000);
@@ -167,47 +169,31 @@ wait 2s`;
 
 test("at ten times real time and with late frames a host hears every election, commit and crash once, in order", async (t) => {
   const { page, call, said } = await openByHand(t, "paused&speed=10");
-  // Every other frame comes a tenth of a second late.
-  const frames = page.frames()[1];
-  await frames.evaluate(() => {
-    const late = setInterval(() => {
-      const end = performance.now() + 90;
-      while (performance.now() < end);
-    }, 100);
-    window.stopBeingLate = () => clearInterval(late);
-  });
+  const now = async () => (await call("state")).result.now;
   const heard = async () => (await said()).filter(({ event }) => ["leader", "commit", "crash"].includes(event)).map(({ event, detail }) => `${detail.number} ${event} ${detail.server}`);
   await call("reset", { script: BUSY });
   const begin = (await heard()).length;
   await call("play");
-  for (;;) {
-    const { result } = await call("state");
-    if (result.now >= 5_900) break;
-    await page.waitForTimeout(100);
-  }
-  await frames.evaluate(() => window.stopBeingLate());
+  // Every other frame comes a tenth of a second late.
+  await until(now, (ms) => ms >= 5_900, "the end of the script", PATIENCE, () => advance(page, STEP_MS, 100));
   await call("pause");
   const fast = (await heard()).slice(begin);
   assert.ok(fast.length > 60, `${fast.length} events`);
   const numbers = fast.map((line) => Number(line.split(" ")[0]));
   assert.ok(numbers.every((number, at) => at === 0 || number > numbers[at - 1]), "twice, or not in order");
   // Back, and on again: nothing is told twice.
-  const { result: { now } } = await call("state");
+  const end = await now();
   await call("seek", { at: 1_000 });
   await call("play");
-  await page.waitForTimeout(300);
-  await call("seek", { at: now });
+  await until(now, (ms) => ms >= 4_000, "the past to be played again", PATIENCE, passing(page));
+  await call("seek", { at: end });
   assert.equal((await heard()).length - begin, fast.length);
   // The same, slowly: event by event.
   await call("reset", { script: BUSY });
   const again = (await heard()).length;
   await call("set", { name: "speed", value: "1" });
   await call("play");
-  for (;;) {
-    const { result } = await call("state");
-    if (result.now >= 3_000) break;
-    await page.waitForTimeout(200);
-  }
+  await until(now, (ms) => ms >= 3_000, "three seconds to pass", PATIENCE, () => advance(page, STEP_MS, 15));
   await call("pause");
   const slow = (await heard()).slice(again);
   const most = Math.min(slow.length, fast.length);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { advanceUntil } from "./harness/frames.mjs";
 import { bootState, openCluster, openPage } from "./harness/open.mjs";
 
 const SCRIPT = `raftglass servers=3 seed=4
@@ -21,7 +22,7 @@ const keys = (page, area) =>
 
 test("a script in the address is watched, in a cluster of its own making", async (t) => {
   const { page, cluster } = await openCluster(t, { query: query({ embed: "", script: SCRIPT, speed: 10 }) });
-  await page.getByText(/Everything happened as expected/).waitFor();
+  await advanceUntil(page.getByText(/Everything happened as expected/));
   const { servers } = await cluster.view();
   assert.equal(servers.length, 3);
   assert.ok(servers[1].role === "leader" && servers[1].commitIndex >= 1, JSON.stringify(servers));
@@ -141,7 +142,7 @@ test("a frame keeps nothing; with a name it finds its disks again, apart from al
 test("a script's run that is kept goes on as it stood, and plays unless it shall not", async (t) => {
   const from = { embed: "", script: SCRIPT, speed: 10, persist: "named", id: "lesson" };
   const { page, cluster } = await openCluster(t, { query: query(from) });
-  await page.getByText(/Everything happened as expected/).waitFor();
+  await advanceUntil(page.getByText(/Everything happened as expected/));
   const { timeUs } = await cluster.view();
   await page.reload();
   await page.getByText("Welcome back.").waitFor();

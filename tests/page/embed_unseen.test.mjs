@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { advanceDuring } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { serve } from "./harness/server.mjs";
 
@@ -25,22 +26,22 @@ test("wherever an element is hidden, a call lets it begin, and is answered", asy
       <div hidden><raft-glass id="none" servers="5"></raft-glass></div>
       <raft-glass id="click" loading="click" servers="2"></raft-glass>`,
   });
-  const found = await page.evaluate(async () => {
+  const found = await advanceDuring(page, page.evaluate(async () => {
     const glasses = ["below", "closed", "none", "click"].map((id) => document.getElementById(id));
     const leaders = [];
     glasses[0].addEventListener("raft-leader", () => leaders.push("leader"));
     const servers = (await Promise.all(glasses.map((glass) => glass.state()))).map((state) => state.servers.length);
     return { servers, leaders, scrolled: scrollY };
-  });
+  }));
   assert.deepEqual(found, { servers: [3, 4, 5, 2], leaders: [], scrolled: 0 });
 
   // Lines that need time get it. Then it stands still again.
-  const times = await page.locator("#none").evaluate(async (glass) => {
+  const times = await advanceDuring(page, page.locator("#none").evaluate(async (glass) => {
     const { now } = await glass.run("elect S2\nwait 5s\nexpect S2 leader");
     const before = await glass.state();
     await document.querySelector("#below").run("wait 1s");
     return { now, before: before.now, after: (await glass.state()).now, speed: before.speed };
-  });
+  }));
   assert.ok(times.now >= 5_000, JSON.stringify(times));
   assert.deepEqual([times.before, times.after, times.speed], [times.now, times.now, 0.02]);
 });
@@ -54,7 +55,7 @@ test("a plain frame is ready before its first election, in sight or not, and ans
     script: BY_HAND,
     server: { policy: { "frame-src": "'self' http://127.0.0.1:*" } },
   });
-  await page.waitForFunction(() => Object.values(globalThis.said).every((heard) => heard.some(({ call }) => call === 1)));
+  await advanceDuring(page, page.waitForFunction(() => Object.values(globalThis.said).every((heard) => heard.some(({ call }) => call === 1))));
   const said = await page.evaluate(() => globalThis.said);
   for (const [name, heard] of Object.entries(said)) {
     const order = heard.map(({ event, result }) => event ?? (result && "hello")).filter((what) => ["ready", "hello", "leader"].includes(what));

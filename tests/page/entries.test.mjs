@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { faultsOf } from "./harness/boxes.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 
 /** S1 leads term 3 with two entries of its own while S4 and S5, cut off, have others there. */
@@ -97,7 +98,7 @@ test("an entry's quorum is shown on all logs, on the ring and in the inspector",
     await page.locator(".views").getByRole("button", { name: "Script", exact: true }).click();
     await page.getByRole("textbox", { name: "Script" }).fill(SCRIPT);
     await page.locator(".editor").getByRole("button", { name: "Run", exact: true }).click();
-    await page.locator('.log-row[data-log="S5"] .conflicts[data-index="2"]').waitFor();
+    await advanceUntil(page.locator('.log-row[data-log="S5"] .conflicts[data-index="2"]'));
     assert.equal(await page.locator(".log-row .conflicts").count(), 1);
     await entry("S5", 2).click();
     await inspector.getByText("The leader has a different entry here, or none").waitFor();

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { rendered } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { until } from "./harness/soon.mjs";
 
@@ -124,7 +125,7 @@ test("what happened is listed, found again and gone to", async (t) => {
       assert.ok(tries < 200, "the beginning of the run is not reached");
       made = Math.max(made, (await rows(page)).length);
       await list.evaluate((list) => list.scrollTo(0, list.scrollHeight));
-      await page.waitForTimeout(50);
+      await rendered(page);
     }
     assert.ok(made < 60, `${made} rows are made`);
     await list.evaluate((list) => list.scrollTo(0, list.scrollHeight));

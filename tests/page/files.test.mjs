@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { Cluster } from "./harness/cluster.mjs";
 import { dropFile } from "./harness/drop.mjs";
+import { rendered } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster, openPage } from "./harness/open.mjs";
 
@@ -36,6 +37,7 @@ test("a frame that may save them does, without a word", async (t) => {
   await new Cluster(frame).until(({ digest }) => digest, "the digest");
   const [download] = await Promise.all([page.waitForEvent("download"), saveRun(frame)]);
   assert.match(await readFile(await download.path(), "utf8"), /^raftglass engine/m);
+  await rendered(frame);
   assert.equal(await frame.getByText(/^No file/).count(), 0);
 });
 

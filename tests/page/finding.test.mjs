@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderOf } from "./harness/cluster.mjs";
+import { advanceUntil, passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -97,10 +98,10 @@ test("a client's command is sent from the palette, too, and a lesson is opened",
   await page.keyboard.press("Control+k");
   await palette.fill("lesson split vote");
   await palette.press("Enter");
-  await page.locator(".lesson-card").waitFor();
+  await advanceUntil(page.locator(".lesson-card"));
 });
 
 test("a split vote is called one", async (t) => {
   const { page } = await openCluster(t, { query: `?at=end&script=${encodeURIComponent(SPLIT)}` });
-  await soon(() => page.locator(".leads").innerText(), "Split vote: nobody has 2 of 3");
+  await soon(() => page.locator(".leads").innerText(), "Split vote: nobody has 2 of 3", passing(page));
 });

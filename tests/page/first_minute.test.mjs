@@ -4,12 +4,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
+import { STEP_MS, advance, advanceUntil, rendered } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 
 const introduction = (page) => page.getByRole("region", { name: "Introduction" });
 const next = (page) => introduction(page).locator("button.main").last();
 const invitation = (page) => page.getByRole("region", { name: "First things to try" });
+
+/** Advances past the 700 ms after a new sentence in which the page ignores a button press. */
+const read = (page) => advance(page, 6 * STEP_MS);
 
 /** Waits for another sentence than `before`, and returns it. */
 async function sentence(page, before) {
@@ -29,22 +33,22 @@ async function until(page, fits, said = []) {
   said.push(await sentence(page, said.at(-1) ?? "nothing yet"));
   while (!fits.test(said.at(-1))) {
     assert.ok(said.length < 14, said.join("\n"));
+    await read(page);
     await next(page).click();
+    await rendered(page);
     const there = introduction(page).locator(".says", { hasNotText: said.at(-1) });
-    // A sentence that has just come by itself is not skipped.
-    await there.waitFor({ timeout: 2_000 }).catch(() => next(page).click());
+    // If the next event is still to come, a second press skips the wait for it.
+    if (!(await there.isVisible())) await next(page).click();
     said.push(await sentence(page, said.at(-1)));
   }
   return said;
 }
 
-/** Answers the question. An answer that comes too soon after the sentence is none, so it is given until the next sentence comes. */
+/** Answers the question, and waits for the next sentence. */
 async function answer(page, name) {
-  const question = introduction(page).locator(".says", { hasText: "Is x=5 lost" });
-  while (await question.count()) {
-    await introduction(page).getByRole("button", { name }).click({ timeout: 2_000 }).catch(() => {});
-    await question.waitFor({ state: "detached", timeout: 2_000 }).catch(() => {});
-  }
+  await read(page);
+  await introduction(page).getByRole("button", { name }).click();
+  await advanceUntil(introduction(page).locator(".says", { hasText: "Is x=5 lost" }), { state: "detached" });
 }
 
 test("Next leads to a question that the run answers, and then to what is left to try", async (t) => {
@@ -61,7 +65,7 @@ test("Next leads to a question that the run answers, and then to what is left to
   const leader = leaderOf(await cluster.view());
   assert.match(said.join("\n"), new RegExp(`voted for ${leader.id}\\. That is a majority`));
   assert.equal(leader.commitIndex, 2);
-  await page.locator(".client", { hasText: "stored" }).waitFor();
+  await advanceUntil(page.locator(".client", { hasText: "stored" }));
   await answer(page, "Yes");
   const answers = await until(page, /x=5 is not lost/);
   const second = leaderOf(await cluster.view());
@@ -69,6 +73,7 @@ test("Next leads to a question that the run answers, and then to what is left to
   assert.match(answers.at(-1), new RegExp(`^You said it is lost\\. .*${second.id} leads now`));
   assert.equal(await introduction(page).getByText("7 of 7").count(), 1);
   assert.equal((await page.locator(".ring").boundingBox()).height, ring.height, "the ring has another size");
+  await read(page);
   await next(page).click();
   await free(page, cluster);
   // What was done is not asked again.
@@ -104,7 +109,7 @@ test("Back shows a moment again, keys lead through, and Escape ends it", async (
   await until(page, /is the leader/);
   const { timeUs } = await cluster.view();
   await until(page, /sends a copy/);
-  const shown = (text) => introduction(page).locator(".says", { hasText: text }).waitFor();
+  const shown = (text) => advanceUntil(introduction(page).locator(".says", { hasText: text }));
   await page.keyboard.press("ArrowLeft");
   await shown("A client wants");
   await page.keyboard.press("ArrowLeft");
@@ -113,6 +118,7 @@ test("Back shows a moment again, keys lead through, and Escape ends it", async (
   // From there it goes on as it went.
   await page.keyboard.press("Enter");
   await shown("A client wants");
+  await read(page);
   await page.keyboard.press("Space");
   await shown("sends a copy");
   await page.locator('[data-server="S2"]').click();

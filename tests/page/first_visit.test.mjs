@@ -3,24 +3,20 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderOf } from "./harness/cluster.mjs";
+import { advanceDuring } from "./harness/frames.mjs";
 import { openCluster, openPage } from "./harness/open.mjs";
 
 /** The usual speed, which an address without an introduction asks for. */
-const USUAL = { query: "?speed=1/50", realTime: true };
+const USUAL = { query: "?speed=1/50" };
 
 test("a cluster without an introduction shows an election under way within two seconds, and then a leader", async (t) => {
   const { page, cluster } = await openCluster(t, USUAL);
   const waited = await page.evaluate(async () => {
-    const frame = () => new Promise(requestAnimationFrame);
-    let [waited, before] = [0, await frame()];
-    while (!document.querySelector('[data-message], [data-role="candidate"]')) {
-      const now = await frame();
-      // Of a longer frame, only so much counts.
-      waited += Math.min(now - before, 100);
-      before = now;
-    }
-    return waited;
+    const { frameClock } = globalThis;
+    while (!document.querySelector('[data-message], [data-role="candidate"]') && (await frameClock.advance(16)));
+    return frameClock.now();
   });
+  await page.locator('[data-message], [data-role="candidate"]').first().waitFor({ state: "attached" });
   assert.ok(waited < 2_000, `${waited} ms`);
   const view = await cluster.until(leaderOf, "a leader");
   assert.deepEqual(view.servers.map(({ id }) => id), ["S1", "S2", "S3", "S4", "S5"]);
@@ -36,7 +32,7 @@ test("a vote can be followed by eye at the speed of the first visit", async (t) 
       .observe(document, { subtree: true, childList: true });
   });
   const { page, cluster } = await openCluster(t, { ...USUAL, before });
-  await page.waitForFunction(() => window.voteSeen);
+  await advanceDuring(page, page.waitForFunction(() => window.voteSeen));
   const { speed } = await cluster.view();
   // A message is under way for at least 5 ms of virtual time.
   assert.ok(5 / speed >= 200, `at ${speed} a message is seen for ${5 / speed} ms`);

@@ -13,6 +13,7 @@ function instrument() {
     globalThis.framesAsked += 1;
     return ask(callback);
   };
+  globalThis.uncountedFrame = () => new Promise(ask);
   let hidden = false;
   Object.defineProperty(Document.prototype, "hidden", { get: () => hidden });
   Object.defineProperty(Document.prototype, "visibilityState", { get: () => (hidden ? "hidden" : "visible") });
@@ -25,10 +26,12 @@ function instrument() {
 async function openCounting(t, query) {
   const opened = await openCluster(t, { query, realTime: true, before: (page) => page.addInitScript(instrument) });
   const asked = () => opened.page.evaluate(() => globalThis.framesAsked);
-  /** How many frames the page asks for in half a second. */
+  /** How many frames the page asks for while the browser paints 30, which is half a second. */
   const frames = async () => {
     const before = await asked();
-    await opened.page.waitForTimeout(500);
+    await opened.page.evaluate(async () => {
+      for (let frame = 0; frame < 30; frame += 1) await globalThis.uncountedFrame();
+    });
     return (await asked()) - before;
   };
   /** Waits for some frames more. */

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { advanceDuring, advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 
 const FAST = { query: "?speed=10&seed=5" };
@@ -33,7 +34,7 @@ test("Figure 8 without its rule stops where a property is violated, says which, 
   const { page, cluster } = await openCluster(t, FAST);
   await run(page, cluster, "figure_8_without_its_rule");
   const banner = page.getByRole("alert", { name: "The run is stopped" });
-  await banner.waitFor();
+  await advanceUntil(banner);
   const [, event] = (await banner.innerText()).match(/Stopped at event (\d+), [\d.]+ s/);
   assert.match(await banner.innerText(), /S1, the leader of term 2, committed index 1 by counting copies, but that entry is from an earlier term/);
   assert.equal((await cluster.view()).playing, false);
@@ -50,10 +51,10 @@ test("Figure 8 without its rule stops where a property is violated, says which, 
     stops.push(text);
     assert.ok(stops.length < 12, stops.join("\n"));
     await banner.getByRole("button", { name: "Continue anyway" }).click();
-    await page.waitForFunction((old) => {
+    await advanceDuring(page, page.waitForFunction((old) => {
       const now = document.querySelector(".run-stopped")?.innerText;
       return now ? now !== old : document.querySelector(".card.good");
-    }, text);
+    }, text));
   }
   assert.ok(stops.some((stop) => /S5, the leader of term 5, does not have the committed entry at index 2/.test(stop)), stops.join("\n"));
   assert.equal(await page.locator(".accused, .witness").count(), 0, "something is still pointed at");
@@ -67,7 +68,7 @@ test("Figure 8 without its rule stops where a property is violated, says which, 
 test("Figure 8 with its rule comes to its end", async (t) => {
   const { page, cluster } = await openCluster(t, FAST);
   await run(page, cluster, "figure_8");
-  await page.locator(".card.good").waitFor();
+  await advanceUntil(page.locator(".card.good"));
   assert.equal(await page.locator(".run-stopped").count(), 0);
   assert.equal(await page.locator(".head .modified").count(), 0);
 });
@@ -81,9 +82,9 @@ test("a wiped disk breaks a promise, and the run stops at once", async (t) => {
   await cluster.act(id, `Wipe disk of ${id}`);
   await cluster.act(id, `Restart ${id}`);
   const banner = page.getByRole("alert", { name: "The run is stopped" });
-  await banner.waitFor();
+  await advanceUntil(banner);
   assert.match(await banner.innerText(), new RegExp(`Persistent state survives a restart.*${id}`));
   // Whoever plays on goes on in spite of it.
   await page.keyboard.press(" ");
-  await banner.waitFor({ state: "detached" });
+  await advanceUntil(banner, { state: "detached" });
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderOf } from "./harness/cluster.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { keyboard } from "./harness/keys.mjs";
 import { openCluster, openPlaces } from "./harness/open.mjs";
 import { restOften } from "./harness/rests.mjs";
@@ -393,7 +394,7 @@ test("what is typed stays while the cluster goes on", async (t) => {
     dial.value = dial.max;
     dial.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  await cluster.button("Heal everything").and(page.locator(":enabled")).waitFor();
+  await advanceUntil(cluster.button("Heal everything").and(page.locator(":enabled")));
   assert.equal(await seed.inputValue(), "12");
   await openPlaces(page);
   await page.getByRole("button", { name: /^Rename/ }).first().click();

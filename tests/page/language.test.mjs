@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { rendered } from "./harness/frames.mjs";
 import { openCluster, openPage, openPlaces, speak } from "./harness/open.mjs";
 
 const CHINESE = { locale: "zh-CN", viewport: { width: 1440, height: 900 } };
@@ -38,6 +39,7 @@ function english(latin) {
 }
 
 async function allChinese(page, where) {
+  await rendered(page);
   assert.deepEqual(await page.evaluate(english, LATIN), [], `English in ${where}`);
 }
 
@@ -46,7 +48,7 @@ const lang = (page) => page.evaluate(() => document.documentElement.lang);
 test("a browser that prefers Chinese gets all of the page in Chinese", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=7&speed=1", context: CHINESE });
   assert.equal(await lang(page), "zh-Hans");
-  await page.waitForSelector('[data-server][data-role="leader"]');
+  await cluster.leader();
   await page.getByRole("button", { name: "脚本", exact: true }).waitFor();
   await page.waitForFunction(() => document.querySelector('link[href="later.css"]')?.sheet);
   await allChinese(page, "the page as it runs");

@@ -3,13 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { advance, advanceUntil, passing } from "./harness/frames.mjs";
 import { bootState, openCluster, openPage, pastOpen, speak } from "./harness/open.mjs";
 import { soon, until } from "./harness/soon.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Notes of the script" });
 const press = (page, name) => lesson(page).getByRole("button", { name, exact: true }).click();
 /** The step that is read, once it is the one that is meant and time stands still. */
-const step = (page, number) => lesson(page).locator(".lesson-card:not(.passing)").getByText(`${number} of 7`, { exact: true }).waitFor();
+const step = (page, number) => advanceUntil(lesson(page).locator(".lesson-card:not(.passing)").getByText(`${number} of 7`, { exact: true }));
 
 test("a lesson is read from its card to its end", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?learn&speed=10" });
@@ -26,10 +27,10 @@ test("a lesson is read from its card to its end", async (t) => {
   assert.deepEqual(await violations(page), []);
   await press(page, "It votes for S5, too");
   await step(page, 4);
-  await lesson(page).getByText("The answer is: It keeps its vote for S1").waitFor();
-  await lesson(page).getByText("S5 needs 3 votes and has only 2.").waitFor();
+  await advanceUntil(lesson(page).getByText("The answer is: It keeps its vote for S1"));
+  await advanceUntil(lesson(page).getByText("S5 needs 3 votes and has only 2."));
   await lesson(page).getByText("Why", { exact: true }).click();
-  await lesson(page).getByText("votedFor").waitFor();
+  await advanceUntil(lesson(page).getByText("votedFor"));
   assert.deepEqual(await violations(page), []);
 
   // Back to the question and to the moment at which it was asked, and on again.
@@ -50,15 +51,15 @@ test("a lesson is read from its card to its end", async (t) => {
   await step(page, 5);
   await press(page, "Yes, in a new term");
   await step(page, 6);
-  await lesson(page).getByText("Right.").waitFor();
+  await advanceUntil(lesson(page).getByText("Right."));
   await press(page, "Next");
-  await lesson(page).getByText("If nobody wins a term, the next one decides.").waitFor();
-  await lesson(page).getByRole("button", { name: "Exam questions" }).waitFor();
+  await advanceUntil(lesson(page).getByText("If nobody wins a term, the next one decides."));
+  await advanceUntil(lesson(page).getByRole("button", { name: "Exam questions" }));
   await press(page, "All lessons");
   await list.getByText("1 of 24 done").waitFor();
   await page.keyboard.press("Escape");
   await press(page, "Next lesson: Timeouts and latency");
-  await lesson(page).getByText("1 of 7", { exact: true }).waitFor();
+  await advanceUntil(lesson(page).getByText("1 of 7", { exact: true }));
 });
 
 test("a lesson has a place in the tab's history, and leaves a cluster that elects another leader", async (t) => {
@@ -66,7 +67,7 @@ test("a lesson has a place in the tab's history, and leaves a cluster that elect
   await cluster.leader();
   await page.locator(".head").getByRole("button", { name: "Learn", exact: true }).click();
   await page.getByRole("dialog", { name: "Learn" }).getByRole("button", { name: "The life of an entry" }).click();
-  await lesson(page).getByText("S1 leads a cluster of three servers.").waitFor();
+  await advanceUntil(lesson(page).getByText("S1 leads a cluster of three servers."));
   assert.equal(new URL(page.url()).search, "?lesson=one-entry&speed=10");
   await press(page, "Leave");
   assert.equal(new URL(page.url()).search, "?speed=10");
@@ -124,7 +125,7 @@ test("answers that were given before the page was loaded again, or the lesson wa
   await press(page, "Yes, in a new term");
   await step(page, 6);
   await press(page, "Next");
-  await lesson(page).getByText("2 of 2 questions answered correctly").waitFor();
+  await advanceUntil(lesson(page).getByText("2 of 2 questions answered correctly"));
 });
 
 test("a lesson goes on in the language that is chosen", async (t) => {
@@ -134,18 +135,18 @@ test("a lesson goes on in the language that is chosen", async (t) => {
   await step(page, 2);
   await speak(page, "zh-Hans");
   const card = page.locator(".lesson-card:not(.passing)");
-  await card.getByText("S1 和 S5 的定时器同时到期").waitFor();
-  await card.getByText("2/7", { exact: true }).waitFor();
+  await advanceUntil(card.getByText("S1 和 S5 的定时器同时到期"));
+  await advanceUntil(card.getByText("2/7", { exact: true }));
 });
 
 test("a lesson is read in Chinese", async (t) => {
   const { page } = await openCluster(t, { query: "?lesson=first-election&lang=zh" });
-  await page.locator(".lesson").getByText("时间分为任期").waitFor();
+  await advanceUntil(page.locator(".lesson").getByText("时间分为任期"));
 });
 
 test("a reader may try anything in a lesson, which goes on where it was", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?lesson=crashes&speed=10" });
-  const says = (text) => lesson(page).getByText(text).waitFor();
+  const says = (text) => advanceUntil(lesson(page).locator(".lesson-card:not(.passing)").getByText(text));
   const roles = (expected) => cluster.until(({ servers }) => servers.map(({ role }) => role[0]).join("") === expected, expected);
   await says("1 of 8");
   await pastOpen(page);
@@ -181,7 +182,7 @@ test("a lesson still waits after its past was played again", async (t) => {
   await page.keyboard.press(",");
   await soon(async () => await time() < there, true);
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await soon(async () => (await cluster.view()).playing, false);
+  await soon(async () => (await cluster.view()).playing, false, passing(page));
   assert.equal(await time(), there, "it has gone on without its reader");
   await step(page, 2);
   await press(page, "Next");
@@ -193,14 +194,16 @@ test("by keyboard, the focus goes on with the text of each step", async (t) => {
   const card = page.locator(".lesson-card");
   const answers = card.getByRole("list", { name: "Answers" }).getByRole("button");
   const next = card.getByRole("button", { name: "Next", exact: true });
+  await advanceUntil(next);
   await next.focus();
   while (!(await answers.count())) {
     await page.keyboard.press("Enter");
-    await card.locator(".lesson-go .main, ul button").first().waitFor();
+    await advance(page);
+    await advanceUntil(card.locator(".lesson-go .main, ul button").first());
   }
   await until(() => page.evaluate(() => document.activeElement.className), (name) => name === "lesson-says", "the focus");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  await card.locator(".verdict").waitFor();
+  await advanceUntil(card.locator(".verdict"));
   assert.notEqual(await page.evaluate(() => document.activeElement.tagName), "BODY");
 });

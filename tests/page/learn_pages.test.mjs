@@ -10,6 +10,7 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { PNG } from "pngjs";
 import { violations } from "./harness/axe.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openPage } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
 
@@ -80,7 +81,7 @@ test("axe finds nothing in them, and a rule's run opens", async (t) => {
     assert.deepEqual(await violations(page), [], path);
   }
   await page.getByRole("link", { name: "Run it" }).click();
-  await page.getByText("S3 asks for votes in term 1. Its message to S2 is delayed", { exact: false }).first().waitFor();
+  await advanceUntil(page.getByText("S3 asks for votes in term 1. Its message to S2 is delayed", { exact: false }).first());
 });
 
 test("with the site's address they name it and their preview to chats, and there is a sitemap", async (t) => {

@@ -14,6 +14,7 @@ import { Cluster } from "./harness/cluster.mjs";
 import { fontsAreThere, withTestFonts } from "./harness/fonts.mjs";
 import { differs, kept } from "./harness/pictures.mjs";
 import { serve } from "./harness/server.mjs";
+import { atRest } from "./harness/soon.mjs";
 
 const KEPT = new URL("looks/", import.meta.url);
 const RENEW = Boolean(process.env.RAFTGLASS_RENEW);
@@ -64,15 +65,7 @@ const file = (name, ending) => new URL(`${name.replaceAll(" ", "-")}${ending}`, 
 /** Where everything stands, once nothing moves any more. */
 async function settled(page) {
   await fontsAreThere(page);
-  let last = "";
-  for (let tries = 0; tries < 60; tries += 1) {
-    const found = await boxes(page);
-    const now = JSON.stringify(found);
-    if (now === last) return found;
-    last = now;
-    await page.waitForTimeout(60);
-  }
-  return assert.fail("the page does not come to rest");
+  return atRest(page, () => boxes(page));
 }
 
 let browser;
@@ -103,7 +96,10 @@ test("everything stands where it should, and looks as it did", async (t) => {
   for (const [name, bring] of Object.entries(STATES)) {
     await bring(page, cluster);
     // One state's faults do not hide another's.
-    await t.test(name, () => look(page, name, same ? SAME_CHROMIUM : OTHER_CHROMIUM));
+    await t.test(name, async (t) => {
+      await look(page, name, same ? SAME_CHROMIUM : OTHER_CHROMIUM);
+      if (RENEW) t.skip("the reference files were rewritten, not compared");
+    });
     await page.setViewportSize({ width: 1440, height: 900 });
   }
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -40,11 +41,11 @@ test("in high contrast a leader is told from its followers in the logs as well",
 });
 
 test("nothing glides any more as soon as somebody wants that", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?speed=0.01&seed=143", realTime: true });
+  const { page, cluster } = await openCluster(t, { query: "?speed=0.01&seed=143" });
   // Then the arcs go in tenths.
   const glides = () => page.locator("[data-timer]").evaluateAll((arcs) => arcs.some((arc) => arc.getAttribute("stroke-dashoffset") % 100));
   await cluster.until(({ playing }) => playing, "the start");
-  await soon(glides, true);
+  await soon(glides, true, passing(page));
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await soon(glides, false);
+  await soon(glides, false, passing(page));
 });

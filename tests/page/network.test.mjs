@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { faultsOf } from "./harness/boxes.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { assertReplays, saved } from "./harness/record.mjs";
 import { soon } from "./harness/soon.mjs";
@@ -108,13 +109,8 @@ test("a finger draws a line, too, and the page stands still under it", async (t)
   assert.deepEqual(await faultsOf(page), []);
   // With the line the mode has ended: a tap chooses a server again.
   await page.locator(".catch").waitFor({ state: "detached" });
-  const inside = page.getByRole("heading", { name: "S4" });
-  // Browsers take a touch right after a swipe for the end of it, not for a tap.
-  for (let taps = 0; taps < 5 && !(await inside.isVisible()); taps += 1) {
-    await page.locator('[data-server="S4"] .disc').tap();
-    await inside.waitFor({ timeout: 3_000 }).catch(() => {});
-  }
-  assert.ok(await inside.isVisible(), "a tap chooses nothing");
+  await page.locator('[data-server="S4"] .disc').tap();
+  await page.getByRole("heading", { name: "S4" }).waitFor();
   assert.deepEqual(await actions(page, cluster), ["partition S1 S2 | S3 S4 S5"]);
 });
 
@@ -225,7 +221,7 @@ test("a server is paused, its timers are frozen and set, its disk fails, it hand
   await cluster.inspect(id);
   await page.getByText("More", { exact: true }).click();
   await cluster.button(`Read from ${id}`).click();
-  await page.getByText(/^x: 5 \(read at index \d+/).waitFor();
+  await advanceUntil(page.getByText(/^x: 5 \(read at index \d+/));
   await page.getByRole("combobox", { name: `Transfer ${id}'s leadership to` }).selectOption(other);
   await cluster.button(`Transfer the leadership of ${id}`).click();
   await cluster.until((view) => leaderOf(view)?.id === other, `${other} to lead`);

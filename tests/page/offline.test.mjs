@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Cluster } from "./harness/cluster.mjs";
-import { bootState, openCluster, speak } from "./harness/open.mjs";
+import { bootState, openCluster, openPage, speak } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
 import { until } from "./harness/soon.mjs";
 
@@ -51,8 +51,9 @@ test("without a network the whole page runs; with one, a new version takes the o
   await until(caches, (names) => names.some((name) => name.includes(marked)), "the new version");
   // The old one serves whoever has it open, and goes with them.
   assert.ok((await caches()).includes(first));
-  await page.goto("about:blank");
-  await page.waitForTimeout(500);
+  // A document outside the worker's scope sees the caches without keeping the old worker alive.
+  await page.goto(new URL("/elsewhere", url).href);
+  await until(caches, (names) => !names.includes(first), "the new version to take over");
   await page.goto(url);
   await until(caches, (names) => names.length === 1 && names[0].includes(marked), "the old version to go");
 });
@@ -135,9 +136,25 @@ test("in another page's frame nothing is kept", async (t) => {
     headers: { "content-type": "text/html", "content-security-policy": "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'" },
     body: '<!doctype html><title>A course</title><iframe title="Raft" src="./?embed&speed=10"></iframe>',
   };
-  const { page, url } = await openCluster(t, { context: { serviceWorkers: "allow" }, respondInstead, troublesExpected: true });
-  await page.goto(new URL("host.html", url).href);
-  await page.frameLocator("iframe").locator("[data-server]").first().waitFor();
-  await page.waitForTimeout(5_000);
+  const before = async (page) => {
+    await page.clock.install();
+    await page.addInitScript(() => {
+      const { register } = ServiceWorkerContainer.prototype;
+      ServiceWorkerContainer.prototype.register = function (...args) {
+        top.registered = true;
+        return register.apply(this, args);
+      };
+    });
+  };
+  const { page, url } = await openPage(t, { query: "host.html", context: { serviceWorkers: "allow" }, respondInstead, before, ready: null, troublesExpected: true });
+  /** Returns whether a document registers the worker within five seconds after it has started. */
+  const registers = async (document) => {
+    await document.locator('html[data-boot="running"] [data-server]').first().waitFor();
+    await page.clock.fastForward(5_000);
+    return page.evaluate(() => Boolean(globalThis.registered));
+  };
+  assert.equal(await registers(page.frameLocator("iframe")), false);
   assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
+  await page.goto(new URL("./", url).href);
+  assert.equal(await registers(page), true, "outside an iframe, five seconds are enough");
 });

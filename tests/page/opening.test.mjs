@@ -4,10 +4,11 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { setTimeout as pause } from "node:timers/promises";
 import { Cluster, storage } from "./harness/cluster.mjs";
 import { dropFile } from "./harness/drop.mjs";
+import { advanceUntil, rendered } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
+import { trackLoads } from "./harness/loads.mjs";
 import { bootState, openCluster, speak } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -20,10 +21,11 @@ async function runs(page) {
   return [...new Set(keys.map((key) => key.match(/^raftglass\/1\/([^/]+)\//)?.[1]).filter(Boolean))];
 }
 
-/** What opens late has had the time to come, and been drawn. */
-async function settled(page) {
-  await pause(300);
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+/** Releases the delayed lock request, and waits until the page has received the lock and rendered the result. */
+async function grantSlowLock(page) {
+  await page.evaluate(() => globalThis.letGo());
+  await page.waitForFunction(() => globalThis.slowLockGranted);
+  await rendered(page);
 }
 
 /** A server's files that fit are sent once `letGo()` is called. */
@@ -40,8 +42,13 @@ function slowLocks() {
   const { locks } = navigator;
   const request = locks.request.bind(locks);
   locks.request = async (name, ...more) => {
-    if (globalThis.slow.has(name.replace("raftglass/", ""))) await going;
-    return request(name, ...more);
+    if (!globalThis.slow.has(name.replace("raftglass/", ""))) return request(name, ...more);
+    await going;
+    const granted = more.pop();
+    return request(name, ...more, (lock) => {
+      globalThis.slowLockGranted = true;
+      return granted(lock);
+    });
   };
 }
 
@@ -106,8 +113,7 @@ test("a new run stays that is begun while a saved one opens", async (t) => {
   await openSaved(page, "3 servers");
   await beginNew(page, 6);
   await cluster.until(({ servers }) => servers.length === 6, "the new run");
-  await page.evaluate(() => globalThis.letGo());
-  await settled(page);
+  await grantSlowLock(page);
   assert.equal((await cluster.view()).servers.length, 6);
   assert.notEqual(await last(page), slow);
   assert.equal((await runs(page)).length, 4);
@@ -118,8 +124,7 @@ test("of two saved runs chosen one after the other the second stays, however lon
   await openSaved(page, "3 servers");
   await openSaved(page, "4 servers");
   await cluster.until(({ servers }) => servers.length === 4, "the second run");
-  await page.evaluate(() => globalThis.letGo());
-  await settled(page);
+  await grantSlowLock(page);
   assert.equal((await cluster.view()).servers.length, 4);
   assert.notEqual(await last(page), slow);
   // The first one is free, and opens when it is asked for.
@@ -133,9 +138,10 @@ const card = (page, name) => page.getByRole("dialog", { name: "Learn" }).getByRo
 test("a lesson's card clicked twice opens that lesson, once", async (t) => {
   const { page } = await openCluster(t, { query: "?learn" });
   const before = (await runs(page)).length;
+  const loaded = await trackLoads(page);
   await card(page, "The first election").dblclick();
-  await lesson(page).getByText("These five servers are followers in term 0").waitFor();
-  await settled(page);
+  await advanceUntil(lesson(page).getByText("These five servers are followers in term 0"));
+  await loaded();
   assert.equal(await lesson(page).getByText("These five servers are followers in term 0").count(), 1);
   assert.equal((await runs(page)).length, before + 1);
 });
@@ -144,11 +150,12 @@ test("of two lessons the one clicked last opens, on a line on which the first co
   const { respondInstead, letGo } = late(/first-election.raft$/);
   const { page } = await openCluster(t, { query: "?learn", respondInstead });
   const before = (await runs(page)).length;
+  const loaded = await trackLoads(page);
   await card(page, "The first election").click();
   await card(page, "A split vote").click();
-  await lesson(page).getByText("A split vote").waitFor();
+  await advanceUntil(lesson(page).getByText("A split vote"));
   letGo();
-  await settled(page);
+  await loaded();
   assert.equal(await lesson(page).getByText("A split vote").count(), 1);
   assert.equal((await runs(page)).length, before + 1);
 });
@@ -156,12 +163,13 @@ test("of two lessons the one clicked last opens, on a line on which the first co
 test("a link that is opened while a lesson comes on a slow line takes its place", async (t) => {
   const { respondInstead, letGo } = late(/first-election.raft$/);
   const { page } = await openCluster(t, { query: "?learn", respondInstead });
+  const loaded = await trackLoads(page);
   await card(page, "The first election").click();
   await page.evaluate((hash) => { location.hash = hash; }, (await readFile(SHARED, "utf8")).trim());
   const arrived = page.getByText("Somebody shared this run with you.");
   await arrived.waitFor();
   letGo();
-  await settled(page);
+  await loaded();
   assert.ok(await arrived.isVisible());
   assert.equal(await lesson(page).getByText("The first election").count(), 0);
 });
@@ -209,16 +217,17 @@ test("a challenge's file that comes when another run is open leaves that one alo
   await page.getByRole("button", { name: "Challenges", exact: true }).click();
   await page.getByRole("button", { name: "Elect S3 Easy" }).click();
   const challenge = page.getByRole("region", { name: "Challenges" });
-  await challenge.getByText("0 actions so far").waitFor();
+  await advanceUntil(challenge.getByText("0 actions so far"));
   await openSaved(page, "3 servers");
   await cluster.until(({ servers }) => servers.length === 3, "the run before");
+  const loaded = await trackLoads(page);
   slow = true;
   await openSaved(page, "Challenge: Elect S3");
   await cluster.until(({ servers }) => servers.length === 5, "the challenge's run");
   await openSaved(page, "3 servers");
   const { timeUs } = await cluster.until(({ servers }) => servers.length === 3, "the run before");
   letGo();
-  await settled(page);
+  await loaded();
   assert.equal(await challenge.count(), 0);
   assert.equal(await page.getByText(/^Undone/).count(), 0);
   await cluster.until((view) => view.playing && view.timeUs > timeUs, "the run to go on");
@@ -244,10 +253,11 @@ test("a script dropped on a run leaves speed and panels as they are", async (t) 
 test("of two languages the one chosen last is spoken", async (t) => {
   const { respondInstead, letGo } = late(/^split_chinese/);
   const { page } = await openCluster(t, { query: "?paused", respondInstead });
+  const loaded = await trackLoads(page);
   await speak(page, "zh-Hans");
   await speak(page, "en");
   letGo();
-  await settled(page);
+  await loaded();
   assert.equal(await page.evaluate(() => document.documentElement.lang), "en");
   assert.equal((await storage(page))["raftglass/preference/language"], "en");
 });
@@ -269,7 +279,7 @@ test("after a new run on a page whose address names a seed, a reload opens the n
 test("an address with a seed opens no leftover of a lesson", async (t) => {
   const { page, cluster, url } = await openCluster(t, { query: "?learn&speed=10" });
   await card(page, "A split vote").click();
-  await lesson(page).getByText("1 of 7", { exact: true }).waitFor();
+  await advanceUntil(lesson(page).getByText("1 of 7", { exact: true }));
   const { servers } = await cluster.view();
   const before = await runs(page);
   await page.goto(url.replace("?learn", `?servers=${servers.length}&seed=1`));
@@ -283,7 +293,7 @@ test("a lesson goes on where it was after a reload, in one run, and the next run
   await cluster.leader();
   await page.locator(".head").getByRole("button", { name: "Learn", exact: true }).click();
   await card(page, "A split vote").click();
-  const step = (number) => lesson(page).locator(".lesson-card:not(.passing)").getByText(new RegExp(`^${number} of \\d+$`)).waitFor();
+  const step = (number) => advanceUntil(lesson(page).locator(".lesson-card:not(.passing)").getByText(new RegExp(`^${number} of \\d+$`)));
   await step(1);
   await lesson(page).getByRole("button", { name: "Next", exact: true }).click();
   await step(2);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { advanceUntil, passing } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openPage } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
@@ -24,18 +25,25 @@ wait 40ms
 
 const file = { respondInstead: (name) => name === "my-lesson.raft" && { headers: { "content-type": "text/plain" }, body: LESSON } };
 
-/** The answer of this name, and what comes after it. */
-async function answer(card, name) {
-  await card.getByRole("button", { name, exact: true }).click();
-  await card.getByText("Right.").waitFor();
+/** Advances the clock until the card has a button of this name, and clicks it. */
+async function press(card, name) {
+  const button = card.getByRole("button", { name, exact: true });
+  await advanceUntil(button);
+  await button.click();
 }
 
-const next = (card) => card.getByRole("button", { name: "Next", exact: true }).click();
+/** The answer of this name, and what comes after it. */
+async function answer(card, name) {
+  await press(card, name);
+  await advanceUntil(card.getByText("Right."));
+}
+
+const next = (card) => press(card, "Next");
 
 test("it has its title, hides what comes after a question, and ends with a score and a code", async (t) => {
   const { page } = await openPage(t, { query: "?script-url=my-lesson.raft&speed=10", ...file });
   const card = page.locator(".lesson-card");
-  await card.getByText("Will S1 commit it?").waitFor();
+  await advanceUntil(card.getByText("Will S1 commit it?"));
   assert.match(await card.innerText(), /^A follower crashes/);
   assert.equal(await page.locator(".panel.script").isVisible(), false);
   await page.locator(".tabs").getByRole("button", { name: "Script" }).click();
@@ -45,7 +53,7 @@ test("it has its title, hides what comes after a question, and ends with a score
   await answer(card, "Yes");
   await next(card);
   await answer(card, "It has it, too");
-  await card.getByText("A majority is enough.").waitFor();
+  await advanceUntil(card.getByText("A majority is enough."));
   assert.match(await card.innerText(), /2 of 2 questions answered correctly/);
   await card.getByText("Result code").click();
   assert.match(await card.getByLabel("Result code").inputValue(), /2\.1/);
@@ -61,10 +69,10 @@ test("inside the element, the result comes with the last answer", async (t) => {
   assert.equal(await page.evaluate(() => globalThis.results), undefined);
   await next(card);
   await answer(card, "It has it, too");
-  await soon(() => page.evaluate(() => globalThis.results?.map(({ kind, name, points, of }) => [kind, name, points, of])), [["lesson", null, 2, 2]]);
-  await card.getByText("One more step.").waitFor();
+  await soon(() => page.evaluate(() => globalThis.results?.map(({ kind, name, points, of }) => [kind, name, points, of])), [["lesson", null, 2, 2]], passing(page));
+  await advanceUntil(card.getByText("One more step."));
   await next(card);
-  await card.getByText("2 of 2 questions answered correctly").waitFor();
+  await advanceUntil(card.getByText("2 of 2 questions answered correctly"));
   assert.equal(await page.evaluate(() => globalThis.results.length), 1);
 });
 
@@ -73,10 +81,10 @@ test("saved, it goes on at the same step with the same answers", async (t) => {
   const card = page.locator(".lesson-card");
   await answer(card, "Yes");
   await next(card);
-  await card.getByText("And S2?").waitFor();
+  await advanceUntil(card.getByText("And S2?"));
   await page.reload();
   await answer(card, "It has it, too");
-  await card.getByText("2 of 2 questions answered correctly").waitFor();
+  await advanceUntil(card.getByText("2 of 2 questions answered correctly"));
 });
 
 test("who names a lesson that there is not sees which there are", async (t) => {

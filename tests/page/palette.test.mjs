@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { advanceUntil, rendered } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -21,7 +22,7 @@ test("lines and commands are found, completed and done by keys alone", async (t)
     await line.fill(text);
     await page.keyboard.press("Enter");
   };
-  const closed = () => line.waitFor({ state: "detached" });
+  const closed = () => advanceUntil(line, { state: "detached" });
 
   // Word by word: what is active is named, and Enter takes it.
   await open();
@@ -45,7 +46,7 @@ test("lines and commands are found, completed and done by keys alone", async (t)
   await open();
   await line.fill("crash S1 ");
   await page.keyboard.press("Tab");
-  await page.waitForTimeout(100);
+  await rendered(page);
   await soon(() => line.inputValue(), "crash S1 ");
   await page.keyboard.press("Escape");
   await closed();

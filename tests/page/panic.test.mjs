@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { allCommitted, storage } from "./harness/cluster.mjs";
+import { STEP_MS, advance, rendered } from "./harness/frames.mjs";
 import { example } from "./harness/native.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";
 
@@ -48,11 +49,13 @@ test("after a panic nothing of the program runs any more", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=102", troublesExpected: true });
   await cluster.leader();
   await panic(page, cluster, "S1");
+  await page.getByRole("alertdialog", { name: "Raftglass has stopped" }).waitFor();
   const { timeUs } = await cluster.view();
   const before = await storage(page);
   await page.keyboard.press("Escape");
   await page.keyboard.press("k");
-  await page.waitForTimeout(300);
+  await advance(page, 3 * STEP_MS);
+  await rendered(page);
   assert.equal((await cluster.view()).timeUs, timeUs);
   assert.deepEqual(await storage(page), before);
   assert.equal(await page.getByRole("alertdialog").count(), 1, "the first report stays");

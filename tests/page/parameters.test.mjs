@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { advance } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -41,7 +42,7 @@ test("paused does not play, speed is the speed", async (t) => {
   const { cluster } = await openCluster(t, { query: "?paused&speed=1/4" });
   const { playing, speed, timeUs } = await cluster.view();
   assert.deepEqual({ playing, speed }, { playing: false, speed: 0.25 });
-  await cluster.frame.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  await advance(cluster.frame);
   assert.equal((await cluster.view()).timeUs, timeUs);
 });
 

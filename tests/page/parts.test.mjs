@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { firstVisit } from "../../tools/size.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { bootState, openCluster, openPage, pastOpen, speak } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
@@ -123,10 +124,10 @@ test("the introduction goes back where no panel can be fetched", async (t) => {
   const { respondInstead } = brokenHost("split_later");
   const { page, cluster } = await openCluster(t, { troublesExpected: true, respondInstead });
   const introduction = page.getByRole("region", { name: "Introduction" });
-  await introduction.getByText("asks the others to vote").waitFor();
+  await advanceUntil(introduction.getByText("asks the others to vote"));
   await page.keyboard.press("ArrowLeft");
-  await introduction.getByText("asks the others to vote").waitFor({ state: "detached" });
-  await introduction.getByText("is the leader").waitFor();
+  await advanceUntil(introduction.getByText("asks the others to vote"), { state: "detached" });
+  await advanceUntil(introduction.getByText("is the leader"));
   await cluster.leader();
 });
 
@@ -224,5 +225,5 @@ test("a lesson that cannot be opened for lack of a part opens at the next try", 
   await page.getByRole("heading", { name: "This run could not be opened" }).waitFor();
   host.broken = false;
   await page.getByRole("button", { name: "Try again" }).first().click();
-  await page.locator(".lesson-card").waitFor();
+  await advanceUntil(page.locator(".lesson-card"));
 });

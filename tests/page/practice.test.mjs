@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
@@ -12,14 +13,14 @@ const button = (page, name) => card(page).getByRole("button", { name, exact: tru
 
 test("a question from the address is answered, explained and watched", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?practice=elected-2-71&speed=1" });
-  await card(page).getByText("Which servers can become the next leader?").waitFor();
+  await advanceUntil(card(page).getByText("Which servers can become the next leader?"));
   assert.equal((await cluster.view()).playing, false, "time passes while somebody reads");
   assert.deepEqual(await violations(page), []);
   assert.equal(await button(page, "Answer").isEnabled(), false);
   await card(page).getByRole("listitem").getByRole("button").first().click();
   assert.equal(await card(page).locator("[aria-pressed=true]").count(), 1, "the chosen answer looks like the others");
   await button(page, "Answer").click();
-  await card(page).getByText("Not quite.").waitFor();
+  await advanceUntil(card(page).getByText("Not quite."));
   const missed = card(page).getByRole("listitem").filter({ hasText: "You missed this" }).first();
   const reason = await missed.locator(".option-reason").textContent();
   assert.match(reason, /can get the votes of .+: \d of 5, a majority/);
@@ -27,31 +28,31 @@ test("a question from the address is answered, explained and watched", async (t)
   const { timeUs } = await cluster.view();
   await button(page, "Watch").click();
   await cluster.until((view) => view.timeUs > timeUs && !view.playing, "the run to show the answer");
-  await card(page).getByText("In the cluster:").waitFor();
+  await advanceUntil(card(page).getByText("In the cluster:"));
 });
 
 test("questions go on by keyboard alone, and stay after a reload", async (t) => {
   const { page } = await openCluster(t, { query: "?practice=elected" });
   // With the state that it is about: many are asked in the same words.
   const question = () => card(page).locator(".lesson-says").textContent();
-  await card(page).waitFor();
+  await advanceUntil(card(page));
   const first = await question();
   await page.keyboard.press("1");
   await page.keyboard.press("Enter");
-  await button(page, "Next question").waitFor();
+  await advanceUntil(button(page, "Next question"));
   await page.keyboard.press("Enter");
-  await button(page, "Answer").waitFor();
+  await advanceUntil(button(page, "Answer"));
   const second = await question();
   assert.notEqual(second, first);
   await page.reload();
-  await button(page, "Answer").waitFor();
+  await advanceUntil(button(page, "Answer"));
   assert.equal(await question(), second);
   await page.keyboard.press("1");
   await page.keyboard.press("Enter");
-  await button(page, "Next question").waitFor();
+  await advanceUntil(button(page, "Next question"));
   const verdict = await card(page).locator(".verdict").textContent();
   await page.reload();
-  await button(page, "Next question").waitFor();
+  await advanceUntil(button(page, "Next question"));
   assert.equal(await card(page).locator(".verdict").textContent(), verdict, "an answer that was given stays");
 
   await page.goto(page.url().replace("practice=elected", "learn"));
@@ -71,7 +72,7 @@ test("a series in a frame reports its result, with a code of the questions and a
   });
   const frame = await frameOf("#exam");
   for (const next of [true, false]) {
-    await button(frame, "Answer").waitFor();
+    await advanceUntil(button(frame, "Answer"));
     assert.deepEqual(await results(), []);
     await card(frame).getByRole("listitem").getByRole("button").first().click();
     await button(frame, "Answer").click();
@@ -92,20 +93,20 @@ test("one press in the list asks a question of a kind; a wrong name is said", as
   await list.getByRole("button", { name: "Practice", exact: true }).click();
   assert.deepEqual(await violations(page), []);
   await list.getByRole("button", { name: "How often is it applied?" }).click();
-  await card(page).getByText("counting all servers").waitFor();
+  await advanceUntil(card(page).getByText("counting all servers"));
   // The field has the focus, and Enter goes on from there.
   await soon(() => page.evaluate(() => document.activeElement.tagName), "INPUT");
   await page.keyboard.press("3");
   await page.keyboard.press("Enter");
-  await button(page, "Next question").waitFor();
+  await advanceUntil(button(page, "Next question"));
   const asked = await card(page).locator(".lesson-says").textContent();
   await soon(() => page.evaluate(() => document.activeElement.className), "verdict");
   await page.keyboard.press("Enter");
-  await button(page, "Answer").waitFor();
+  await advanceUntil(button(page, "Answer"));
   assert.notEqual(await card(page).locator(".lesson-says").textContent(), asked);
   await page.goto(page.url().replace("learn", "practice=election"));
-  await card(page).getByText("There are no questions of the kind “election”.").waitFor();
-  await button(page, "Answer").waitFor();
+  await advanceUntil(card(page).getByText("There are no questions of the kind “election”."));
+  await advanceUntil(button(page, "Answer"));
 });
 
 test("the quiz of the user study is asked to its end, and says how its students did", async (t) => {
@@ -113,14 +114,14 @@ test("the quiz of the user study is asked to its end, and says how its students 
   // The entries that are safe to apply, and whatever comes first otherwise.
   const answers = { 2: [0, 1] };
   for (let question = 1; question <= 7; question += 1) {
-    await card(page).getByText(`${question} of 7`).waitFor();
-    await card(page).getByText("Diego Ongaro and John Ousterhout").waitFor();
+    await advanceUntil(card(page).getByText(`${question} of 7`));
+    await advanceUntil(card(page).getByText("Diego Ongaro and John Ousterhout"));
     for (const place of answers[question] ?? [0]) {
       await card(page).getByRole("listitem").getByRole("button").nth(place).click();
     }
     await button(page, "Answer").click();
-    if (question === 2) await card(page).getByText("Right.", { exact: true }).waitFor();
+    if (question === 2) await advanceUntil(card(page).getByText("Right.", { exact: true }));
     await button(page, question < 7 ? "Next question" : "Show the result").click();
   }
-  await card(page).getByText(/12 of them named the entries that are safe to apply.*So did you\./).waitFor();
+  await advanceUntil(card(page).getByText(/12 of them named the entries that are safe to apply.*So did you\./));
 });

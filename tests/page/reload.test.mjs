@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { allCommitted, leaderOf, storage } from "./harness/cluster.mjs";
+import { advance, passing } from "./harness/frames.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";
-import { until } from "./harness/soon.mjs";
+import { PATIENCE, until } from "./harness/soon.mjs";
 
 const FAST = { query: "?speed=10&seed=11" };
 
@@ -79,7 +80,7 @@ test("no moment is too bad for a reload of the page", async (t) => {
   }
   const { lastIndex } = await cluster.leader();
   await cluster.until((view) => allCommitted(view, lastIndex), "everything to be committed");
-  const states = await until(() => cluster.states(), (states) => new Set(states).size === 1, "equal states");
+  const states = await until(() => cluster.states(), (states) => new Set(states).size === 1, "equal states", PATIENCE, passing(page));
   for (const pair of committed) assert.ok(states.every((state) => state.includes(pair)), `${pair} in ${states}`);
   assert.deepEqual(troubles, []);
 });
@@ -126,7 +127,10 @@ test("between any two changes of the storage the browser may be ended", async (t
     await cluster.commit(`set kept ${changes}`);
     const { timeUs, servers } = await cluster.view();
     await page.evaluate((changes) => globalThis.dieAfter(changes), changes);
-    for (let number = 0; !(await page.evaluate(() => globalThis.isDead())); number += 1) await cluster.propose(`set lost ${number}`);
+    for (let number = 0; !(await page.evaluate(() => globalThis.isDead())); number += 1) {
+      await cluster.propose(`set lost ${number}`);
+      await advance(page);
+    }
     await page.reload();
     await bootState(page, "running");
     const after = await cluster.drawn();

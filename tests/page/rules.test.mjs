@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
+import { soon } from "./harness/soon.mjs";
 
 const OPEN = { query: "?seed=5&paused&panels=rules*;logs" };
 const rule = (page, topic) => page.locator(".rules-list > li").filter({ has: page.getByText(topic, { exact: true }) });
@@ -33,12 +35,12 @@ test("a run that breaks without a rule is found in workers, watched up to there,
   assert.deepEqual(await violations(page), []);
   assert.match(await find(page), /This run violates [A-Z][\w ]+\. Found /);
   // All workers end with the search.
-  while (page.workers().length > 0) await page.waitForTimeout(50);
+  await soon(() => page.workers().length, 0);
 
   await page.getByRole("button", { name: "Watch this run" }).click();
-  await page.getByText(/Changed rule: A follower takes all entries that the leader sends\. This run violates/).first().waitFor();
+  await advanceUntil(page.getByText(/Changed rule: A follower takes all entries that the leader sends\. This run violates/).first());
   await page.locator(".tabs").getByRole("button", { name: "Rules" }).click();
-  await rule(page, "Consistency check").getByText("This line breaks it.").waitFor();
+  await advanceUntil(rule(page, "Consistency check").getByText("This line breaks it."));
   await page.locator(".tabs").getByRole("button", { name: "Script" }).click();
   await page.getByRole("button", { name: "Previous run" }).click();
   // The run that was found has three.

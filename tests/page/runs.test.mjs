@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cluster, storage } from "./harness/cluster.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -109,9 +110,9 @@ test("old runs are listed by what they are and deleted together, the open one is
   // Two that leave nothing: one to which nothing was done, and an exam question.
   await visit("?speed=10&servers=4&seed=92", 4);
   await visit("?practice=elected-1-643975", 5);
-  await page.getByRole("region", { name: "Practice" }).waitFor();
+  await advanceUntil(page.getByRole("region", { name: "Practice" }));
   await visit("?lesson=one-entry", 3);
-  await page.locator(".lesson-card").waitFor();
+  await advanceUntil(page.locator(".lesson-card"));
   await visit("?speed=10&servers=3&seed=93", 3);
   await cluster.button("New run").click();
   const dialog = page.getByRole("dialog", { name: "New run" });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { advanceDuring, advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
@@ -102,7 +103,7 @@ test("a script is run to its end in a run of its own, and the one before is kept
   await cluster.commit("set before 1");
   await edit(page, 'raftglass servers=3\nelect S1\npropose S1 "set x 5"\nwait until all key x 5\nexpect S1 leader\nexpect invariants hold');
   await run(page);
-  await page.getByText("all 2 expectations are met").waitFor();
+  await advanceUntil(page.getByText("all 2 expectations are met"));
   const view = await cluster.until(({ servers, playing }) => servers.length === 3 && !playing, "the script's cluster");
   assert.equal(view.servers[0].role, "leader");
   await cluster.untilStates(Array(3).fill("x=5"));
@@ -117,7 +118,7 @@ test("the line that does not hold is marked, with what is there instead", async 
   await edit(page, "raftglass servers=3\nelect S1\nexpect S1 leader\nexpect S2 leader\nexpect S3 follower");
   await run(page);
   const alert = page.getByRole("alert").filter({ hasText: "Line 4 failed" });
-  await alert.waitFor();
+  await advanceUntil(alert);
   assert.match(await alert.innerText(), /Expected: S2 leader\. Found: S2 follower\./);
   assert.match(await page.locator(".listing .failed").innerText(), /4\s*expect S2 leader/);
   await page.getByText("1 of 3 expectations met").waitFor();
@@ -132,20 +133,20 @@ test("a watched script is read, asked and answered", async (t) => {
   await cluster.leader();
   await edit(page, "raftglass servers=3\n> Only one server stands.\ncrash S2\n? Who is stopped?\n- S1\n+ S2\ntimeout S1\nwait 1s\nexpect no leader\ncrash S1");
   await page.getByRole("button", { name: "Watch" }).click();
-  await lesson(page).getByText("Only one server stands.").waitFor();
+  await advanceUntil(lesson(page).getByText("Only one server stands."));
   assert.equal((await cluster.view()).playing, false, "time passes while somebody reads");
   await page.getByRole("button", { name: "Next", exact: true }).click();
-  await lesson(page).getByText("Who is stopped?").waitFor();
+  await advanceUntil(lesson(page).getByText("Who is stopped?"));
   assert.equal((await cluster.view()).playing, false, "time passes while somebody thinks");
   const listing = page.getByRole("region", { name: "The script’s lines" });
   assert.match(await listing.innerText(), /Who is stopped\?$/, "the listing tells what comes after the question");
   assert.deepEqual(await violations(page), []);
   await lesson(page).getByRole("button", { name: "S1" }).click();
   // The run goes on, to its last line.
-  await lesson(page).getByText("Not quite.").waitFor();
-  await lesson(page).getByText("The answer is: S2").waitFor();
+  await advanceUntil(lesson(page).getByText("Not quite."));
+  await advanceUntil(lesson(page).getByText("The answer is: S2"));
   // S1 and S3 are a majority of three.
-  await page.getByRole("alert").filter({ hasText: "Line 9 failed" }).waitFor();
+  await advanceUntil(page.getByRole("alert").filter({ hasText: "Line 9 failed" }));
   assert.equal(await page.getByText("Line 9 failed").count(), 1, "it is said twice");
   assert.deepEqual(await violations(page), []);
   await lesson(page).getByRole("button", { name: "Close" }).click();
@@ -174,7 +175,7 @@ for (const [where, query, viewport] of PLACES) {
   test(`notes and questions are read and answered ${where}`, async (t) => {
     const script = encodeURIComponent(LESSON);
     const { page, cluster } = await openCluster(t, { query: `?speed=1&script=${script}${query}`, context: { viewport } });
-    await lesson(page).getByText("Look at S1.").waitFor();
+    await advanceUntil(lesson(page).getByText("Look at S1."));
     const inSight = async (locator) => {
       const { x, y, width, height } = await locator.boundingBox();
       return x >= 0 && y >= 0 && x + width <= viewport.width && y + height <= viewport.height;
@@ -182,12 +183,12 @@ for (const [where, query, viewport] of PLACES) {
     await soon(() => inSight(lesson(page).getByText("Look at S1.")), true);
     // The space bar reads on as it plays on.
     await page.keyboard.press("Space");
-    await lesson(page).getByText("Who leads?").waitFor();
+    await advanceUntil(lesson(page).getByText("Who leads?"));
     const right = lesson(page).getByRole("button", { name: "S1" });
     await soon(() => inSight(right), true);
     await right.focus();
     await page.keyboard.press("Enter");
-    await lesson(page).getByText("Right.").waitFor();
+    await advanceUntil(lesson(page).getByText("Right."));
     await cluster.until(({ servers }) => servers[0].role === "stopped", "the line after the question");
   });
 }
@@ -200,10 +201,13 @@ test("the page around a frame is told which answer a reader has given", async (t
     glass.addEventListener("raft-answer", ({ detail }) => resolve(detail));
   }));
   const frame = await frameOf("#one");
-  await lesson(frame).getByRole("button", { name: "Next" }).click();
-  await lesson(frame).getByRole("button", { name: "S2" }).click();
-  assert.deepEqual(await heard, { kind: "answer", line: 4, question: "Who leads?", answer: "S2", choice: 2, correct: false });
-  await lesson(frame).getByText("The answer is: S1").waitFor();
+  for (const name of ["Next", "S2"]) {
+    const button = lesson(frame).getByRole("button", { name });
+    await advanceUntil(button);
+    await button.click();
+  }
+  assert.deepEqual(await advanceDuring(page, heard), { kind: "answer", line: 4, question: "Who leads?", answer: "S2", choice: 2, correct: false });
+  await advanceUntil(lesson(frame).getByText("The answer is: S1"));
 });
 
 test("what was typed survives other tabs and a reload of the page", async (t) => {

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dropFile } from "./harness/drop.mjs";
 import { Cluster, storage } from "./harness/cluster.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { bootState, openCluster, pastOpen } from "./harness/open.mjs";
 import { fileOf, linkField, openShare } from "./harness/share.mjs";
 import { soon } from "./harness/soon.mjs";
@@ -239,19 +240,19 @@ test("a script's run is shared with its notes and questions", async (t) => {
   const script = "raftglass servers=3 seed=7\nelect S1\n> Look at S1.\ncrash S1\n? Who is stopped?\n+ S1\n- S2\nwait 1ms";
   const { page, context } = await openCluster(t, { ...FAST, query: `?speed=10&script=${encodeURIComponent(script)}` });
   const lesson = (where) => where.getByRole("region", { name: "Notes of the script" });
-  await lesson(page).getByText("Look at S1.").waitFor();
+  await advanceUntil(lesson(page).getByText("Look at S1."));
   await lesson(page).getByRole("button", { name: "Next" }).click();
-  await lesson(page).getByText("Who is stopped?").waitFor();
+  await advanceUntil(lesson(page).getByText("Who is stopped?"));
   const second = await secondPage(context, await linkOf(page));
   const other = await arrived(second);
   // It stands where it was left, and goes on from there.
-  await lesson(second).getByText("Who is stopped?").waitFor();
+  await advanceUntil(lesson(second).getByText("Who is stopped?"));
   assert.equal((await other.drawn()).playing, false);
   await lesson(second).getByRole("button", { name: "S1" }).click();
-  await lesson(second).getByText("Right.").waitFor();
+  await advanceUntil(lesson(second).getByText("Right."));
   // Who opens it at its end reads it from its beginning.
   const third = await secondPage(context, await linkOf(second));
   await arrived(third);
   await third.getByRole("button", { name: "Watch from the beginning" }).click();
-  await lesson(third).getByText("Look at S1.").waitFor();
+  await advanceUntil(lesson(third).getByText("Look at S1."));
 });

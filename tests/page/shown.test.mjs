@@ -3,12 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderOf } from "./harness/cluster.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 import { PHONE } from "./harness/touch.mjs";
 
 const card = (page) => page.locator(".lesson-card:not(.passing)");
-const step = (page, number) => card(page).getByText(new RegExp(`^${number} of \\d+$`)).waitFor();
+const step = (page, number) => advanceUntil(card(page).getByText(new RegExp(`^${number} of \\d+$`)));
 const next = (page) => card(page).getByRole("button", { name: "Next", exact: true }).click();
 const server = (page, id) => page.locator(".server", { has: page.locator(`[data-server="${id}"]`) });
 

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { faultsOf } from "./harness/boxes.mjs";
 import { fontsAreThere, withTestFonts } from "./harness/fonts.mjs";
+import { rendered } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { walk } from "./harness/states.mjs";
 
@@ -23,7 +24,7 @@ for (const [name, context] of Object.entries(SETTINGS)) {
     await fontsAreThere(page);
     const found = new Set();
     await walk(page, cluster, async (when, selector) => {
-      await page.waitForTimeout(80);
+      await rendered(page);
       // A menu stands over whatever is there.
       const faults = selector === ".menu" ? [] : await faultsOf(page);
       for (const trouble of [...(await violations(page, selector, { oneTheme: name !== "100 %" })), ...faults]) found.add(`${when}: ${trouble}`);

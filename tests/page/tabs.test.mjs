@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { launchChromium } from "../../tools/chromium.mjs";
 import { Cluster } from "./harness/cluster.mjs";
+import { browserFrames } from "./harness/frames.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";
 
 const HOST = "raftglass.example";
@@ -49,7 +50,7 @@ test("without locks a reload goes on with the run, also two in a row", async (t)
   // While it opens the run.
   for (let reloads = 0; reloads < 5; reloads += 1) {
     await page.reload();
-    await page.waitForTimeout(20 * reloads);
+    await browserFrames(page, reloads);
   }
   await hasEntry(cluster, index);
   assert.equal(await page.evaluate(() => sessionStorage.getItem("refused")), null);

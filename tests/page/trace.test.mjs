@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { advanceUntil } from "./harness/frames.mjs";
+import { trackLoads } from "./harness/loads.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 import { TraceLines, dropTrace, voteForgotten } from "./harness/traces.mjs";
@@ -84,13 +86,13 @@ test("the same run on a correct Raft stands beside the trace, up to the wrong an
   await dropTrace(page, voteForgotten());
   await opened(page).getByRole("button", { name: "Run this on a correct Raft" }).click();
   const beside = page.getByRole("complementary", { name: "Test (3C): votes after a restart" });
-  await beside.getByText(/^S1 votes for S2 in term 1\. According to Figure 2, it must not/).waitFor();
+  await advanceUntil(beside.getByText(/^S1 votes for S2 in term 1\. According to Figure 2, it must not/));
   // S1 keeps its vote for the first server, which the page calls S3, also in what is said of the trace there.
-  await beside.getByText(/it has already voted for S3 in term 1/).waitFor();
-  await page.getByText(/^In this run, S1 does not vote for S2\. In the trace: S1 votes for S2/).first().waitFor();
+  await advanceUntil(beside.getByText(/it has already voted for S3 in term 1/));
+  await advanceUntil(page.getByText(/^In this run, S1 does not vote for S2\. In the trace: S1 votes for S2/).first());
   const follower = { name: /^S1: follower, term 1.*vote: S3$/ };
-  await page.getByRole("main").getByRole("button", follower).waitFor();
-  await beside.getByRole("button", follower).waitFor();
+  await advanceUntil(page.getByRole("main").getByRole("button", follower));
+  await advanceUntil(beside.getByRole("button", follower));
   await beside.getByRole("button", { name: "Back to the trace" }).click();
   await opened(page).getByRole("heading", { name: "The servers just before line 19" }).waitFor();
 });
@@ -137,9 +139,9 @@ test("a file that is dropped right after a reload is not replaced by the trace t
   await page.waitForFunction(() => window.asked);
   await dropTrace(page, "raftglass servers=4 seed=2\nelect S2\n");
   await cluster.until(({ servers }) => servers.length === 4, "the servers of the script");
+  const loaded = await trackLoads(page);
   await page.evaluate(() => window.answer());
-  // The trace would be there by then.
-  await page.waitForTimeout(1_000);
+  await loaded();
   assert.equal(await opened(page).count(), 0);
   assert.equal((await cluster.drawn()).servers.length, 4);
 });
@@ -238,7 +240,7 @@ test("questions about a trace are asked on the cluster, and lead back to its lin
   await opened(page).getByRole("button", { name: "Quiz me on this run" }).click();
   const card = page.getByRole("region", { name: "Practice" });
   for (let question = 1; question <= 5; question += 1) {
-    await card.getByText(`${question} of 5`).waitFor();
+    await advanceUntil(card.getByText(`${question} of 5`));
     const [, line] = /Line (\d+) of the trace/.exec(await card.textContent());
     await card.getByRole("listitem").getByRole("button").first().click();
     await card.getByRole("button", { name: "Answer", exact: true }).click();
@@ -249,7 +251,7 @@ test("questions about a trace are asked on the cluster, and lead back to its lin
     }
     await card.getByRole("button", { name: question < 5 ? "Next question" : "Show the result" }).click();
   }
-  await card.getByText(/^\d of 5 questions/).waitFor();
+  await advanceUntil(card.getByText(/^\d of 5 questions/));
   assert.equal(await card.getByText("Result code").count(), 0, "no code leads to these questions again");
   await card.getByRole("button", { name: "Back to the trace" }).click();
   await opened(page).waitFor();

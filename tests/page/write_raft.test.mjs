@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
+import { trackLoads } from "./harness/loads.mjs";
 import { openCluster, speak } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 import { openWriteRaft } from "./harness/write-raft.mjs";
@@ -63,10 +64,9 @@ test("what is written before the first program has come is kept", async (t) => {
   const before = (page) => page.route(/my_raft\.js$/, async (route) => { await held; await route.continue(); });
   const { page, writing } = await write(t, { before });
   await writing.code.fill("// mine");
-  const came = page.waitForResponse(/my_raft\.js$/);
+  const loaded = await trackLoads(page);
   letGo();
-  await (await came).finished();
-  await page.waitForTimeout(200);
+  await loaded();
   assert.equal(await writing.text(), "// mine");
 });
 

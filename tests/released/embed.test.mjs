@@ -15,7 +15,8 @@ test("a host page with every attribute, method, event and message", async (t) =>
   files["host.js"] += `\nglobalThis.account(${JSON.stringify(link)}).then((found) => (globalThis.found = found));`;
   const respondInstead = (file) => file in files && { headers: { "content-type": TYPES[file] }, body: files[file] };
   const server = await serve({ policy: null, respondInstead });
-  const { page, troubles } = await openAt(t, `${server.url}host.html`, { servers: [server] });
+  // The script of the host page runs the whole scenario, so the test has no line at which to advance the clock.
+  const { page, troubles } = await openAt(t, `${server.url}host.html`, { servers: [server], realTime: true });
   // It waits for each event in turn: who waits in vain says after what.
   page.setDefaultTimeout(2 * PATIENCE);
   await page.waitForFunction(() => globalThis.found).catch(async (error) => {

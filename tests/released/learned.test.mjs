@@ -1,6 +1,7 @@
 // What browsers have kept of people who learn: what they had reached is still there, and what was open goes on where it was.
 
 import { test } from "node:test";
+import { advanceUntil } from "../page/harness/frames.mjs";
 import { openPage } from "../page/harness/open.mjs";
 import { text } from "./harness/outcome.mjs";
 import { PATIENCE } from "./harness/visit.mjs";
@@ -22,27 +23,27 @@ async function visit(t, run, query = "") {
 
 test("a lesson goes on at its step with the answers that were given, on each visit", async (t) => {
   const { page, card } = await visit(t, LESSON);
-  await card.getByText("4 of 7", { exact: true }).waitFor();
+  await advanceUntil(card.getByText("4 of 7", { exact: true }));
   await page.reload();
-  await card.getByText("4 of 7", { exact: true }).waitFor();
+  await advanceUntil(card.getByText("4 of 7", { exact: true }));
   const next = card.getByRole("button", { name: "Next", exact: true });
   await next.click();
-  await card.getByText("5 of 7", { exact: true }).waitFor();
+  await advanceUntil(card.getByText("5 of 7", { exact: true }));
   await card.getByRole("button", { name: "Yes, in a new term" }).click();
-  await card.getByText("6 of 7", { exact: true }).waitFor();
+  await advanceUntil(card.getByText("6 of 7", { exact: true }));
   await next.click();
-  await card.getByText("1 of 2 questions answered correctly").waitFor();
+  await advanceUntil(card.getByText("1 of 2 questions answered correctly"));
 });
 
 test("a challenge goes on with the actions that were tried", async (t) => {
   const { card } = await visit(t, CHALLENGE);
-  await card.getByText("Solved with 2 actions. Best known: 1.").waitFor();
+  await advanceUntil(card.getByText("Solved with 2 actions. Best known: 1."));
 });
 
 test("a series of exam questions goes on with its question", async (t) => {
   const { card } = await visit(t, QUESTION);
-  await card.getByText("2 of 10").waitFor();
-  await card.getByRole("button", { name: "Answer", exact: true }).waitFor();
+  await advanceUntil(card.getByText("2 of 10"));
+  await advanceUntil(card.getByRole("button", { name: "Answer", exact: true }));
 });
 
 test("lessons that were read, challenges that were solved and exam questions that were answered count", async (t) => {

@@ -74,9 +74,14 @@ export class Cluster {
     return until(read, holds, what, patience, passing(this.frame));
   }
 
+  /** Waits until `holds(view)` without advancing the clock, and returns that view. */
+  #shows(holds, what) {
+    return until(() => this.view(), (view) => view && holds(view), what);
+  }
+
   /** Waits until there is something to see, and returns it. */
   drawn() {
-    return this.until(({ servers }) => servers.length > 0, "the cluster to be drawn");
+    return this.#shows(({ servers }) => servers.length > 0, "the cluster to be drawn");
   }
 
   /** Waits for a leader that a majority follows in its term, and returns it. */
@@ -139,12 +144,12 @@ export class Cluster {
 
   async play() {
     if (!(await this.drawn()).playing) await this.button("Play").click();
-    return this.until((view) => view.playing, "playing");
+    return this.#shows((view) => view.playing, "playing");
   }
 
   async stop() {
     if ((await this.drawn()).playing) await this.button("Pause").click();
-    return this.until((view) => !view.playing, "the pause");
+    return this.#shows((view) => !view.playing, "the pause");
   }
 
   /** Goes on by one event, and returns what is drawn then. */

@@ -1,50 +1,165 @@
-// The page goes on by animation frames, and counts its time by them. A test that waits for the cluster gives it frames as
-// fast as it draws them: a second passes in some milliseconds, on a slow machine as well.
+// The clock of the page under test. The page measures time by the timestamps of its animation frames. Here its animation
+// loop receives frames only when a test requests them, so the cluster does not move between two lines of a test.
 
 import { setTimeout as pause } from "node:timers/promises";
+import { PATIENCE, until } from "./soon.mjs";
+
+/** @typedef {import("playwright-core").Page | import("playwright-core").Frame} Target */
 
 /**
- * Runs in the page, before anything of its own. `giveFrames(count)` gives it frames at once, each 16 ms of its time after the
- * one before, and says how many it wanted. Meanwhile its loop has few frames, with as much time in all: each costs a drawing.
+ * Default length of one advance, in milliseconds of page time. A running page refreshes its panels at this interval
+ * (`PANELS_EVERY`), so they are up to date after each advance.
  */
-function onDemand() {
-  const [LENGTH, REST] = [16, 100];
-  const [ask, later] = [requestAnimationFrame.bind(globalThis), setTimeout.bind(globalThis)];
-  /** What was asked for, by its number; and what has asked before: a loop. */
-  const [asked, loops] = [new Map(), new WeakSet()];
-  let [last, ahead] = [0, 0];
-  const give = (number) => {
-    const step = asked.get(number);
-    if (asked.delete(number)) step(performance.now() + ahead);
+export const STEP_MS = 120;
+
+/** Default length of one frame, in milliseconds of page time. */
+const FRAME_MS = 40;
+
+/** Installs `frameClock` in a document, before any of its scripts run. */
+function installFrameClock() {
+  /** Maximum number of timer tasks that `settle` waits for: a background job may never end. */
+  const MAX_SETTLE_TASKS = 50;
+  const { requestAnimationFrame, cancelAnimationFrame, setTimeout, clearTimeout } = globalThis;
+  /** Pending requests of the animation loop. Their ids are negative, so they differ from those of the browser. */
+  const requests = new Map();
+  /** Pending timers without a delay. The page uses them to split rendering and other long jobs into slices. */
+  const slices = new Set();
+  let lastId = 0;
+  let now = 0;
+
+  // Only the loop passes a closure from WebAssembly. Promise resolvers, the loader and Playwright get the browser's frames.
+  const isLoop = (callback) => !String(callback).includes("[native code]") && new Error().stack.includes("wasm-function");
+
+  globalThis.requestAnimationFrame = (callback) => {
+    if (!isLoop(callback)) return requestAnimationFrame(callback);
+    lastId -= 1;
+    requests.set(lastId, callback);
+    return lastId;
   };
-  globalThis.requestAnimationFrame = (step) => {
-    const number = (last += 1);
-    asked.set(number, step);
-    if (loops.has(step)) later(give, REST, number);
-    else ask(() => give(number));
-    loops.add(step);
-    return number;
+  globalThis.cancelAnimationFrame = (id) => {
+    if (!requests.delete(id)) cancelAnimationFrame(id);
   };
-  globalThis.cancelAnimationFrame = (number) => asked.delete(number);
-  globalThis.giveFrames = async (count) => {
-    let given = 0;
-    for (; given < count && asked.size > 0; given += 1) {
-      ahead += LENGTH;
-      [...asked.keys()].forEach(give);
-      // What it draws comes right after the frame.
-      await scheduler.postTask(() => {});
+  globalThis.setTimeout = (callback, delay, ...args) => {
+    if (delay > 0) return setTimeout(callback, delay, ...args);
+    const id = setTimeout(() => {
+      slices.delete(id);
+      callback(...args);
+    });
+    slices.add(id);
+    return id;
+  };
+  globalThis.clearTimeout = (id) => {
+    slices.delete(id);
+    clearTimeout(id);
+  };
+
+  /** Runs one frame. It yields to microtasks only, so no timer or network response can come between two frames. */
+  async function runFrame(lengthMs) {
+    now += lengthMs;
+    const callbacks = [...requests.values()];
+    requests.clear();
+    for (const callback of callbacks) queueMicrotask(() => callback(now));
+    // The first microtask runs the loop, and the second renders the result.
+    await Promise.resolve();
+    await Promise.resolve();
+  }
+
+  /** Waits for the pending slices, and returns whether none is left. */
+  async function settle() {
+    for (let tasks = 0; slices.size > 0 && tasks < MAX_SETTLE_TASKS; tasks += 1) {
+      await new Promise((resolve) => setTimeout(resolve));
     }
-    return given;
-  };
+    return slices.size === 0;
+  }
+
+  /** Advances by `ms`, or until the loop stops. Returns whether the loop was running. */
+  async function advance(ms, frameMs = ms) {
+    await settle();
+    if (requests.size === 0) return false;
+    // The loop counts no time for its first frame after a pause.
+    await runFrame(0);
+    for (let left = ms; left > 0 && requests.size > 0; left -= frameMs) await runFrame(Math.min(left, frameMs));
+    await settle();
+    return true;
+  }
+
+  globalThis.frameClock = { advance, settle, now: () => now };
 }
 
-/** Lets all pages of a context, with the frames in them, take animation frames on demand. */
+/**
+ * Puts all pages of a context, and their iframes, under the control of the test's clock.
+ * @param {import("playwright-core").BrowserContext} context
+ */
 export function framesOnDemand(context) {
-  return context.addInitScript(onDemand);
+  return context.addInitScript(installFrameClock);
 }
 
-/** What to do between two looks at a page, or a frame: it goes on. One that wants no frames gets some time instead. */
-export const passing = (frame) => async () => {
-  const given = await frame.evaluate(() => globalThis.giveFrames?.(4)).catch(() => 0);
-  if (!given) await pause(20);
+/**
+ * Advances the clock of an iframe, or of a page and all its iframes, and waits until the result is rendered.
+ * Returns whether any animation loop was running. A page that runs in real time is not affected.
+ * @param {Target} target
+ * @param {number} ms page time; the cluster's virtual time advances by this times its speed
+ * @param {number} frameMs length of each frame; the page counts at most 100 ms for one
+ */
+export async function advance(target, ms = STEP_MS, frameMs = FRAME_MS) {
+  // An iframe that has not started to load would block `evaluate`.
+  const documents = "frames" in target ? target.frames().filter((frame) => frame.url().startsWith("http")) : [target];
+  // A document that is being replaced has no clock to advance.
+  const advanceOne = (frame) => frame.evaluate(([ms, frameMs]) => globalThis.frameClock?.advance(ms, frameMs), [ms, frameMs]).catch(() => false);
+  return (await Promise.all(documents.map(advanceOne))).some(Boolean);
+}
+
+/**
+ * Returns a `meanwhile` function for `until` and `soon` that advances the clock by one step between two polls.
+ * @param {Target} target
+ */
+export const passing = (target) => async () => {
+  if (!(await advance(target))) await pause(20);
 };
+
+/**
+ * Like `locator.waitFor`, but advances the clock of the locator's page while it waits.
+ * @param {import("playwright-core").Locator} locator
+ * @param {{ state?: "visible" | "attached" | "detached" }} options
+ */
+export async function advanceUntil(locator, { state = "visible" } = {}) {
+  const isPresent = async () => (state === "visible" ? locator.isVisible() : (await locator.count()) > 0);
+  const expected = state !== "detached";
+  await until(isPresent, (present) => present === expected, `${locator} to be ${state}`, PATIENCE, passing(locator.page()));
+}
+
+/**
+ * Advances the clock until `promise` settles, and returns its result. For calls of a host page that take virtual time.
+ * @template T
+ * @param {Target} target
+ * @param {Promise<T>} promise
+ */
+export async function advanceDuring(target, promise) {
+  let settled = false;
+  Promise.allSettled([promise]).then(() => (settled = true));
+  await until(() => settled, Boolean, "a promise to settle", PATIENCE, passing(target));
+  return promise;
+}
+
+/**
+ * Waits until the browser has painted `count` frames. The cluster does not move.
+ * @param {Target} target
+ * @param {number} count
+ */
+export function browserFrames(target, count) {
+  return target.evaluate(async (count) => {
+    for (let frame = 0; frame < count; frame += 1) await new Promise(requestAnimationFrame);
+  }, count);
+}
+
+/**
+ * Waits until the page has rendered and painted the effects of all input so far. The cluster does not move.
+ * @param {Target} target
+ */
+export async function rendered(target) {
+  const isSettled = async () => {
+    await browserFrames(target, 2);
+    return target.evaluate(() => globalThis.frameClock?.settle() ?? true);
+  };
+  await until(isSettled, Boolean, "the page to finish rendering");
+}

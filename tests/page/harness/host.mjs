@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { drawnAlike } from "./chance.mjs";
+import { framesOnDemand } from "./frames.mjs";
 import { browser } from "./open.mjs";
 import { serve } from "./server.mjs";
 import { PATIENCE } from "./soon.mjs";
@@ -33,9 +34,9 @@ export function hostPage({ body, head = "" }) {
 
 /**
  * Opens any page that has frames in it, and notices what goes wrong in all of them. It closes its `servers`; `before(page)`
- * runs before the page is fetched.
+ * runs before the page is fetched. With `realTime`, the browser drives the animation loops instead of the test.
  */
-export async function openAt(t, url, { context: options = {}, troublesExpected = false, servers = [], before } = {}) {
+export async function openAt(t, url, { context: options = {}, troublesExpected = false, servers = [], before, realTime = false } = {}) {
   const context = await (await browser()).newContext({ viewport: { width: 1200, height: 900 }, ...options });
   // In this order: a page that is still fetching would complain.
   t.after(async () => {
@@ -44,6 +45,7 @@ export async function openAt(t, url, { context: options = {}, troublesExpected =
   });
   context.setDefaultTimeout(PATIENCE);
   await drawnAlike(context);
+  if (!realTime) await framesOnDemand(context);
   const page = await context.newPage();
   const troubles = [];
   page.on("pageerror", (error) => troubles.push(`exception: ${error.message}`));

@@ -1,6 +1,7 @@
 // A walk through the states that the page's parts bring. It goes by keys and by what elements are, not by their words,
 // so that it leads the same way in every language. In each state it stops for `look(name, selector)`.
 
+import { advanceUntil } from "./frames.mjs";
 import { openWriteRaft } from "./write-raft.mjs";
 
 /** All panels. */
@@ -149,20 +150,20 @@ async function scripts(page, look) {
   await edit(LESSON);
   await page.locator(".editor .main").click();
   const lesson = page.locator(".lesson");
-  await lesson.locator(".main").waitFor();
+  await advanceUntil(lesson.locator(".main"));
   await look("a note", ".lesson");
   await lesson.locator(".main").click();
-  await lesson.locator("li").nth(1).waitFor();
+  await advanceUntil(lesson.locator("li").nth(1));
   await look("a question", ".lesson");
   await look("a question's script", ".script");
   await lesson.locator("li button").nth(1).click();
-  await lesson.locator(".verdict").waitFor();
-  await lesson.locator("[role=alert]").waitFor();
+  await advanceUntil(lesson.locator(".verdict"));
+  await advanceUntil(lesson.locator("[role=alert]"));
   await look("a wrong answer, and what is expected in vain", ".lesson");
   await page.locator(".script .bar button").last().click();
   await edit(BROKEN);
   await page.locator(".editor .bar button").nth(1).click();
-  await page.locator("[role=alert]").filter({ hasText: "§5.4.2" }).waitFor();
+  await advanceUntil(page.locator("[role=alert]").filter({ hasText: "§5.4.2" }));
   await look("a broken promise");
 }
 

@@ -6,6 +6,9 @@ export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, is
 /** How many steps a finger takes from one place to the next. */
 const STEPS = 10;
 
+/** Time for which the fingers rest before they are lifted, in seconds. Without it the browser starts a fling, which swallows the next tap. */
+const REST_SECONDS = 0.2;
+
 /**
  * Moves fingers along their ways, all at the same time, and lifts them. Each way is a list of places [x, y].
  * @param {import("playwright-core").Page} page
@@ -13,7 +16,7 @@ const STEPS = 10;
  */
 export async function swipe(page, ...ways) {
   const screen = await page.context().newCDPSession(page);
-  const tell = (type, touchPoints) => screen.send("Input.dispatchTouchEvent", { type, touchPoints });
+  const tell = (type, touchPoints, timestamp) => screen.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp });
   const at = (places) => places.map(([x, y], id) => ({ x, y, id }));
   await tell("touchStart", at(ways.map(([first]) => first)));
   for (let place = 1; place < ways[0].length; place += 1) {
@@ -22,6 +25,6 @@ export async function swipe(page, ...ways) {
       await tell("touchMove", at(ways.map((way) => [between(way, 0), between(way, 1)])));
     }
   }
-  await tell("touchEnd", []);
+  await tell("touchEnd", [], Date.now() / 1000 + REST_SECONDS);
   await screen.detach();
 }

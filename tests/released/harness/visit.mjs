@@ -1,7 +1,7 @@
 // What the page shows of a run that does not play.
 
 import assert from "node:assert/strict";
-import { setTimeout as pause } from "node:timers/promises";
+import { rendered } from "../../page/harness/frames.mjs";
 
 /** Several pages at once on a busy machine take their time. */
 export const PATIENCE = 120_000;
@@ -26,6 +26,6 @@ export async function still(cluster) {
     if (now === before) return seen;
     if (Date.now() > end) assert.fail(`it does not stand still: ${before} ${now}`);
     before = now;
-    await pause(40);
+    await rendered(cluster.frame);
   }
 }
