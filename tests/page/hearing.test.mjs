@@ -5,10 +5,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
+import { STEP_MS, advance, advanceUntil, passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
-import { soon, until } from "./harness/soon.mjs";
+import { PATIENCE, soon, until } from "./harness/soon.mjs";
 
-/** How long something said is the last at least, in milliseconds (src/ui/spoken.rs). */
+/** How long something said is the last at least, in milliseconds (crates/view/src/shell/spoken.rs). */
 const EVERY = 4_000;
 
 /** Runs in the page: notes what each live region says, and when. */
@@ -34,11 +35,11 @@ function listen() {
 const heard = (page) => page.evaluate(() => globalThis.heard);
 
 test("at ten times real time all that matters is said, and no faster than it can be heard", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=301&speed=10", realTime: true });
+  const { page, cluster } = await openCluster(t, { query: "?seed=301&speed=10" });
   await cluster.leader();
   await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
   await page.evaluate(listen);
-  const begun = await page.evaluate(() => performance.now());
+  const begun = await page.evaluate(() => globalThis.frameClock.now());
   for (let crashes = 0; crashes < 4; crashes += 1) {
     await cluster.play();
     const { id, term } = await cluster.leader();
@@ -46,7 +47,7 @@ test("at ten times real time all that matters is said, and no faster than it can
     await page.keyboard.press("c");
     await cluster.until((view) => leaderOf(view)?.term > term, "another leader");
     await page.keyboard.press("c");
-    await page.waitForTimeout(1_200);
+    await advance(page, 20 * STEP_MS);
   }
   const { term } = await cluster.leader();
   const telling = async () => (await heard(page)).filter(({ said }) => !/^(S\d|Send|Nothing)/.test(said) || said.includes("leader"));
@@ -57,8 +58,8 @@ test("at ten times real time all that matters is said, and no faster than it can
     const elections = [...words.matchAll(/After (\d+) elections S\d|(S\d) is the leader/g)].reduce((sum, [, count]) => sum + Number(count ?? 1), 0);
     return elections >= 4 && wanted.every((sentence) => sentence.test(words));
   };
-  const said = await until(telling, isAll, "everything to be said");
-  const lasted = await page.evaluate(() => performance.now()) - begun;
+  const said = await until(telling, isAll, "everything to be said", PATIENCE, passing(page));
+  const lasted = await page.evaluate(() => globalThis.frameClock.now()) - begun;
   assert.ok(said.length >= 2 && said.length <= Math.ceil(lasted / EVERY) + 1, `${said.length} in ${lasted} ms: ${JSON.stringify(said)}`);
 
   // Step by step each thing is said at once.
@@ -80,7 +81,7 @@ cut S1 S5
 elect S1
 wait until S1 commit 2`);
   await page.locator(".editor").getByRole("button", { name: "Run", exact: true }).click();
-  await page.getByRole("alert").filter({ hasText: "§5.4.2" }).waitFor();
+  await advanceUntil(page.getByRole("alert").filter({ hasText: "§5.4.2" }));
   const alerts = (await heard(page)).filter(({ kind }) => kind === "assertive");
   assert.ok(alerts.some(({ said }) => /stopped|commit/i.test(said)), JSON.stringify(await heard(page)));
   assert.deepEqual(await violations(page), []);

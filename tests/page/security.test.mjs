@@ -6,6 +6,7 @@ import { join, relative } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { dropFile } from "./harness/drop.mjs";
+import { advanceUntil, rendered } from "./harness/frames.mjs";
 import { openCluster, speak } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
 
@@ -21,12 +22,25 @@ const WORD = HOSTILE.replace(/\s+/g, "_").replace(/["']/g, "");
 /** No text becomes markup, code or a script's address: the browser refuses each way in which it could. */
 const NO_SINKS = { "require-trusted-types-for": "'script'", "trusted-types": "'none'" };
 
-async function untouched(page, where) {
+/** Matches the hostile input where it is shown as text. */
+const AS_TEXT = /<img[ _]src=/;
+
+/** Waits until `proof` shows that the page has drawn the input, and asserts that none of it became markup or code. */
+async function untouched(page, where, proof) {
+  await advanceUntil(proof.first());
+  await rendered(page);
   const found = await page.evaluate(() => ({
     hacked: globalThis.hacked,
     injected: document.querySelectorAll("#injected, #app img, script:not([src]), [onerror], [onload], a[href^='javascript']").length,
   }));
   assert.deepEqual(found, { hacked: undefined, injected: 0 }, where);
+}
+
+/** Opens a panel, and returns the proof that it is drawn: the hostile command, or any text if it shows no commands. */
+async function openPanel(page, panel) {
+  await page.locator(`button[data-panel="${panel}"]`).click();
+  const hasText = ["details", "network", "promises", "diagram"].includes(panel) ? /\S/ : AS_TEXT;
+  return page.locator(`.dock.shows-${panel} > :last-child`, { hasText });
 }
 
 const quoted = (text) => `"${text.replace(/\\/g, "\\\\").replace(/"/g, '\\"')}"`;
@@ -42,23 +56,21 @@ test("hostile commands, scripts, files, links and addresses are text wherever th
   await cluster.leader();
 
   await cluster.propose(`set ${HOSTILE}`);
-  await untouched(page, "a command that is no command");
+  await untouched(page, "a command that is no command", page.locator("output[for=command]", { hasText: "Not proposed" }));
   await cluster.propose(`set x ${WORD}`);
   await cluster.until(({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 2), "a commit");
   // The diagram is drawn from a text in which only numbers and names of the page stand: see below.
   for (const panel of ["events", "clients", "network", "script", "promises", "details"]) {
-    await page.locator(`button[data-panel="${panel}"]`).click();
-    await page.waitForTimeout(150);
-    await untouched(page, panel);
+    await untouched(page, panel, await openPanel(page, panel));
   }
   // The palette, with completion and mistakes.
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill(`propose S1 ${quoted(HOSTILE)}`);
-  await untouched(page, "the palette");
+  await untouched(page, "the palette", page.getByRole("dialog").getByRole("combobox"));
   await page.keyboard.press("Enter");
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill(HOSTILE);
-  await untouched(page, "a mistake in the palette");
+  await untouched(page, "a mistake in the palette", page.locator("#pal-said", { hasText: AS_TEXT }));
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
 
@@ -74,12 +86,15 @@ test("hostile commands, scripts, files, links and addresses are text wherever th
     `expect S1 key ${quoted(HOSTILE)} ${quoted(HOSTILE)}`,
   ].join("\n");
   await dropFile(page, lesson);
-  await page.waitForTimeout(600);
-  await untouched(page, "a lesson");
+  await untouched(page, "a lesson", page.locator(".lesson, .notice", { hasText: AS_TEXT }));
+  await page.goto(`${url.split("?")[0]}?embed&speed=10&script=${encodeURIComponent(lesson)}`);
+  await untouched(page, "a note", page.locator(".lesson-says", { hasText: AS_TEXT }));
+  const answers = page.getByRole("list", { name: "Answers" }).getByRole("button", { name: AS_TEXT });
+  await page.getByRole("button", { name: "Next", exact: true }).click();
+  await untouched(page, "a question", answers);
   await page.goto(`${url.split("?")[0]}?embed&script=${encodeURIComponent(lesson)}&at=300`);
   await page.locator("[data-server]").first().waitFor();
-  await page.waitForTimeout(600);
-  await untouched(page, "a script in the address");
+  await untouched(page, "a script in the address", page.locator(".lesson", { hasText: AS_TEXT }));
 
   // The dialog that makes HTML shows it as text, in every form.
   await page.getByRole("button", { name: "Share" }).click();
@@ -87,19 +102,18 @@ test("hostile commands, scripts, files, links and addresses are text wherever th
   await page.getByText("This run, from here").click();
   for (const form of ["iframe", "<raft-glass>", "link"]) {
     await page.getByRole("radiogroup", { name: "Copy as" }).getByText(form, { exact: true }).click();
-    await untouched(page, form);
+    await untouched(page, form, page.getByRole("textbox", { name: "Copy as" }));
   }
-  for (const address of [
-    `?seed=${encodeURIComponent(HOSTILE)}&${encodeURIComponent(HOSTILE)}=1&id=${encodeURIComponent(HOSTILE)}`,
-    `?script=${encodeURIComponent(HOSTILE)}`,
-    `?script-url=${encodeURIComponent("javascript:globalThis.hacked=1")}`,
-    `?script-url=${encodeURIComponent("https://elsewhere.example/lesson.raft")}`,
-    `#run=${encodeURIComponent(HOSTILE)}`,
+  for (const [address, hasText] of [
+    [`?seed=${encodeURIComponent(HOSTILE)}&${encodeURIComponent(HOSTILE)}=1&id=${encodeURIComponent(HOSTILE)}`, AS_TEXT],
+    [`?script=${encodeURIComponent(HOSTILE)}`, "<img"],
+    [`?script-url=${encodeURIComponent("javascript:globalThis.hacked=1")}`, "javascript:globalThis.hacked=1"],
+    [`?script-url=${encodeURIComponent("https://elsewhere.example/lesson.raft")}`, "https://elsewhere.example/lesson.raft"],
+    [`#run=${encodeURIComponent(HOSTILE)}`, "This link is not complete"],
   ]) {
     await page.goto("about:blank");
     await page.goto(url.split("?")[0] + address);
-    await page.waitForTimeout(500);
-    await untouched(page, address);
+    await untouched(page, address, page.locator("#app .waiting li, #app .notice", { hasText }));
   }
   assert.deepEqual([...asked].filter((origin) => origin !== new URL(url).origin && origin !== "null"), []);
 });
@@ -110,14 +124,13 @@ test("with no policy at all the page asks its own host only, and sets nothing bu
   context.on("request", (request) => asked.push(request.url()));
   await cluster.leader();
   await cluster.propose(`set x ${WORD}`);
+  await cluster.answered(/committed/);
   for (const panel of ["events", "clients", "network", "script", "promises", "diagram"]) {
-    await page.locator(`button[data-panel="${panel}"]`).click();
-    await page.waitForTimeout(200);
-    await untouched(page, panel);
+    await untouched(page, panel, await openPanel(page, panel));
   }
   await page.locator(".dg-arrows path").first().waitFor({ state: "attached" });
   await speak(page, "zh-Hans");
-  await page.waitForTimeout(400);
+  await page.getByText("命令", { exact: true }).first().waitFor();
   await page.reload();
   await cluster.drawn();
   const { origin } = new URL(url);
@@ -130,7 +143,7 @@ test("with no policy at all the page asks its own host only, and sets nothing bu
 test("nothing of the site turns text into markup or code, or names another host", async () => {
   const sinks = /\b(innerHTML|outerHTML|insertAdjacentHTML|from_html_unchecked|set_inner_html|document\.write|srcdoc)\b|\beval\(|new Function\b/g;
   const sources = [];
-  for (const folder of ["src", "www"]) {
+  for (const folder of ["crates", "src", "www"]) {
     const files = await readdir(join(ROOT, folder), { recursive: true });
     sources.push(...files.filter((file) => /\.(rs|js|html)$/.test(file)).map((file) => join(ROOT, folder, file)));
   }
@@ -139,12 +152,12 @@ test("nothing of the site turns text into markup or code, or names another host"
   for (const file of sources) {
     for (const [sink] of (await readFile(file, "utf8")).matchAll(sinks)) found.push(`${relative(ROOT, file)}: ${sink}`);
   }
-  // What they draw is numbers and the names of servers, terms and messages: src/ui/panels/diagram/tests/drawing.rs and
-  // src/ui/shell/trace/test_timeline.rs; and the page's own words, escaped: src/ui/panels/rules/chart.rs.
+  // What they draw is numbers and the names of servers, terms and messages: crates/view/src/panels/diagram/tests/drawing.rs and
+  // crates/view/src/shell/trace/test_timeline.rs; and the page's own words, escaped: crates/view/src/panels/rules/chart.rs.
   assert.deepEqual(found.sort(), [
-    "src/ui/panels/diagram/diagram_panel/painting.rs: set_inner_html",
-    "src/ui/panels/rules/question.rs: from_html_unchecked",
-    "src/ui/shell/page/arrivals/trace_view/lanes.rs: from_html_unchecked",
+    "src/page/arrivals/trace_view/lanes.rs: from_html_unchecked",
+    "src/page/panels/diagram/painting.rs: set_inner_html",
+    "src/page/panels/rules/question.rs: from_html_unchecked",
   ]);
 
   const built = (await readdir(DIST)).filter((file) => /\.(js|html|css)$/.test(file));
