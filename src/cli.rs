@@ -11,6 +11,7 @@ mod exam;
 mod host;
 mod lab;
 mod listed;
+mod messages;
 mod outcome;
 mod picture;
 mod result;
@@ -33,8 +34,9 @@ pub use site::{file_of, headers, ports, trace_fragment, trace_headers};
 #[cfg(not(target_arch = "wasm32"))]
 pub use terminal::main;
 
-use crate::text::cli as text;
-use arguments::{Request, Run};
+use arguments::Request;
+use check::Run;
+use raftglass_text::cli as text;
 
 /// Does what the words after the program's name say.
 pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {

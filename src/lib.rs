@@ -9,7 +9,7 @@
 //!   `examples/lock_server.rs`. [`node::Node`] is the loop behind it, for your own network, disk and clock. [`raft::Raft`]
 //!   is the algorithm, an object that does no I/O and returns what has to be done ([`raft::Output`]). [`store`] and
 //!   [`wire`] have the bytes of disks and messages, and [`kv`] is a service to start from.
-//! * **To read Raft as code**: [`raft`] walks through Figure 2 of the paper, from each line to the function that
+//! * **To read Raft as code**: [`raftglass_raft`] walks through Figure 2 of the paper, from each line to the function that
 //!   implements it and the test that checks it. [`raft::Rules`] says what each rule is for.
 #![cfg_attr(
     feature = "simulator",
@@ -18,56 +18,41 @@
   properties after every event ([`sim::Invariant`]). A [`script`] describes such a run as text."
 )]
 //!
-//! # Modules
+//! # Crates
 //!
-//! Each module uses only modules further down in this order, and a test checks it:
-#![cfg_attr(
-    feature = "simulator",
-    doc = "[`cli`], [`ui`], [`embed`], [`exam`], [`text`], [`browser`], [`run`], [`practice`], [`search`], [`script`],"
-)]
-#![cfg_attr(feature = "sim", doc = "[`sim`],")]
-//! [`kv`], [`node`], [`store`], [`wire`],
-#![cfg_attr(feature = "simulator", doc = "[`trace`],")]
-//! [`raft`], [`typed`].
+//! The library is a workspace of layered crates, `raftglass-raft` at the bottom. This package re-exports them, and adds the
+//! CLI, the JavaScript API and the page. Depend on this package: its paths are the public API, and the borders between the
+//! crates may move. It must never contain Raft logic.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-#[cfg(feature = "simulator")]
-#[allow(missing_docs, reason = "it belongs to the page, and is no library for others")]
-pub mod browser;
+#[cfg(any(feature = "api", all(feature = "simulator", test)))]
+mod api;
 #[cfg(feature = "simulator")]
 pub mod cli;
 #[cfg(feature = "simulator")]
-pub mod embed;
-#[cfg(feature = "simulator")]
-pub mod exam;
-pub mod kv;
-#[cfg(feature = "sim")]
-pub mod lab;
-pub mod node;
-#[cfg(feature = "simulator")]
-pub mod practice;
-pub mod raft;
+mod lessons;
 mod released;
+
+#[cfg(all(feature = "page", target_arch = "wasm32"))]
+#[allow(missing_docs, reason = "the page is not public API")]
+mod page;
+
+#[doc(inline)]
+pub use raftglass_input as typed;
+#[doc(inline)]
+pub use raftglass_node::{kv, node, store, wire};
+pub use released::*;
 #[cfg(feature = "simulator")]
-pub mod run;
-#[cfg(feature = "simulator")]
-pub mod script;
-#[cfg(feature = "simulator")]
-pub mod search;
+#[doc(inline)]
+pub use {
+    raftglass_exam as exam, raftglass_practice as practice,
+    raftglass_script::{script, search},
+    raftglass_trace as trace,
+};
 #[cfg(feature = "sim")]
-pub mod sim;
-pub mod store;
-#[cfg(feature = "simulator")]
-#[allow(missing_docs, reason = "it belongs to the page, and is no library for others")]
-pub mod text;
-#[cfg(feature = "simulator")]
-pub mod trace;
-pub mod typed;
-#[cfg(feature = "simulator")]
-#[allow(missing_docs, reason = "it belongs to the page, and is no library for others")]
-pub mod ui;
-pub mod wire;
+#[doc(inline)]
+pub use {raftglass_lab as lab, raftglass_sim as sim};
 
 /// Runs the examples of the package's README as tests.
 #[cfg(all(doctest, feature = "simulator"))]

@@ -9,7 +9,8 @@ mod faults;
 mod load;
 mod lost;
 mod process;
-pub mod proxy;
+#[path = "../crates/node/tests/node/proxy.rs"]
+mod proxy;
 #[path = "released/server.rs"]
 mod released;
 mod starting;
@@ -18,4 +19,4 @@ mod trouble;
 mod waiting;
 mod wire;
 
-use crate::linearizability;
+use raftglass::lab::linearizability;

@@ -36,4 +36,4 @@ macro_rules! rooms {
     )+};
 }
 
-rooms!(added browser embed kv node raft script sim store text ui wire);
+rooms!(added browser embed kv node paths raft script sim store text ui wire);

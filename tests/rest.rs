@@ -1,31 +1,16 @@
-//! All native tests but those of the algorithm by itself, in one program: one that links is quicker than twenty.
+//! The native tests of the root package, and those that span crates, in one program, which links faster than many.
 
 #![cfg(not(target_arch = "wasm32"))]
 
-mod any;
 mod cli;
 mod docs;
-mod exam;
+mod examples;
 mod fuzz;
-mod kv;
+mod hook;
 mod kv_server;
-mod layers;
-mod linearizability;
-#[path = "links/outcome.rs"]
-mod links;
-mod node;
-mod practice;
+mod layout;
 mod released;
-mod script;
 mod scripts;
-mod search;
-mod session;
-mod share;
-mod sim;
 mod still;
-mod store;
-mod swarm;
-mod trace;
 mod version;
 mod walk;
-mod wire;

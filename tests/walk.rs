@@ -1,6 +1,7 @@
-//! The walk through the paper, `src/raft/paper.md` and `promises.md`, leads to what is there: functions whose comments cite the line of
-//! the paper that they carry out, and tests that hold it.
+//! The walk through the paper, `paper.md` in the raft crate and `promises.md` in the sim crate, leads to what is there: functions
+//! whose comments cite the line of the paper that they carry out, and tests that hold it.
 
+use crate::layout::{self, crates, root};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,7 +18,7 @@ const FIGURE_2: [(&str, usize); 7] = [
 ];
 
 /// What the names of source files in the tables link to.
-const SOURCES: &str = "(../../src/raftglass/";
+const SOURCES: &str = "(../src/raftglass_";
 
 #[test]
 fn every_line_of_figure_2_is_cited_by_what_carries_it_out() {
@@ -39,7 +40,7 @@ fn every_line_of_figure_2_is_cited_by_what_carries_it_out() {
 
 #[test]
 fn every_line_of_figure_2_is_at_most_three_calls_away() {
-    let sources: Vec<String> = rust_files(&root().join("src/raft")).map(|file| read(&file)).collect();
+    let sources: Vec<String> = rust_files(&root().join("crates/raft/src")).map(|file| read(&file)).collect();
     let (tables, mut ways) = (tables(), 0);
     for row in FIGURE_2.iter().skip(1).flat_map(|(title, _)| &tables[*title]) {
         let way: Vec<&str> =
@@ -76,7 +77,10 @@ fn every_test_named_is_there() {
     for row in tables().values().flatten() {
         let cell = row.get(2).expect("each table says what holds its lines");
         for (file, sentence) in tests(cell) {
-            let text = read(&root().join("tests").join(&file));
+            let mut paths =
+                crates().chain([root().to_owned()]).map(|package| package.join("tests").join(&file));
+            let text =
+                read(&paths.find(|path| path.exists()).unwrap_or_else(|| panic!("there is no tests/{file}")));
             let name = sentence.replace(' ', "_");
             assert!(
                 text.contains(&format!("#[test]\nfn {name}(")),
@@ -90,8 +94,8 @@ fn every_test_named_is_there() {
 
 #[test]
 fn every_section_is_cited_in_the_sources() {
-    let sources: String = rust_files(&root().join("src/raft"))
-        .chain(rust_files(&root().join("src/sim")))
+    let sources: String = rust_files(&root().join("crates/raft/src"))
+        .chain(rust_files(&root().join("crates/sim/src")))
         .map(|file| read(&file))
         .collect();
     let tables = tables();
@@ -114,17 +118,15 @@ fn citations_and_names_are_told_from_others() {
     assert_eq!(tests("`a/b.rs`: *one two*<br>*three*<br>`c.rs`: *four*").len(), 3);
 }
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()
-}
-
 fn read(file: &Path) -> String {
     fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()))
 }
 
 /// The rows of each table of the walk, by its first title; the cells of each row.
 fn tables() -> BTreeMap<String, Vec<Vec<String>>> {
-    let text = ["paper.md", "promises.md"].map(|file| read(&root().join("src/raft").join(file))).concat();
+    let text = ["raft/src/paper.md", "sim/src/promises.md"]
+        .map(|file| read(&root().join("crates").join(file)))
+        .concat();
     let mut tables: BTreeMap<String, Vec<Vec<String>>> = BTreeMap::new();
     let mut title = None;
     for line in text.lines() {
@@ -145,7 +147,7 @@ fn tables() -> BTreeMap<String, Vec<Vec<String>>> {
 fn files(cell: &str) -> Vec<PathBuf> {
     let links = cell.split(SOURCES).skip(1);
     let paths = links.map(|link| link.split(".html)").next().expect("a link's end"));
-    paths.map(|path| root().join("src").join(path)).collect()
+    paths.map(|path| root().join("crates").join(path.replacen('/', "/src/", 1))).collect()
 }
 
 /// What stands in code style and is no link: what rustdoc does not look for.
@@ -210,13 +212,7 @@ fn tests(cell: &str) -> Vec<(String, String)> {
 }
 
 fn rust_files(folder: &Path) -> impl Iterator<Item = PathBuf> {
-    let mut files = Vec::new();
-    let mut folders = vec![folder.to_owned()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(folder).expect("a readable folder") {
-            let path = entry.expect("a readable entry").path();
-            if path.is_dir() { folders.push(path) } else { files.push(path) }
-        }
-    }
-    files.into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
+    layout::files(folder)
+        .into_iter()
+        .filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
 }

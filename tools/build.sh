@@ -23,7 +23,7 @@ build_parts() {
 build_page() {
   need_build
   say "Building the page: about 2 minutes the first time, 15 seconds after."
-  build_site || give_up "The page could not be built; the message is above."
+  build_site --config profile.dev.debug=false || give_up "The page could not be built; the message is above."
   say "The site is in dist/: put that folder on any static host."
 }
 
@@ -39,18 +39,19 @@ build_package() {
   local package
   package=$(target_folder)/api/raftglass
   fetch_crates &&
-    for_wasm cargo rustc --quiet --locked --lib --crate-type cdylib --profile wasm-release --target "$WASM" --features api &&
+    for_wasm cargo rustc --quiet --locked --package raftglass --lib --crate-type cdylib --profile wasm-release \
+      --target "$WASM" --features api &&
     node tools/api.mjs "$(wasm_target_folder)/$WASM/wasm-release/raftglass.wasm" "$package" &&
     node tools/licences.mjs api "$package/LICENSES.txt" &&
     mkdir -p dist/examples && rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.* dist/examples/
 }
 
 # tools/site.sh, trunk's hook, finishes the page. Beside it the program is built that has the texts of the other pages: optimizing
-# the page's program keeps one core busy.
+# the page's program keeps one core busy. The arguments are cargo's options for that build.
 build_site() {
   local status=0 texts
   fetch_crates
-  build_texts &
+  build_texts "$@" &
   texts=$!
   for_wasm "${TRUNK[@]}" build --release --features split || status=$?
   wait "$texts" && [ "$status" -eq 0 ] &&
@@ -58,7 +59,7 @@ build_site() {
 }
 
 build_texts() {
-  CARGO_PROFILE_DEV_DEBUG=false cargo build --quiet --locked --no-default-features --features learn_pages --bin learn_pages
+  cargo build --quiet --locked --features learn_pages --bin learn_pages "$@"
 }
 
 serve_page() {
@@ -70,7 +71,7 @@ serve_page() {
     give_up "Something is already served at http://127.0.0.1:$port. Stop it, or name another port:" "./dev serve $((port + 1))"
   fi
   need_wasm
-  say "Building the page: about 2 minutes the first time, half of that after a change."
+  say "Building the page: about 2 minutes the first time, seconds after a change."
   build_program_beside need_serve
   choose_wasm_compiler
   tell_address "$port" &

@@ -10,7 +10,7 @@ import { promisify } from "node:util";
 const NAMED = /^(licen[cs]e|copying|notice|unlicense)/i;
 
 /** What goes into the program: the crates reached by ordinary dependencies, and not only at compile time. */
-function contained({ packages, resolve }) {
+function contained({ packages, resolve, workspace_members: own }) {
   const nodes = new Map(resolve.nodes.map((node) => [node.id, node]));
   const macros = new Set(packages.filter(({ targets }) => targets.some(({ kind }) => kind.includes("proc-macro"))).map(({ id }) => id));
   const seen = new Set();
@@ -20,7 +20,7 @@ function contained({ packages, resolve }) {
     for (const { pkg, dep_kinds: kinds } of nodes.get(id).deps) if (kinds.some(({ kind }) => kind === null)) visit(pkg);
   };
   visit(resolve.root);
-  seen.delete(resolve.root);
+  for (const id of own) seen.delete(id);
   return packages.filter(({ id }) => seen.has(id));
 }
 

@@ -11,7 +11,7 @@ MUTANTS_FLOOR=95
 # finds nothing that these do not.
 SLOW=(--skip=combinations:: --skip=liveness:: --skip=partitions:: --skip=schedules:: --skip=trouble::)
 QUICK_TESTS=(--test=algorithm -- bugs:: paper:: raft:: --skip=model:: "${SLOW[@]}")
-ALL_TESTS=(--lib --test=algorithm -- --skip=model::)
+ALL_TESTS=(--package=raftglass-lab --lib --test=algorithm --test=lab -- --skip=model:: --skip=linearizability::)
 ACCOUNT=(caught quickly_missed missed timeout unviable)
 
 # mutants [--fresh] [K/N]
@@ -46,8 +46,8 @@ open_account() {
   enter_outcomes "$home" full
   forget_what_changed "$home" "$(update_tree "$home/tree")"
   cd "$home/tree" || return
-  cargo mutants --list >"$home/all"
-  cargo mutants --list --shard "$shard" >"$home/shard"
+  cargo mutants --package raftglass-raft --list >"$home/all"
+  cargo mutants --package raftglass-raft --list --shard "$shard" >"$home/shard"
   cd - >/dev/null || return
   for outcome in "${ACCOUNT[@]}"; do
     { grep -xFf "$home/shard" "$home/$outcome" || true; } >"$home/.left"
@@ -79,7 +79,7 @@ forget_what_changed() {
   [ -n "$changed" ] || return 0
   while read -r file; do
     case $file in
-      src/raft.rs | src/raft/*) (cd "$home" && sed -i "\\|^$file:|d" "${ACCOUNT[@]}") ;;
+      crates/raft/src/*) (cd "$home" && sed -i "\\|^$file:|d" "${ACCOUNT[@]}") ;;
     esac
   done <<<"$changed"
   (cd "$home" && cat missed >>quickly_missed && : >missed && : >timeout)
@@ -122,7 +122,7 @@ mutants_round() {
     export RAFTGLASS_SEEDS=${RAFTGLASS_SEEDS:-2}
     # What goes round in circles must not eat the machine's memory.
     ulimit -v 3000000
-    cd "$home/tree" && cargo mutants --in-place --iterate --no-times --no-default-features --features sim \
+    cd "$home/tree" && cargo mutants --in-place --iterate --no-times --package raftglass-raft \
       --output "$home/$round" "${targets[@]}" -- "$@"
   ) || status=$?
   # 2 and 3 tell of missed mutants and timeouts: so will the report.

@@ -184,6 +184,10 @@ need_shellcheck() {
     package_or_advice "shellcheck, which reads the shell scripts," "a few seconds" "brew install shellcheck" shellcheck
 }
 
+need_python() {
+  has python3 || package_or_advice "Python, for the tests of \`raftglass lab\`," "a few seconds" "brew install python" python3
+}
+
 need_node() {
   { has node && has npm; } || give_up "Node.js is missing. Install version 20 or later, with npm: https://nodejs.org"
   local major
@@ -286,6 +290,8 @@ set_up_all() {
   need_wasm
   need_build
   need_shellcheck
+  need_python
+  need_go
   need_chromium
   need_mdbook
   need_pandoc_and_jupyter

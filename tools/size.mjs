@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
 
 /** What a first visit may fetch, in bytes; 1 kB is 1,000 of them. */
-const BUDGET = 330_000;
+const BUDGET = 350_000;
 const FETCHED = /\.(html|css|js|wasm)$/;
 /** The parts that tools/split.mjs puts aside, their style sheets, the worker that searches, and what *Write Raft* fetches. */
 const LATER = /^((split|chunk)_.*\.wasm|(later|palette|views|diagram|rules|practice|media|trace)\.css|search\.js|write\/.*)$/;

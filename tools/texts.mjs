@@ -6,14 +6,21 @@ import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
+const TEXT = "crates/text";
+
+/** @typedef {{ texts: (string | undefined)[], file: string, line: number }} Row */
+/** @typedef {{ [name: string]: string | Function | Texts }} Texts */
+
+/** @param {string} file */
 const read = (file) => readFileSync(join(ROOT, file), "utf8");
+/** @param {string} source @param {number} index */
 const lineAt = (source, index) => source.slice(0, index).split("\n").length;
 
-/** The languages beside English, as `src/text/language.rs` lists them. */
-export const LANGUAGES = [...read("src/text/language.rs").matchAll(/^ +(\w+) "[\w-]+" ".+" (\w+),$/gm)]
-  .map(([, name, folder]) => ({ name, folder }));
+/** The languages beside English, as `language.rs` lists them. */
+export const LANGUAGES = [...read(`${TEXT}/src/language.rs`).matchAll(/^ +(\w+) "([\w-]+)" ".+" \w+,$/gm)]
+  .map(([, name, tag]) => ({ name, file: `${TEXT}/locales/${tag}.po` }));
 
-/** The files of a folder and of those in it, with such an ending. */
+/** The files of a folder and of those in it, with such an ending. @param {string} folder @param {string} ending */
 function files(folder, ending) {
   return readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith(ending))
@@ -22,14 +29,21 @@ function files(folder, ending) {
 }
 
 const RUST_STRING = String.raw`"((?:[^"\\]|\\[\s\S])*)"`;
+/** @param {string} literal */
 const value = (literal) => literal.replace(/\\\n\s*/g, "").replace(/\\(["\\])/g, "$1");
 
-/** The sentences of `src/text` with their pairs in each catalogue. */
+/** Returns the translations of a PO file by their English. @param {string} file */
+function translations(file) {
+  /** @param {string} lines */
+  const joined = (lines) => lines.trim().split(/\s*\n\s*/).map((line) => JSON.parse(line)).join("");
+  const entries = read(file).matchAll(/^msgid ((?:".*"\s*)+)msgstr ((?:".*"\s*)+)/gm);
+  return new Map([...entries].map(([, english, other]) => [joined(english), joined(other)]));
+}
+
+/** The sentences of the text crate with their translations. @returns {Row[]} */
 function catalogues() {
-  const translated = LANGUAGES.map(({ folder }) => new Map(files(`src/text/${folder}`, ".rs").flatMap((file) =>
-    [...read(file).matchAll(new RegExp(String.raw`\(\s*${RUST_STRING},\s*${RUST_STRING},?\s*\)`, "g"))]
-      .map(([, english, other]) => [value(english), value(other)]))));
-  const own = files("src/text", ".rs").filter((file) => !file.endsWith("tests.rs") && !LANGUAGES.some(({ folder }) => file.startsWith(`src/text/${folder}`)));
+  const translated = LANGUAGES.map(({ file }) => translations(file));
+  const own = files(`${TEXT}/src`, ".rs").filter((file) => !file.endsWith("tests.rs"));
   return own.flatMap((file) => {
     const source = read(file).replace(/^ *\/\/.*/gm, "");
     return [...source.matchAll(new RegExp(String.raw`\b(?:label|t)!\(\s*${RUST_STRING}`, "g"))].map((found) => {
@@ -39,16 +53,17 @@ function catalogues() {
   });
 }
 
-/** The texts of an object and of those in it; of a function, how it makes its text. */
+/** The texts of an object and of those in it; of a function, how it makes its text. @param {Texts} texts @returns {string[]} */
 function leaves(texts) {
   return Object.values(texts).flatMap((text) => (typeof text === "object" ? leaves(text) : [String(text)]));
 }
 
-/** The texts of a script of the page, which has an object of them for each language: `const ENGLISH = {…};`. */
+/** The texts of a script of the page, which has an object of them for each language: `const ENGLISH = {…};`. @param {string} file */
 function objects(file) {
   const source = read(file);
   const [english, ...others] = ["English", ...LANGUAGES.map(({ name }) => name)].map((name) => {
-    const [, object] = source.match(new RegExp(`^const ${name.toUpperCase()} = (\\{[\\s\\S]*?^\\});`, "m"));
+    const [, object] = source.match(new RegExp(`^const ${name.toUpperCase()} = (\\{[\\s\\S]*?^\\});`, "m")) ?? [];
+    if (!object) throw new Error(`${file} has no texts in ${name}`);
     return leaves(Function(`return ${object}`)());
   });
   let from = 0;
@@ -58,7 +73,7 @@ function objects(file) {
   });
 }
 
-/** What programmers are told, in English only: the string literals with three words in a row. */
+/** What programmers are told, in English only: the string literals with three words in a row. @param {string} file */
 function messages(file) {
   return read(file).split("\n").flatMap((line, at) => (/^\s*(\/\/|\*|\/\*)/.test(line) ? [] : [...line.matchAll(/(["`])((?:(?!\1)[^\\]|\\.)*)\1/g)]
     .filter(([, , text]) => /[a-z]+ [a-z]+ [a-z]+/.test(text))
@@ -67,7 +82,7 @@ function messages(file) {
 
 /** The notes, questions and answers of the example scripts, and what they say to those who read the script. */
 function notes() {
-  const examples = read("src/ui/panels/script/script_panel/examples.rs").matchAll(/script!\("(\w+)"\)/g);
+  const examples = read("src/page/panels/script/examples.rs").matchAll(/script!\("(\w+)"\)/g);
   return [...examples].map(([, name]) => `tests/scripts/${name}.raft`).flatMap((file) => read(file).split("\n").flatMap((line, at) => {
     const note = line.match(/^(?:\/\/|[>?+-]) (.+)/);
     return note ? [{ texts: [note[1]], file, line: at + 1 }] : [];
@@ -79,12 +94,13 @@ export function texts() {
   return [
     ...catalogues(),
     ...["www/boot.js", "www/embed.js"].flatMap(objects),
-    ...[...files("www/api", ".js"), ...files("examples/kv_server", ".rs"), ...files("src/node/tcp", ".rs")].flatMap(messages),
+    ...[...files("www/api", ".js"), ...files("examples/kv_server", ".rs"), ...files("crates/node/src/node/tcp", ".rs")].flatMap(messages),
     ...notes(),
   ];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  /** @param {(string | undefined)[]} cells */
   const row = (cells) => cells.map((cell = "") => cell.replace(/[\t\n]/g, (space) => (space === "\t" ? "\\t" : "\\n"))).join("\t");
   const rows = texts().map(({ texts: [english, ...others], file, line }) => [english, ...LANGUAGES.map((_, at) => others[at]), `${file}:${line}`]);
   // Whoever reads no further, as `head` does, is told no more.

@@ -44,7 +44,8 @@ const { metafile } = await build({
   conditions: ["browser"],
 });
 // The program that one begins with is that of the terminal.
-for (const file of ["my_raft.js", "zh/my_raft.js"]) await fs.cp(join(SKELETON, file), join(folder, file));
+await fs.cp(join(SKELETON, "my_raft.js"), join(folder, "my_raft.js"));
+await fs.cp(join(SKELETON, "my_raft.zh.js"), join(folder, "zh/my_raft.js"));
 const quickjs = createRequire(import.meta.url).resolve("@jitl/quickjs-wasmfile-release-sync/wasm");
 await fs.copyFile(quickjs, join(folder, "quickjs.wasm"));
 const licences = join(site, "LICENSES.txt");

@@ -5,7 +5,7 @@
 
 // A scope of its own: it is no module, since modules run only after the page is parsed.
 {
-  /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/ui/shell/page/languages.rs), by the browser. */
+  /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/page/languages.rs), by the browser. */
   function wanted() {
     return /** @type {string[]} */ ([new URLSearchParams(location.search).get("lang"), remembered(), ...preferred()].filter(Boolean));
   }

@@ -1,10 +1,12 @@
 //! What the words after the program's name ask for.
 
+use super::check::Run;
 use super::exam::Order;
 use super::lab::Lab;
 use super::picture;
 use super::search::Search;
-use crate::text::cli as text;
+use super::trace::Check;
+use raftglass_text::cli as text;
 
 /// What is asked for.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,28 +23,6 @@ pub(super) enum Request {
     Lab(Lab),
     /// The page, at this port if one is named.
     Serve(Option<u16>),
-}
-
-/// Scripts to do.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Run {
-    /// At least one; `-` is standard input.
-    pub(super) files: Vec<String>,
-    /// Expectations that are met are not told.
-    pub(super) only_failures: bool,
-}
-
-/// Traces of other Rafts to judge.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Check {
-    /// At least one; `-` is standard input.
-    pub(super) files: Vec<String>,
-    /// The outcome is for a program.
-    pub(super) json: bool,
-    /// The page shows the trace.
-    pub(super) open: bool,
-    /// It reads on while the trace is written.
-    pub(super) watch: bool,
 }
 
 /// Codes of results to check.

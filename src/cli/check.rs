@@ -1,16 +1,16 @@
 //! One script: done to its end, and what it expects and finds.
 
-use super::arguments::Run;
 use super::host::{Host, LONGEST_SCRIPT, Unread};
+use super::messages::{plain, unread};
 use super::outcome::Outcome;
-use crate::raft::ServerId;
-use crate::run::share::{Agreement, FromFile, Reopening, ShareError, SharedRun, from_file, is_foreign};
-use crate::script::{
+use raftglass_input as typed;
+use raftglass_raft::ServerId;
+use raftglass_run::share::{Agreement, FromFile, Reopening, ShareError, SharedRun, from_file, is_foreign};
+use raftglass_script::script::{
     self, Condition, Failure, Line, Runner, Script, ScriptError, ServerSelector, Step, Wait, WhyFailed,
 };
-use crate::sim::{ActionError, Invariant, World};
-use crate::text::{self, cli as words};
-use crate::typed;
+use raftglass_sim::{ActionError, Invariant, World};
+use raftglass_text::{self as text, cli as words};
 use std::mem;
 
 /// So many mistakes of a file are told.
@@ -236,24 +236,6 @@ impl Check<'_> {
     }
 }
 
-/// Why a file was not read.
-pub(super) fn unread(why: &Unread, too_long: String) -> String {
-    match why {
-        Unread::Missing => words::MISSING.to_string(),
-        Unread::Folder => words::FOLDER.to_string(),
-        Unread::Forbidden => words::FORBIDDEN.to_string(),
-        Unread::TooLong => too_long,
-        Unread::Refused(why) => words::refused(why),
-    }
-}
-
-/// A line for a terminal, which would follow control characters: what a file holds stays text.
-pub(super) fn plain(line: &str) -> String {
-    let shown =
-        |letter: char| if letter.is_control() { letter.escape_default().to_string() } else { letter.into() };
-    line.chars().map(shown).collect()
-}
-
 fn expectations(lines: &[Line]) -> usize {
     let expects = |line: &&Line| matches!(line, Line::Goal { .. } | Line::Step { step: Step::Expect(_), .. });
     lines.iter().filter(expects).count()
@@ -288,4 +270,13 @@ fn nobody(failure: &Failure) -> Option<ServerId> {
         Condition::Servers(ServerSelector::One(server), _) if observed.is_empty() => Some(*server),
         _ => None,
     }
+}
+
+/// Scripts to do.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Run {
+    /// At least one; `-` is standard input.
+    pub(super) files: Vec<String>,
+    /// Expectations that are met are not told.
+    pub(super) only_failures: bool,
 }

@@ -1,13 +1,13 @@
 //! Exams: sheets and a key to print, and the same questions for learning platforms and programs.
 
-use super::check::{plain, unread};
 use super::host::{Host, LONGEST_SCRIPT};
+use super::messages::{plain, unread};
 use super::outcome::Outcome;
 use super::trace::trace;
-use crate::exam::{self, Exam};
-use crate::practice::{Kind, Level, Seed, Traced};
-use crate::text::{cli as words, exams as labels, rules, solving, traces};
-use crate::trace::{LARGEST, Unreadable};
+use raftglass_exam::{self as exam, Exam};
+use raftglass_practice::{Kind, Level, Seed, Traced};
+use raftglass_text::{cli as words, exams as labels, rules, solving, traces};
+use raftglass_trace::{LARGEST, Unreadable};
 
 /// So many questions are asked about a trace, if nobody says how many.
 const ABOUT_TRACE: usize = 5;

@@ -1,7 +1,7 @@
 //! What the program needs of the machine that it runs on.
 
 use super::Outcome;
-use crate::run::share::LONGEST_FILE;
+use raftglass_run::share::LONGEST_FILE;
 
 /// No script is longer, in bytes.
 pub const LONGEST_SCRIPT: usize = LONGEST_FILE;

@@ -16,8 +16,8 @@ mod watch;
 
 use super::host::Host;
 use super::outcome::Outcome;
-use crate::lab::{ALL, Part, Test};
-use crate::text::{cli, lab as words};
+use raftglass_lab::{ALL, Part, Test};
+use raftglass_text::{cli, lab as words};
 use skeleton::Skeleton;
 
 /// What to do in the lab.
@@ -129,5 +129,5 @@ fn named(word: &str) -> Vec<usize> {
 }
 
 fn number(option: &str, word: Option<&&str>) -> Result<u64, String> {
-    word.and_then(|word| word.parse().ok()).ok_or_else(|| crate::text::rules::no_number(option))
+    word.and_then(|word| word.parse().ok()).ok_or_else(|| raftglass_text::rules::no_number(option))
 }

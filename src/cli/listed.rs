@@ -1,9 +1,9 @@
 //! The lessons and challenges of the page, as the command line names them.
 
-use super::check::unread;
 use super::host::{LONGEST_SCRIPT, Unread};
-use crate::text::cli as words;
-use crate::text::{challenges, lessons};
+use super::messages::unread;
+use raftglass_text::cli as words;
+use raftglass_text::{challenges, lessons};
 
 /// The name in `lesson=figure-7` or `challenge=figure-7`, as addresses have it, or by itself.
 pub(super) fn name_in(what: &str) -> &str {

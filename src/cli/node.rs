@@ -3,9 +3,9 @@
 use super::host::{Host, LONGEST_SCRIPT, Unread};
 use super::outcome::Outcome;
 use super::site;
-use crate::text::{self, Language};
-use crate::trace::LARGEST;
 use js_sys::{Array, Uint8Array};
+use raftglass_text::{self as text, Language};
+use raftglass_trace::LARGEST;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]

@@ -1,14 +1,15 @@
 //! A part of a run as a moving picture.
 
-use super::check::{self, plain};
+use super::check;
 use super::host::Host;
+use super::messages::plain;
 use super::outcome::Outcome;
-use crate::embed::Speed;
-use crate::run::share::{FromFile, Reopening, ShareError, SharedRun};
-use crate::script::{self, Failure, NextStep, Runner, Script};
-use crate::sim::{Micros, ReplayEnd, World};
-use crate::text::{self, cli as words, picture as labels};
-use crate::ui::picture::{self, Clip, Picture};
+use raftglass_embed::Speed;
+use raftglass_run::share::{FromFile, Reopening, ShareError, SharedRun};
+use raftglass_script::script::{self, Failure, NextStep, Runner, Script};
+use raftglass_sim::{Micros, ReplayEnd, World};
+use raftglass_text::{self as text, cli as words, picture as labels};
+use raftglass_view::picture::{self, Clip, Picture};
 
 /// A picture that is wanted.
 #[derive(Clone, PartialEq, Eq, Debug)]

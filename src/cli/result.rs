@@ -1,15 +1,20 @@
 //! The codes of what students have reached, checked against the lesson or challenge: one by one, or all of a table.
 
+#![allow(
+    clippy::result_large_err,
+    reason = "`Uncheckable` is a released type, so its variants cannot be boxed"
+)]
+
 mod marked;
 mod table;
 
 use super::arguments::CheckResult;
-use super::check::{plain, unread};
 use super::host::{Host, LONGEST_SCRIPT, Unread};
+use super::messages::{plain, unread};
 use super::outcome::Outcome;
-use crate::run::result::is_code;
-use crate::text::{self, cli as words};
 use marked::Marked;
+use raftglass_run::result::is_code;
+use raftglass_text::{self as text, cli as words};
 use table::Table;
 
 /// Says of each code what it was given for. The outcome is the worst of theirs.

@@ -1,17 +1,17 @@
 //! A lesson, a challenge or exam questions with the page, as a SCORM 1.2 package: a learning platform shows it and gets the mark.
 
 use super::arguments::Scorm;
-use super::check::plain;
 use super::host::Host;
 use super::listed::{name_in, not_found};
+use super::messages::plain;
 use super::outcome::Outcome;
-use crate::practice::QuestionFilter;
-use crate::run::share::{FromFile, from_file};
-use crate::script::{Challenge, Line, Script};
-use crate::text::challenges::{self, ChallengeCard};
-use crate::text::lessons::{Lesson, address_of, packed};
-use crate::text::markup::escaped;
-use crate::text::{self, cli as words, exams, practice, practising};
+use raftglass_practice::QuestionFilter;
+use raftglass_run::share::{FromFile, from_file};
+use raftglass_script::script::{Challenge, Line, Script};
+use raftglass_text::challenges::{self, ChallengeCard};
+use raftglass_text::lessons::{Lesson, address_of, packed};
+use raftglass_text::markup::escaped;
+use raftglass_text::{self as text, cli as words, exams, practice, practising};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter, crc32};
 use std::io::Write as _;

@@ -2,10 +2,10 @@
 
 use super::host::Host;
 use super::outcome::Outcome;
-use crate::script::{Line, Script, ScriptError};
-use crate::search::{self, Answer, Breach, Goal, Order, Question, Sample, SearchProgress};
-use crate::sim::SetupError;
-use crate::text::{self, rules as words};
+use raftglass_script::script::{Line, Script, ScriptError};
+use raftglass_script::search::{self, Answer, Breach, Goal, Order, Question, Sample, SearchProgress};
+use raftglass_sim::SetupError;
+use raftglass_text::{self as text, rules as words};
 use std::sync::mpsc;
 use std::thread;
 

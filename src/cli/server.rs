@@ -3,8 +3,8 @@
 use super::host::Host;
 use super::outcome::Outcome;
 use super::site::{TRACE, file_of, headers, ports, trace_fragment, trace_headers};
-use crate::text::cli as text;
-use crate::trace::LARGEST;
+use raftglass_text::cli as text;
+use raftglass_trace::LARGEST;
 use std::borrow::Cow;
 use std::ffi::OsString;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};

@@ -2,7 +2,7 @@
 
 use super::host::{Host, LONGEST_SCRIPT, Unread};
 use super::outcome::Outcome;
-use crate::text::{self, Language};
+use raftglass_text::{self as text, Language};
 use std::env;
 use std::ffi::OsString;
 use std::fs::{self, File};

@@ -1,13 +1,12 @@
 //! Traces of other Rafts: read, judged, and the first wrong event of each test told.
 
-use super::arguments::Check;
-use super::check::{plain, unread};
 use super::host::{Host, Unread};
+use super::messages::{plain, unread};
 use super::outcome::Outcome;
 use super::site::TRACE;
-use crate::text::cli::NO_PAGE;
-use crate::text::{Sentence, traces as words};
-use crate::trace::{Fault, File, Hang, Judgement, LARGEST, Test, Trace, Unreadable, old_vote, quoted};
+use raftglass_text::cli::NO_PAGE;
+use raftglass_text::{Sentence, traces as words};
+use raftglass_trace::{Fault, File, Hang, Judgement, LARGEST, Test, Trace, Unreadable, old_vote, quoted};
 
 /// Judges each trace, and shows it if that is wanted. The outcome is the worst of theirs.
 pub(super) fn check(check: &Check, host: &mut dyn Host) -> Outcome {
@@ -139,4 +138,17 @@ fn as_json(trace: &Trace, test: &Test, judgement: &Judgement) -> String {
         "{{\"name\":{name},\"events\":{events},\"first\":{first},\"unsure\":{unsure},\"judged\":{judged},\"also\":[{also}],\
          \"notJudged\":{why}{cause}{hangs}}}"
     )
+}
+
+/// Traces of other Rafts to judge.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Check {
+    /// At least one; `-` is standard input.
+    pub(super) files: Vec<String>,
+    /// The outcome is for a program.
+    pub(super) json: bool,
+    /// The page shows the trace.
+    pub(super) open: bool,
+    /// It reads on while the trace is written.
+    pub(super) watch: bool,
 }

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "../page/harness/axe.mjs";
+import { browserFrames } from "../page/harness/frames.mjs";
 import { openPage } from "../page/harness/open.mjs";
 
 test("the example shows an election, takes a command, loses its leader and finds another", async (t) => {
@@ -23,7 +24,7 @@ test("the example shows an election, takes a command, loses its leader and finds
   await page.getByRole("button", { name: "Pause" }).click();
   const still = () => page.locator("#cluster").innerHTML();
   const paused = await still();
-  await page.waitForTimeout(200);
+  await browserFrames(page, 30);
   assert.equal(await still(), paused);
   await page.emulateMedia({ colorScheme: "dark" });
   assert.deepEqual(await violations(page), []);

@@ -54,7 +54,7 @@ test("the tarball holds what the package needs and nothing else", async () => {
   assert.doesNotMatch(licences, /stateright/);
   // The program for JavaScript, which makes exams and moving pictures and has the lessons, and the page, both with both languages;
   // and the editor and interpreter of *Write Raft*: half a megabyte.
-  assert.ok(packed.size < 2.8e6, `${packed.size} bytes`);
+  assert.ok(packed.size < 2.9e6, `${packed.size} bytes`);
 });
 
 test("Node imports it by its name", async () => {

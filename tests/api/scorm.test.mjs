@@ -65,7 +65,7 @@ test("the platform gets the mark of a lesson, and its code can be checked", asyn
   for (const [, file] of manifest.matchAll(/href="([^"]+)"/g)) assert.ok(files.has(file), file);
   await fs.writeFile(join(place, "platform.js"), PLATFORM);
   await fs.writeFile(join(place, "platform.html"), '<!doctype html><link rel="icon" href="data:,"><script src="platform.js"></script><iframe src="start.html" width="1000" height="700"></iframe>');
-  const { page } = await openPage(t, { folder: place, query: "platform.html", policy: { "frame-src": "'self'" }, ready: null });
+  const { page } = await openPage(t, { folder: place, query: "platform.html", policy: { "frame-src": "'self'" }, ready: null, realTime: true });
   const cluster = page.frameLocator("iframe").frameLocator("iframe");
   await cluster.getByRole("button", { name: "Yes", exact: true }).click({ timeout: 60_000 });
   const said = () => page.evaluate(() => window.said);

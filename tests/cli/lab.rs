@@ -14,6 +14,7 @@ fn lab(options: &[&str], program: &str) -> Printed {
 }
 
 #[test]
+#[ignore = "needs Python"]
 fn a_correct_raft_passes_all_tests() {
     let printed = lab(&[], RAFT);
     assert!(printed.output.ends_with("\n21 of 21 tests passed\n"), "{printed:?}");
@@ -24,6 +25,7 @@ fn a_correct_raft_passes_all_tests() {
 }
 
 #[test]
+#[ignore = "needs Python"]
 fn a_program_without_a_disk_is_spared_the_tests_with_restarts() {
     let answer = r#"self.answer["term"], "#;
     let without = RAFT.replace(answer, &format!("self.answer.update({{\"disk\": False}} if event[\"event\"] == \"start\" else {{}})\n        {answer}"));
@@ -34,6 +36,7 @@ fn a_program_without_a_disk_is_spared_the_tests_with_restarts() {
 
 /// The wrong answer is found among 10 runs, and its command repeats it byte for byte.
 #[test]
+#[ignore = "needs Python"]
 fn a_failure_comes_back_with_its_seed() {
     let twice = RAFT.replace(r#"self.voted_for in (None, args["candidateId"])"#, "True");
     let folder = Folder::new().with("raft.py", twice);
@@ -56,6 +59,7 @@ fn a_failure_comes_back_with_its_seed() {
 }
 
 #[test]
+#[ignore = "needs Python"]
 fn a_single_run_that_passes_can_be_asked_about() {
     let folder = Folder::new().with("raft.py", RAFT);
     let passed = folder.run(&["lab", "Rejoin", "--", "python3", "raft.py"], "");
@@ -67,6 +71,7 @@ fn a_single_run_that_passes_can_be_asked_about() {
 }
 
 #[test]
+#[ignore = "needs Python and Node"]
 fn a_program_to_start_from_answers_and_elects_nobody() {
     for (language, file, by) in [("python", "my_raft.py", "python3"), ("javascript", "my_raft.js", "node")] {
         let folder = Folder::new();

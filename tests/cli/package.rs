@@ -1,23 +1,27 @@
 //! What cargo finds in the repository: `cargo package` takes with it what somebody needs who has nothing else of the project,
 //! and `cargo install --git` has one package to choose from.
 
+use crate::layout::{crates, files, root};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::process::Command;
 
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
-
-fn packed() -> BTreeSet<PathBuf> {
+fn packed(package: &Path) -> BTreeSet<PathBuf> {
     let cargo = Command::new(env!("CARGO"))
-        .args(["package", "--list", "--allow-dirty", "--offline"])
+        .args(["package", "--list", "--allow-dirty", "--offline", "--package", &name(package)])
         .current_dir(root())
         .output()
         .expect("cargo starts");
     assert!(cargo.status.success(), "{}", String::from_utf8_lossy(&cargo.stderr));
     String::from_utf8_lossy(&cargo.stdout).lines().map(PathBuf::from).collect()
+}
+
+fn name(package: &Path) -> String {
+    match package.strip_prefix(root().join("crates")) {
+        Ok(folder) => format!("raftglass-{}", folder.display()),
+        Err(_) => "raftglass".to_owned(),
+    }
 }
 
 /// `b/../a.md`, seen from a file, as a path of the project.
@@ -42,10 +46,11 @@ fn between<'a>(text: &'a str, before: &str, after: &str) -> Vec<&'a str> {
 
 #[test]
 fn the_package_is_small_and_whole() {
-    let packed = packed();
-    let top: BTreeSet<_> = packed.iter().filter_map(|path| path.iter().next()?.to_str()).collect();
+    let packed = packed(root());
+    let mut top: BTreeSet<_> = packed.iter().filter_map(|path| path.iter().next()?.to_str()).collect();
+    // Only a git clone has it.
+    top.remove(".cargo_vcs_info.json");
     let expected = [
-        ".cargo_vcs_info.json",
         "Cargo.lock",
         "Cargo.toml",
         "Cargo.toml.orig",
@@ -61,14 +66,31 @@ fn the_package_is_small_and_whole() {
     assert_eq!(top, BTreeSet::from(expected));
     let others: Vec<_> = packed.iter().filter(|path| !path.starts_with("src")).collect();
     assert!(others.len() < 130, "{others:#?}");
-    for path in packed.iter().filter(|path| root().join(path).is_file()) {
+    assert_whole(root(), &packed);
+}
+
+#[test]
+fn each_crate_is_whole() {
+    for package in crates() {
+        let mut packed = packed(&package);
+        assert!(["LICENSE-APACHE", "LICENSE-MIT"].iter().all(|file| packed.contains(Path::new(file))));
+        // Unit tests may read files of the repository.
+        packed.retain(|path| !path.to_string_lossy().contains("tests"));
+        assert_whole(&package, &packed);
+    }
+}
+
+/// Asserts that every file that a packed file includes or links to is packed, too.
+fn assert_whole(package: &Path, packed: &BTreeSet<PathBuf>) {
+    for path in packed.iter().filter(|path| package.join(path).is_file()) {
         let kind = path.extension().and_then(|kind| kind.to_str());
-        let Ok(text) = fs::read_to_string(root().join(path)) else { continue };
+        let Ok(text) = fs::read_to_string(package.join(path)) else { continue };
+        let text = text.split("\nmod tests {").next().unwrap_or_default();
         let needed = match kind {
             Some("rs") => {
-                [between(&text, "include_str!(\"", "\""), between(&text, "#[path = \"", "\"")].concat()
+                [between(text, "include_str!(\"", "\""), between(text, "#[path = \"", "\"")].concat()
             }
-            Some("md") => between(&text, "](", ")"),
+            Some("md") => between(text, "](", ")"),
             _ => continue,
         };
         for link in needed {
@@ -90,25 +112,22 @@ fn the_package_is_small_and_whole() {
 /// cargo looks through the whole repository, and gives up where two packages have programs.
 #[test]
 fn only_raftglass_is_there_to_be_installed() {
-    let git = Command::new("git")
-        .args(["ls-files", "*Cargo.toml"])
-        .current_dir(root())
-        .output()
-        .expect("git starts");
-    let manifests = String::from_utf8(git.stdout).expect("names are UTF-8");
-    let installed = manifests.lines().filter(|manifest| has_programs(manifest));
-    assert_eq!(installed.collect::<Vec<_>>(), ["Cargo.toml"]);
+    let manifests = files(root()).into_iter().filter(|file| file.ends_with("Cargo.toml"));
+    let installed: Vec<PathBuf> = manifests.filter(|manifest| has_programs(manifest)).collect();
+    assert_eq!(installed, [root().join("Cargo.toml")]);
 }
 
-fn has_programs(manifest: &str) -> bool {
+fn has_programs(manifest: &Path) -> bool {
     let cargo = Command::new(env!("CARGO"))
-        .args(["metadata", "--no-deps", "--offline", "--format-version=1", "--manifest-path", manifest])
+        .args(["metadata", "--no-deps", "--offline", "--format-version=1", "--manifest-path"])
+        .arg(manifest)
         .current_dir(root())
         .output()
         .expect("cargo starts");
-    assert!(cargo.status.success(), "{manifest}: {}", String::from_utf8_lossy(&cargo.stderr));
+    assert!(cargo.status.success(), "{}: {}", manifest.display(), String::from_utf8_lossy(&cargo.stderr));
     let metadata: serde_json::Value = serde_json::from_slice(&cargo.stdout).expect("metadata is JSON");
-    metadata["packages"].as_array().into_iter().flatten().any(|package| {
+    let packages = metadata["packages"].as_array().into_iter().flatten();
+    packages.filter(|package| package["manifest_path"].as_str() == manifest.to_str()).any(|package| {
         package["targets"].as_array().into_iter().flatten().any(|target| target["kind"][0] == "bin")
     })
 }

@@ -1,7 +1,7 @@
 //! What becomes of a link, for people to read.
 
-use raftglass::run::share::{Agreement, Reopening, from_fragment};
-use raftglass::sim::Place;
+use raftglass_run::share::{Agreement, Reopening, from_fragment};
+use raftglass_sim::Place;
 use std::fmt::Write;
 
 /// Opens a link, and says what it has become.

@@ -108,12 +108,12 @@ test("a program may read its lines in the ways that Node has for it", async () =
 });
 
 test("the program that one begins with is the same in both languages, but for its comments", async () => {
-  const code = async (folder) => {
-    const text = await readFile(new URL(`../../src/cli/lab/skeleton/${folder}my_raft.js`, import.meta.url), "utf8");
+  const code = async (file) => {
+    const text = await readFile(new URL(`../../src/cli/lab/skeleton/${file}`, import.meta.url), "utf8");
     return text.replace(/\s*\/\/.*/g, "");
   };
-  assert.equal(await code("zh/"), await code(""));
+  assert.equal(await code("my_raft.zh.js"), await code("my_raft.js"));
   const programs = await cluster();
-  programs.start(1, await code(""));
+  programs.start(1, await code("my_raft.js"));
   assert.equal(programs.ask(1, '{"event":"start","random":0,"id":1,"peers":[2,3],"disk":{}}'), '{"timer":250}\n');
 });

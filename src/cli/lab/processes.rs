@@ -2,8 +2,8 @@
 
 use super::printed::Printed;
 use super::watch::{Killed, Watched, watch};
-use crate::lab::{Lines, Silence};
-use crate::raft::ServerId;
+use raftglass_lab::{Lines, Silence};
+use raftglass_raft::ServerId;
 use std::ffi::OsString;
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::process::{ChildStdin, ChildStdout};

@@ -3,13 +3,13 @@
 use super::Order;
 pub(super) use super::runs::judged;
 use super::runs::{self, Failed, JudgedTrace, Runs};
-use crate::cli::check::plain;
 use crate::cli::host::Host;
+use crate::cli::messages::plain;
 use crate::cli::outcome::Outcome;
-use crate::lab::{ALL, Failure, ProgramFailure, ProgramFault, Silence, Test};
-use crate::text::cli::{NO_PAGE, not_written};
-use crate::text::{Sentence, lab as words, seconds, traces};
-use crate::trace::{Judgement, quoted};
+use raftglass_lab::{ALL, Failure, ProgramFailure, ProgramFault, Silence, Test};
+use raftglass_text::cli::{NO_PAGE, not_written};
+use raftglass_text::{Sentence, lab as words, seconds, traces};
+use raftglass_trace::{Judgement, quoted};
 use std::collections::BTreeSet;
 
 /// The trace of the first test that fails, or of the only run.

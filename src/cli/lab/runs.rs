@@ -2,8 +2,8 @@
 
 use super::Order;
 use super::processes::Processes;
-use crate::lab::{ALL, Failure, Programs, Report, Test};
-use crate::trace::{Judgement, Trace};
+use raftglass_lab::{ALL, Failure, Programs, Report, Test};
+use raftglass_trace::{Judgement, Trace};
 use std::ffi::OsString;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::mpsc;

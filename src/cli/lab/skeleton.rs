@@ -2,7 +2,7 @@
 
 use crate::cli::host::{Host, Unread};
 use crate::cli::outcome::Outcome;
-use crate::text::{cli, lab as words};
+use raftglass_text::{cli, lab as words};
 
 /// A program to start from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -3,11 +3,12 @@
 use crate::cli::host::Host;
 use crate::cli::listed::{name_in, not_found};
 use crate::cli::outcome::Outcome;
-use crate::run::lessons;
-use crate::run::result::{self, Reached, Uncheckable};
-use crate::run::share::{FromFile, from_file};
-use crate::script::Script;
-use crate::text::{self, cli as words, lessons::questions_right};
+use crate::lessons;
+use raftglass_run::result::{self, Reached, Uncheckable};
+use raftglass_run::share::{FromFile, from_file};
+use raftglass_script::script::Script;
+use raftglass_text::lessons::questions_right;
+use raftglass_text::{self as text, cli as words};
 
 /// In the place of a file: the codes are of exam questions.
 const PRACTICE: &str = "practice";

@@ -2,10 +2,10 @@
 
 use super::marked::Mark;
 use crate::cli::outcome::Outcome;
-use crate::run::result::{Uncheckable, goes_on, is_code};
-use crate::text::{cli as words, result_error};
-use crate::typed;
 use csv::{ReaderBuilder, StringRecord, WriterBuilder};
+use raftglass_input as typed;
+use raftglass_run::result::{Uncheckable, goes_on, is_code};
+use raftglass_text::{cli as words, result_error};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The marks go into the same form: what has written the file opens it.

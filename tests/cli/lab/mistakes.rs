@@ -18,6 +18,7 @@ struct Mistake {
 }
 
 #[test]
+#[ignore = "needs Python"]
 fn each_mistake_is_found_and_named() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/programs/mistakes.json");
     let text = fs::read_to_string(file).expect("the file of the mistakes");

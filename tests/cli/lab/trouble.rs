@@ -15,6 +15,7 @@ fn at_third(line: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs Python"]
 fn each_gets_a_sentence_with_the_line_that_it_was_given() {
     for (line, said) in [
         ("print('got 3 votes')", "the answer of S1 is not an object of JSON."),
@@ -65,6 +66,7 @@ fn each_gets_a_sentence_with_the_line_that_it_was_given() {
 }
 
 #[test]
+#[ignore = "needs Python"]
 fn a_program_that_never_answers_stops_the_lab_at_once() {
     let printed = lab(&[], "import sys\nsys.exit('cannot open my_raft.conf')\n");
     assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)));
@@ -77,6 +79,7 @@ fn a_program_that_never_answers_stops_the_lab_at_once() {
 /// Ctrl-C ends a program that never ends by itself, with what it has started.
 #[cfg(unix)]
 #[test]
+#[ignore = "needs Python"]
 #[expect(clippy::disallowed_methods, reason = "processes start and end in real time")]
 fn no_process_is_left_behind() {
     let folder = Folder::new()

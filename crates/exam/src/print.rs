@@ -1,0 +1,147 @@
+//! A sheet for students and a key for teachers, as pages to print on A4 or Letter, in black and white.
+
+use super::table::state;
+use super::{Exam, letter, points};
+use raftglass_practice::{Answer, Answers, Choice, Question};
+use raftglass_text::markup::escaped;
+use raftglass_text::{self as text, exams as labels, practice as words};
+
+/// No size of paper is named: the printer's is taken.
+const STYLE: &str = "
+@page { margin: 15mm 16mm }
+body { font: 11pt/1.4 Georgia, 'Noto Serif CJK SC', serif; color: #000; max-width: 178mm; margin: 0 auto }
+@media screen { body { padding: 4mm } }
+section + section { break-before: page }
+h1 { font-size: 16pt; margin: 0 0 4mm }
+.name { border-bottom: .3mm solid #000; padding-bottom: 8mm; display: flex; justify-content: space-between }
+.questions { list-style: none; padding: 0 0 0 14mm }
+.questions > li { margin: 5mm 0; break-inside: avoid }
+.number { float: left; margin-left: -14mm; font-weight: bold }
+.points { float: right; margin-left: 4mm }
+table { border-collapse: collapse; margin: 3mm 0; font: 10pt/1.2 'DejaVu Sans Mono', monospace }
+th, td { border: .2mm solid #000; padding: 1mm 2mm; text-align: center; min-width: 5mm }
+th { font-weight: normal }
+tr:first-child th { border-top: 0; font-size: 8pt }
+td:empty:first-child { border: 0 }
+.options { list-style: none; padding: 0; margin: 2mm 0 }
+.short { display: flex; flex-wrap: wrap; gap: 1mm 9mm }
+.options li::before { content: '\\2610\\a0' }
+.field { display: inline-block; width: 20mm; border-bottom: .3mm solid #000 }
+.assumed { margin: 0 }
+.written { list-style: none; padding: 0 }
+.written li { height: 14mm }
+.room { height: 40mm }
+";
+
+/// The sheets of all versions in one document, each on pages of its own. They do not have the seed.
+#[must_use]
+pub fn sheet(exam: &Exam) -> String {
+    let versions = exam.letters().map(|(version, letter)| section(exam, version, letter));
+    page(&labels::TITLE, &versions.collect::<String>())
+}
+
+/// The sheet of each version with its letter. No browser leaves the back of a sheet empty, so who prints on both sides needs a
+/// document for each.
+pub fn sheets(exam: &Exam) -> impl Iterator<Item = (char, String)> {
+    exam.letters()
+        .map(|(version, letter)| (letter, page(&labels::version(letter), &section(exam, version, letter))))
+}
+
+fn section(exam: &Exam, version: usize, letter: char) -> String {
+    let questions: Vec<Question> = exam.version(version).collect();
+    let all: u32 = questions.iter().map(points).sum();
+    section_of(&labels::version(letter), all, &numbered(Some(letter), questions.iter().map(asked)))
+}
+
+/// Questions with room for a name.
+pub(super) fn section_of(title: &str, points: u32, questions: &str) -> String {
+    format!(
+        "<section><h1>{title}</h1>\n<p class=\"name\"><span>{name}</span><span>{points}</span></p>\n<p>{rules} {marking}</p>\n{questions}</section>\n",
+        title = escaped(title),
+        name = escaped(&labels::NAME),
+        points = escaped(&labels::points_of(points)),
+        rules = escaped(&labels::RULES),
+        marking = escaped(&labels::MARKING),
+    )
+}
+
+/// Questions or their answers. Few browsers print anything in the margins, so the numbers tell the version, if there is one.
+pub(super) fn numbered(letter: Option<char>, questions: impl Iterator<Item = String>) -> String {
+    let one = |(question, number): (String, usize)| {
+        let number = letter.map_or_else(|| number.to_string(), |letter| labels::number(letter, number));
+        format!("<li><span class=\"number\">{number}</span>{question}</li>\n")
+    };
+    format!("<ol class=\"questions\">\n{}</ol>", questions.zip(1..).map(one).collect::<String>())
+}
+
+pub(super) fn asked(question: &Question) -> String {
+    let [assumed, asked] = [words::assumed(question), words::asked(question)].map(|text| escaped(&text));
+    let (hint, answers) = match &question.answers {
+        Answers::Number { .. } => {
+            (format!("{} <span class=\"field\"></span>", escaped(&labels::NUMBER)), String::new())
+        }
+        Answers::One(options) | Answers::All(options) => {
+            let one = matches!(question.answers, Answers::One(_));
+            let hint = escaped(if one { labels::ONE.say() } else { labels::ALL.say() });
+            let option = options.iter().enumerate().map(|(place, option)| {
+                format!("<li>{}. {}</li>", letter(place), escaped(&words::claim(&option.claim)))
+            });
+            // Several of them fit into a line.
+            let is_short = |option: &Choice| words::claim(&option.claim).chars().count() <= 22;
+            let class = if options.iter().all(is_short) { "options short" } else { "options" };
+            (hint, format!("<ul class=\"{class}\">{}</ul>", option.collect::<String>()))
+        }
+    };
+    format!(
+        "<span class=\"points\">{}</span><p class=\"assumed\">{assumed}</p>{}<p><b>{asked}</b> {}</p>{answers}",
+        escaped(&labels::points(points(question))),
+        state(question),
+        hint
+    )
+}
+
+/// The right answers with their reasons, and the seeds.
+#[must_use]
+pub fn key(exam: &Exam) -> String {
+    let versions = exam.letters().map(|(version, letter)| {
+        let answers = numbered(
+            Some(letter),
+            exam.version(version).map(|question| answer(&question, &question.name.to_string())),
+        );
+        format!("<section><h1>{}</h1>\n{answers}</section>\n", escaped(&labels::key_of(letter)))
+    });
+    let seed = escaped(&labels::seed(exam.seed.number()));
+    let marking = escaped(&labels::MARKING);
+    page(&labels::KEY, &format!("<p>{seed}</p>\n<p>{marking}</p>\n{}", versions.collect::<String>()))
+}
+
+/// The right answer with its reason, and where the question comes from.
+pub(super) fn answer(question: &Question, from: &str) -> String {
+    let right = match question.right() {
+        Answer::Number(number) => number.to_string(),
+        Answer::Chosen(places) => {
+            let option = |place: &usize| {
+                let claim = question.options().get(*place).map(|option| words::claim(&option.claim));
+                format!("{}. {}", letter(*place), claim.unwrap_or_default())
+            };
+            places.iter().map(option).collect::<Vec<_>>().join("; ").replace(".;", ".")
+        }
+    };
+    let told = words::reason(question);
+    format!(
+        "<span class=\"points\">{}</span><b>{}</b><br>{} ({})<br><small>{}</small>",
+        escaped(&labels::points(points(question))),
+        escaped(&right),
+        escaped(&told.sentence),
+        escaped(told.section),
+        escaped(from)
+    )
+}
+
+pub(super) fn page(title: &str, body: &str) -> String {
+    format!(
+        "<!doctype html>\n<html lang=\"{}\">\n<meta charset=\"utf-8\">\n<title>{}</title>\n<style>{STYLE}</style>\n{body}</html>\n",
+        text::language().tag(),
+        escaped(title)
+    )
+}

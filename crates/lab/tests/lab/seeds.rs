@@ -1,0 +1,93 @@
+//! Running the tests with many seeds.
+
+use super::core::Core;
+use super::setup::{Disk, Options};
+use raftglass_lab::{ALL, Report, Test};
+use std::env;
+
+/// How many seeds a test runs with when nothing else is said.
+const SEEDS: u64 = 100;
+
+macro_rules! tests {
+    ($($function:ident $name:ident)*) => {
+        /// The names of all tests here.
+        const NAMES: &[&str] = &[$(stringify!($name)),*];
+
+        $(#[test]
+        fn $function() {
+            check(stringify!($function), named(stringify!($name)));
+        })*
+    };
+}
+
+tests! {
+    initial_election InitialElection
+    re_election ReElection
+    many_elections ManyElections
+    basic_agree BasicAgree
+    rpc_bytes RPCBytes
+    follower_failure FollowerFailure
+    leader_failure LeaderFailure
+    fail_agree FailAgree
+    fail_no_agree FailNoAgree
+    concurrent_starts ConcurrentStarts
+    rejoin Rejoin
+    backup Backup
+    count Count
+    persist1 Persist1
+    persist2 Persist2
+    persist3 Persist3
+    figure_8 Figure8
+    unreliable_agree UnreliableAgree
+    figure_8_unreliable Figure8Unreliable
+    reliable_churn ReliableChurn
+    unreliable_churn UnreliableChurn
+}
+
+#[test]
+fn no_test_of_the_lab_is_left_out() {
+    assert_eq!(ALL.iter().map(|test| test.name).collect::<Vec<_>>(), NAMES);
+}
+
+/// Runs a test with each seed; the first that fails ends it with the command that repeats it.
+fn check(function: &str, test: &Test) {
+    for seed in seeds() {
+        for disk in Disk::ALL {
+            println!("{}, seed {seed}, {disk:?} disk", test.name);
+            if let Report { verdict: Err(failure), figures, .. } = run(test, seed, disk) {
+                panic!(
+                    "seed {seed}, {disk:?} disk, after {} virtual: {failure:?}\n\
+                     to repeat it, every decision printed: \
+                     RAFTGLASS_SEED={seed} RAFTGLASS_TRACE=1 cargo test lab::seeds::{function} -- --nocapture",
+                    figures.time
+                );
+            }
+        }
+    }
+}
+
+pub fn named(name: &str) -> &'static Test {
+    ALL.iter().find(|test| test.name == name).expect("a test of the lab")
+}
+
+/// One run of a test.
+pub fn run(test: &Test, seed: u64, disk: Disk) -> Report {
+    run_with(test, seed, Options::new(disk))
+}
+
+/// One run of a test with servers that have options of their own.
+pub fn run_with(test: &Test, seed: u64, options: Options) -> Report {
+    test.run(seed, Box::new(Core::new(test.setup(seed), options)))
+}
+
+/// The seeds to run with: the one that `RAFTGLASS_SEED` names, or 1 to `RAFTGLASS_SEEDS`.
+pub fn seeds() -> Vec<u64> {
+    let number = |name: &str| {
+        let value = env::var(name).ok()?;
+        Some(value.parse().unwrap_or_else(|_| panic!("{name} is a number, not `{value}`")))
+    };
+    match number("RAFTGLASS_SEED") {
+        Some(seed) => vec![seed],
+        None => (1..=number("RAFTGLASS_SEEDS").unwrap_or(SEEDS)).collect(),
+    }
+}

@@ -1,0 +1,93 @@
+//! What the tests take, beside the lab's own figures.
+
+use super::seeds::{run, seeds};
+use super::setup::{Disk, ELECTION_TIMEOUT, HEARTBEAT};
+use raftglass_lab::{ALL, Figures, Test};
+use raftglass_sim::Micros;
+use std::time::Instant;
+
+/// Of each figure the median.
+fn median(runs: &[Figures]) -> Figures {
+    let middle = |figure: fn(&Figures) -> u64| {
+        let mut all: Vec<u64> = runs.iter().map(figure).collect();
+        all.sort_unstable();
+        all.get(all.len() / 2).copied().unwrap_or_default()
+    };
+    Figures {
+        time: Micros(middle(|run| run.time.0)),
+        sent: middle(|run| run.sent),
+        rpcs: Some(middle(|run| run.rpcs.unwrap_or_default())),
+        bytes: middle(|run| run.bytes),
+        commits: middle(|run| run.commits),
+    }
+}
+
+fn cells(figures: &Figures) -> [String; 5] {
+    let Figures { time, sent, rpcs, bytes, commits } = figures;
+    let rpcs = rpcs.map_or("–".into(), |rpcs| rpcs.to_string());
+    let [sent, bytes, commits] = [sent, bytes, commits].map(|figure| figure.to_string());
+    [format!("{:.1}", time.0 as f64 / 1e6), sent, rpcs, bytes, commits]
+}
+
+/// The suite and its documentation name the same tests.
+#[test]
+fn every_test_stands_in_the_docs() {
+    let docs = include_str!("../../../../docs/dev/tests.md");
+    let rows: Vec<&str> = docs.lines().filter(|line| line.starts_with("| 2")).collect();
+    assert_eq!(rows.len(), ALL.len());
+    for (row, test) in rows.iter().zip(ALL) {
+        assert!(row.starts_with(&format!("| {} | {} |", title(test), test.servers)), "{row}");
+    }
+}
+
+/// Prints the table of `docs/dev/tests.md`.
+#[test]
+#[ignore = "prints a table, and tests nothing that the suite does not"]
+fn table() {
+    println!(
+        "Election timeout {} ms to {} ms, heartbeat {} ms, {} seeds.\n",
+        ELECTION_TIMEOUT.min.0 / 1000,
+        ELECTION_TIMEOUT.max.0 / 1000,
+        HEARTBEAT.0 / 1000,
+        seeds().len()
+    );
+    println!("| test | servers | seconds | requests sent | RPCs | bytes | commits |");
+    println!("|---|--:|--:|--:|--:|--:|--:|");
+    for test in ALL {
+        println!("{}", row(test));
+    }
+    println!("\nThe whole suite, one seed each on both kinds of disk, in real time: {} ms.", suite_once());
+}
+
+/// As the lab calls it, the part first.
+fn title(test: &Test) -> String {
+    format!("{} {}", test.part.label(), test.name)
+}
+
+/// Of each figure: with instant disks / with slow disks (the lab's).
+fn row(test: &Test) -> String {
+    let [instant, slow] = Disk::ALL.map(|disk| {
+        let runs: Vec<Figures> = seeds().into_iter().map(|seed| run(test, seed, disk).figures).collect();
+        cells(&median(&runs))
+    });
+    let lab = test.lab.map(|lab| cells(&lab));
+    let cells: Vec<String> = (0..instant.len())
+        .map(|place| {
+            let lab = lab.as_ref().map_or("–", |cells| &cells[place]);
+            format!("{} / {} ({lab})", instant[place], slow[place])
+        })
+        .collect();
+    format!("| {} | {} | {} |", title(test), test.servers, cells.join(" | "))
+}
+
+/// The real milliseconds that the whole suite takes.
+#[expect(clippy::disallowed_methods, reason = "real time is what is measured")]
+fn suite_once() -> u128 {
+    let begin = Instant::now();
+    for test in ALL {
+        for disk in Disk::ALL {
+            assert_eq!(run(test, 1, disk).verdict, Ok(()), "{}", test.name);
+        }
+    }
+    begin.elapsed().as_millis()
+}

@@ -1,0 +1,109 @@
+//! A service over TCP as processes that are killed: this program starts itself again as each of the servers.
+
+use super::id;
+use raftglass_node::node::tcp::{Client, Server, Settings};
+use raftglass_node::node::{Replicated, StateMachine};
+use std::collections::BTreeMap;
+use std::net::TcpListener;
+use std::path::Path;
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+/// What a process is told that is to be a server: its number, its directory, and the addresses of all.
+const SERVER: &str = "RAFTGLASS_TEST_SERVER";
+
+/// Who was given each ticket, and how often.
+#[derive(Default)]
+pub struct Tickets(BTreeMap<String, (String, u32)>);
+
+impl StateMachine for Tickets {
+    type Answer = String;
+
+    fn run(&mut self, command: &[u8]) -> String {
+        let command = String::from_utf8_lossy(command);
+        let (ticket, who) = command.split_once(' ').unwrap_or((&*command, ""));
+        let (owner, times) = self.0.entry(ticket.into()).or_insert_with(|| (who.into(), 0));
+        *times += 1;
+        format!("{owner}\n{times}")
+    }
+
+    fn read(&self, ticket: &[u8]) -> Option<String> {
+        let owner = self.0.get(&*String::from_utf8_lossy(ticket));
+        Some(owner.map_or_else(String::new, |(owner, times)| format!("{owner}\n{times}")))
+    }
+}
+
+#[test]
+#[ignore = "a server of the test beside it"]
+fn server() {
+    let Ok(told) = std::env::var(SERVER) else { return };
+    let mut words = told.split(' ');
+    let me = id(words.next().expect("a number").parse().expect("a number"));
+    let data = words.next().expect("a directory").to_owned();
+    let mut servers: BTreeMap<_, _> = (1..).map(id).zip(words.map(String::from)).collect();
+    let listen = servers.remove(&me).expect("its own address");
+    let mut settings = Settings::new(me, listen, servers, data);
+    settings.election_timeout = Duration::from_millis(150)..=Duration::from_millis(300);
+    settings.heartbeat = Duration::from_millis(30);
+    panic!("{}", Server::start(settings, Replicated::new(Tickets::default())).expect("it starts").run());
+}
+
+struct Servers {
+    addresses: Vec<String>,
+    data: String,
+    running: Vec<Child>,
+}
+
+impl Servers {
+    fn start(&mut self, number: usize) -> Child {
+        let folder = Path::new(&self.data).join(format!("S{number}"));
+        let told = format!("{number} {} {}", folder.display(), self.addresses.join(" "));
+        let mut command = Command::new(std::env::current_exe().expect("a program"));
+        command.args(["--exact", "node::tcp::server", "--ignored"]).env(SERVER, told);
+        command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts")
+    }
+
+    fn kill(&mut self, at: usize) {
+        self.running[at].kill().expect("it runs");
+        self.running[at].wait().expect("an end");
+    }
+}
+
+impl Drop for Servers {
+    fn drop(&mut self) {
+        (0..self.running.len()).for_each(|at| self.kill(at));
+    }
+}
+
+#[test]
+fn what_a_service_of_one_s_own_acknowledges_is_done_once_whoever_is_killed() {
+    let data = format!("{}/node-tcp", env!("CARGO_TARGET_TMPDIR"));
+    let _ = std::fs::remove_dir_all(&data);
+    // Free ones, for a moment at least.
+    let ports: Vec<TcpListener> =
+        (0..3).map(|_| TcpListener::bind("127.0.0.1:0").expect("a free port")).collect();
+    let addresses: Vec<String> =
+        ports.iter().map(|port| port.local_addr().expect("an address").to_string()).collect();
+    drop(ports);
+    let mut servers = Servers { addresses: addresses.clone(), data, running: Vec::new() };
+    for number in 1..=3 {
+        let server = servers.start(number);
+        servers.running.push(server);
+    }
+    let clients = [("anna", Duration::from_secs(60)), ("b\nb", Duration::MAX)];
+    let mut clients = clients.map(|(who, patience)| (who, Client::new(addresses.clone(), patience)));
+    for ticket in 0..30 {
+        for (at, (who, client)) in clients.iter_mut().enumerate() {
+            let answer = client.ask(&format!("t{ticket} {who}")).expect("an answer");
+            assert_eq!(answer, format!("anna\n{}", at + 1));
+        }
+        if ticket % 5 == 4 {
+            let at = ticket / 5 % 3;
+            servers.kill(at);
+            servers.running[at] = servers.start(at + 1);
+        }
+    }
+    for ticket in 0..30 {
+        assert_eq!(clients[0].1.read(&format!("t{ticket}")).as_deref(), Ok("anna\n2"));
+    }
+}

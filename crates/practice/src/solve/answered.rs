@@ -1,0 +1,69 @@
+//! What a server does with a message, and how a new leader finds the place where a follower's log agrees with its own.
+
+use super::manual_server::ManualServer;
+use crate::cluster::{Cluster, HandledMessage};
+use crate::message::outcome;
+use crate::{Outcome, ServerInScene};
+use raftglass_raft::{
+    AppendReply, Backtracking, Body, Durable, Index, Log, Message, Options, ServerId, ServerSet,
+};
+
+impl ServerInScene {
+    /// What this server answers to a message, and what it is afterwards. `None` if no server of its cluster can have sent
+    /// the message.
+    #[must_use]
+    pub fn answer(&self, message: &Message) -> Option<Outcome> {
+        outcome(&self.hears(message)?)
+    }
+
+    /// The same with all that is to be seen of the server.
+    pub(crate) fn hears(&self, message: &Message) -> Option<HandledMessage> {
+        let members = ServerSet::up_to(ServerId::MAX);
+        let vote = self.vote.or(self.leads.then_some(self.id));
+        let mut server =
+            ManualServer::start(self.id, members, Durable::recovered(self.term, vote, self.as_log()));
+        if let Some(commit) = self.commit.filter(|commit| *commit > Index::ZERO) {
+            // It has heard so from the leader of its term: in an AppendEntries of that term, from its sender.
+            let is_leaders = message.term == self.term && matches!(message.body, Body::AppendEntries { .. });
+            let others = || members.iter().filter(|other| *other != self.id && *other != message.from);
+            let from = if is_leaders { message.from } else { others().next()? };
+            let known = self.entries().find(|entry| entry.index == commit)?;
+            let body =
+                Body::AppendEntries { prev_log: known, entries: Vec::new().into(), leader_commit: commit };
+            let heartbeat = Message { from, to: self.id, term: self.term, body };
+            server.call(|raft, output| raft.receive(heartbeat, output));
+        }
+        let before = server.raft.clone();
+        let sent = server.call(|raft, output| raft.receive(message.clone(), output));
+        let reply = sent.into_iter().find(|reply| reply.to == message.from).map(|reply| reply.body);
+        Some(HandledMessage { message: message.clone(), before, after: server.raft.clone(), reply })
+    }
+
+    /// How often this server refuses a leader that has just been elected, and what the leader's nextIndex for it is when it
+    /// accepts. `None` if the leader cannot be elected.
+    #[must_use]
+    pub fn refuses(&self, leader: &ServerInScene, backtracking: Backtracking) -> Option<(u64, Index)> {
+        let [first, second, third] = [ServerId::new(1)?, ServerId::new(2)?, ServerId::new(3)?];
+        let term = leader.last().term.max(self.last().term);
+        let disk = |log| Durable::recovered(term, None, log);
+        // The third server has voted for the leader, while this one was cut off.
+        let disks = [disk(leader.as_log()), disk(self.as_log()), disk(Log::default())];
+        let options = Options { backtracking, ..Options::default() };
+        let mut cluster = Cluster::of(disks.into_iter(), options);
+        cluster.partition([first, third].into_iter().collect());
+        if !cluster.campaign(first).won {
+            return None;
+        }
+        cluster.partition(cluster.members());
+        cluster.record_inbox(second);
+        cluster.time_out(first);
+        let replies = || cluster.inbox().iter();
+        let accepted = replies().position(|heard| {
+            matches!(heard.reply, Some(Body::AppendEntriesReply(AppendReply::Matched { .. })))
+        })?;
+        match &cluster.inbox().get(accepted)?.message.body {
+            Body::AppendEntries { prev_log, .. } => Some((accepted as u64, prev_log.index.next())),
+            _ => None,
+        }
+    }
+}

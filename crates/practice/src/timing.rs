@@ -1,0 +1,212 @@
+//! Election timing (§5.2): the leader has crashed, and timers run out one after the other. The simulator runs the election.
+
+use super::misconception::Misconception;
+use super::name::{Level, Name};
+use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
+use super::scenario::{act, expect, one, step, wait};
+use super::scene::Scene;
+use super::shuffle::shuffle;
+use raftglass_raft::{Options, Raft, Role, ServerId, ServerSet, Term};
+use raftglass_script::script::{self, Being, Condition, Fact, Header, Line, Script, ServerSelector, Step};
+use raftglass_sim::{Action, Generator, Micros, Setup, Span, World};
+
+/// An election, in milliseconds from the crash of the leader.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Timing {
+    /// Who has crashed.
+    pub crashed: ServerId,
+    /// The term of the election.
+    pub term: Term,
+    /// Whose election timers run out, and when; those of the others run for much longer.
+    pub timers: Vec<(ServerId, u64)>,
+    /// How long a message takes between two servers, in both directions, for each two that run.
+    pub delays: Vec<(ServerId, ServerId, u64)>,
+    /// The votes that each candidate gets in that term.
+    pub votes: Vec<(ServerId, ServerSet)>,
+    /// Who wins, and when.
+    pub won: Option<(ServerId, u64)>,
+    /// Whether it is asked when there is a leader, and not who it is.
+    pub asks_when: bool,
+}
+
+impl Timing {
+    /// The servers of the cluster.
+    #[must_use]
+    pub fn members(&self) -> ServerSet {
+        let pairs = self.delays.iter().flat_map(|(one, other, _)| [*one, *other]);
+        pairs.chain([self.crashed]).collect()
+    }
+
+    /// How long a message takes, if it is the same for all.
+    #[must_use]
+    pub fn delay(&self) -> Option<u64> {
+        let (_, _, first) = self.delays.first()?;
+        self.delays.iter().all(|(_, _, delay)| delay == first).then_some(*first)
+    }
+
+    /// How long a message takes between two servers.
+    #[must_use]
+    pub fn between(&self, one: ServerId, other: ServerId) -> Option<u64> {
+        let is =
+            |(from, to, _): &&(ServerId, ServerId, u64)| [(one, other), (other, one)].contains(&(*from, *to));
+        self.delays.iter().find(is).map(|(_, _, delay)| *delay)
+    }
+
+    /// When the candidates that run have the replies of others, in this order.
+    fn replies(&self, candidate: ServerId) -> Vec<u64> {
+        let start = self.timers.iter().find(|(server, _)| *server == candidate).map_or(0, |(_, at)| *at);
+        let others = self.members().iter().filter_map(|other| self.between(candidate, other));
+        let mut replies: Vec<u64> = others.map(|delay| start + 2 * delay).collect();
+        replies.sort_unstable();
+        replies
+    }
+
+    /// When there is a leader, or the last reply has come without one.
+    pub(super) fn decided(&self) -> u64 {
+        let last = self.timers.iter().filter_map(|(candidate, _)| self.replies(*candidate).last().copied());
+        self.won.map(|(_, at)| at).or(last.max()).unwrap_or_default()
+    }
+}
+
+/// All is over by then: the last timer, and a message there and back.
+const END: Micros = Micros::from_millis(400);
+
+pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
+    let servers = if name.level == Level::Easy && rng.below(2) == 0 { 3 } else { 5 };
+    let members = ServerSet::up_to(servers);
+    let crashed = one(members, rng)?;
+    let mut running: Vec<ServerId> = members.iter().filter(|server| *server != crashed).collect();
+    // Timers lie an odd number of milliseconds apart and messages take an even one, so that nothing comes at the same time.
+    let same = 2 * (3 + rng.below(8));
+    let mut delays = Vec::new();
+    for (place, one) in running.iter().enumerate() {
+        for other in running.iter().skip(place + 1) {
+            delays.push((
+                *one,
+                *other,
+                if name.level == Level::Easy { same } else { 2 * (2 + rng.below(14)) },
+            ));
+        }
+    }
+    shuffle(&mut running, rng);
+    let first = 100 + 10 * rng.below(15);
+    let timers: Vec<(ServerId, u64)> =
+        running.iter().copied().zip([first, first + 1 + 2 * rng.below(12)]).collect();
+    let asks_when = name.level == Level::Hard;
+    // By the seed alone: some ends are much rarer than others.
+    let end = name.seed.chance("end", 0).below(3);
+    let timing = Timing { crashed, term: Term(1), timers, delays, votes: Vec::new(), won: None, asks_when };
+    let timing = timing.elect()?;
+    let before = timing.lines();
+    let (first, second) = (timing.timers.first()?.0, timing.timers.get(1)?.0);
+    let (scene, story, asked) = (Scene { servers: Vec::new() }, Vec::new(), Prompt::Timing(timing.clone()));
+    if asks_when {
+        let (winner, at) = timing.won?;
+        let start = timing.timers.iter().find(|(server, _)| *server == winner)?.1;
+        let replies = timing.replies(winner);
+        let needed = members.majority() - 1;
+        let beliefs = [
+            (Misconception::ReplyTakesNoTime, start + (at - start) / 2),
+            (Misconception::OwnVoteForgotten, *replies.get(needed)?),
+            (Misconception::FirstVoteIsEnough, *replies.first()?),
+        ];
+        let mistakes = beliefs.map(|(why, at)| (why, Answer::Number(at))).to_vec();
+        let leads = Fact::Is(Being::Leader);
+        let shows = vec![
+            wait(Micros::from_millis(at - 1)),
+            expect(winner, Fact::Is(Being::Candidate)),
+            wait(Micros::from_millis(2)),
+            expect(winner, leads),
+        ];
+        let answers = Answers::Number { right: at, shows };
+        return Question { name, scene, story, asked, answers, mistakes, before }.accepted();
+    }
+    let winner = timing.won.map(|(winner, _)| winner);
+    // With equal delays, the second candidate cannot win.
+    let wanted = match end {
+        0 => None,
+        1 if name.level != Level::Easy => Some(second),
+        _ => Some(first),
+    };
+    if winner != wanted {
+        return None;
+    }
+    let mut claims = vec![Some(first), Some(second)];
+    claims.sort_unstable();
+    claims.push(None);
+    let place = |claim: Option<ServerId>| Answer::chosen(claims.iter().map(|other| *other == claim));
+    let mistakes = vec![
+        (Misconception::FirstTimeoutWins, place(Some(first))),
+        (Misconception::LaterCandidateWins, place(Some(second))),
+        (Misconception::VotesAlwaysSplit, place(None)),
+    ];
+    let ends = match winner {
+        Some(winner) => expect(winner, Fact::Is(Being::Leader)),
+        None => step(Step::Expect(Condition::Servers(ServerSelector::None, Fact::Is(Being::Leader)))),
+    };
+    let option = |claim: &Option<ServerId>| Choice {
+        claim: claim.map_or(Claim::Nobody, Claim::Server),
+        right: *claim == winner,
+        shows: vec![wait(END), ends.clone()],
+    };
+    let answers = Answers::One(claims.iter().map(option).collect());
+    Question { name, scene, story, asked, answers, mistakes, before }.accepted()
+}
+
+impl Timing {
+    /// A leader is elected and crashes, and the timers are set.
+    fn lines(&self) -> Vec<Line> {
+        let timing = self;
+        let servers = u8::try_from(self.members().len()).unwrap_or(u8::MAX);
+        let shortest = timing.delays.iter().map(|(_, _, delay)| *delay).min().unwrap_or_default();
+        let mut setup = Setup { options: Options::default(), ..Setup::new(1, servers) };
+        setup.dials.election_timeout = Span::always(Setup::LONGEST);
+        setup.dials.heartbeat = Setup::LONGEST;
+        setup.dials.latency = Span::always(Micros::from_millis(shortest));
+        setup.dials.disk = Span::always(Micros::ZERO);
+        let mut lines = vec![
+            Line::Setup(Header { setup, for_engine: false }),
+            act(Action::Timeout { server: timing.crashed }),
+            wait(Micros::from_millis(5 * shortest)),
+            act(Action::Crash { server: timing.crashed }),
+        ];
+        for (one, other, delay) in &timing.delays {
+            let extra = Span::always(Micros::from_millis(delay - shortest));
+            if *delay > shortest {
+                let slow = [(*one, *other), (*other, *one)];
+                lines.extend(slow.map(|(from, to)| act(Action::SlowLink { from, to, extra })));
+            }
+        }
+        let set = |(server, after): &(ServerId, u64)| Action::SetTimer {
+            server: *server,
+            after: Micros::from_millis(*after),
+        };
+        lines.extend(timing.timers.iter().map(|timer| act(set(timer))));
+        lines
+    }
+
+    /// Runs the election: finds out its term, its votes and who wins. `None` if there is more than one, or no such cluster.
+    #[must_use]
+    pub fn elect(self) -> Option<Timing> {
+        let mut timing = self;
+        let mut world: World = script::run(&Script { lines: timing.lines() }).ok()?;
+        let start = world.now();
+        timing.term = world.servers().filter_map(|server| server.raft()).map(Raft::term).max()?.next();
+        let leader = |world: &World| {
+            let leads = |raft: &&Raft| matches!(raft.role(), Role::Leader(_));
+            world.servers().filter_map(|server| server.raft()).find(leads).map(Raft::id)
+        };
+        while world.next_event_at().is_some_and(|at| at <= start.plus(END)) {
+            world.step();
+            if let Some(winner) = leader(&world).filter(|_| timing.won.is_none()) {
+                timing.won = Some((winner, world.now().since(start).0 / 1_000));
+            }
+        }
+        let rafts = || world.servers().filter_map(|server| server.raft());
+        let votes = |candidate: ServerId| -> ServerSet {
+            rafts().filter(|raft| raft.voted_for() == Some(candidate)).map(Raft::id).collect()
+        };
+        timing.votes = timing.timers.iter().map(|(server, _)| (*server, votes(*server))).collect();
+        rafts().all(|raft| raft.term() == timing.term).then_some(timing)
+    }
+}

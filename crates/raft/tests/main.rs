@@ -1,0 +1,7 @@
+//! The integration tests of this crate, in one program, which links faster than many.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod bugs;
+mod paper;
+mod raft;

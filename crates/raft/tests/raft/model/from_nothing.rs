@@ -1,0 +1,65 @@
+//! Three servers that have nothing yet.
+
+use super::cluster::{Budgets, Cluster, EVERYTHING, PROMISES};
+use crate::raft::run::Run;
+use raftglass_raft::*;
+use stateright::{Checker, Model};
+
+/// Number of states after which a search stops, unless `RAFTGLASS_MODEL_DEPTH` is set.
+const QUICK_STATES: usize = 100_000;
+
+/// Returns `RAFTGLASS_MODEL_DEPTH`. If it is set, every schedule is tried; each step above 0 widens the bounds.
+fn depth() -> Option<u8> {
+    let depth = std::env::var("RAFTGLASS_MODEL_DEPTH").ok()?;
+    Some(depth.parse().expect("RAFTGLASS_MODEL_DEPTH is a small number"))
+}
+
+fn deeper() -> u8 {
+    depth().unwrap_or(0)
+}
+
+/// S1 and S2 may be candidates and be asked by a client; `crashing` crashes once, at any point. At least so many states
+/// are to be seen by a complete search.
+fn search(crashing: u8, late_disks: bool, floor: usize) {
+    let deeper = deeper();
+    let mut crashes = vec![0; 3];
+    crashes[usize::from(crashing) - 1] = 1;
+    let budgets = Budgets {
+        elections: vec![1 + deeper, 1, 0],
+        proposals: vec![1, deeper, 0],
+        heartbeats: vec![deeper.saturating_sub(1), 0, 0],
+        crashes,
+        late_disks,
+    };
+    let (options, rules) = (Options::default(), Rules::default());
+    let run = Run::with(options, rules, 0, &[&[], &[], &[]]);
+    let checker = Cluster::after(run, options, rules, budgets).checker().threads(2);
+    if depth().is_none() {
+        // Depth first, so that the few schedules that are tried reach their end.
+        let checked = checker.target_state_count(QUICK_STATES).spawn_dfs().join();
+        assert!(checked.state_count() >= QUICK_STATES, "only {} states", checked.state_count());
+        return assert_eq!(checked.discovery(PROMISES), None);
+    }
+    let checked = checker.spawn_bfs().join();
+    let (states, depth) = (checked.unique_state_count(), checked.max_depth());
+    println!("from nothing, S{crashing} crashes: {states} states, up to {depth} steps");
+    checked.assert_no_discovery(PROMISES);
+    checked.assert_any_discovery(EVERYTHING);
+    assert!(states >= floor, "only {states} states");
+}
+
+/// It has voted for S1, and is the next candidate; its disk is slow.
+#[test]
+fn the_second_candidate_crashes() {
+    search(2, true, 1_500_000);
+}
+
+#[test]
+fn the_first_candidate_crashes() {
+    search(1, deeper() > 0, 350_000);
+}
+
+#[test]
+fn a_voter_crashes() {
+    search(3, deeper() > 0, 350_000);
+}

@@ -1,0 +1,8 @@
+//! The integration tests of this crate, in one program, which links faster than many.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod any;
+mod script;
+mod scripts;
+mod search;

@@ -1,0 +1,173 @@
+//! The search finds what each rule of the paper is for, and nothing where all of them are on.
+
+use raftglass_raft::{CheckPrevLog, Rules, UpToDate};
+use raftglass_script::script::Expected;
+use raftglass_script::search::{Answer, Breach, BrokenRun, Goal, Order, Question, Sample, Search};
+use raftglass_sim::{Setup, Span};
+
+const ON: fn() -> Rules = Rules::default;
+
+fn setup(rules: Rules) -> Setup {
+    Setup { rules, ..Setup::new(1, 3) }
+}
+
+/// The run that is found among the first seeds.
+fn find(rules: Rules, most: u64) -> BrokenRun {
+    let mut search = Search::new(setup(rules)).expect("a cluster");
+    loop {
+        if let Some(found) = search.advance() {
+            println!("{:?}: {} actions, {} seeds", found.breach, found.record.actions().len(), search.runs());
+            return found;
+        }
+        assert!(search.has_found() || search.runs() <= most, "nothing in {most} seeds with {rules:?}");
+    }
+}
+
+/// A run that breaks one of the properties of Figure 3, which is there again when its record is replayed.
+#[track_caller]
+fn breaks(rules: Rules, most: u64) {
+    let found = find(rules, most);
+    let Breach::Violated(invariant) = found.breach else { panic!("{:?}", found.breach) };
+    let world = found.record.replay(found.end).expect("it replays");
+    assert!(world.violations().iter().any(|violation| violation.invariant == invariant));
+    assert!(found.record.actions().len() <= 25, "{} actions", found.record.actions().len());
+}
+
+/// A run in which nobody leads, though nothing is in the way.
+#[track_caller]
+fn stays_without_leader(rules: Rules, most: u64) {
+    let found = find(rules, most);
+    assert_eq!(found.breach, Breach::NoLeader);
+    assert!(found.end.at >= Breach::PATIENCE);
+}
+
+#[test]
+fn votes_and_terms() {
+    breaks(Rules { ignore_old_replies: false, ..ON() }, 5_000);
+    breaks(Rules { persist_vote_before_answer: false, ..ON() }, 5_000);
+    breaks(Rules { up_to_date: UpToDate::Unchecked, ..ON() }, 500);
+    breaks(Rules { up_to_date: UpToDate::LengthOnly, ..ON() }, 5_000);
+}
+
+#[test]
+fn logs() {
+    breaks(Rules { persist_entries_before_ack: false, ..ON() }, 20_000);
+    breaks(Rules { check_prev_log: CheckPrevLog::Never, ..ON() }, 500);
+    breaks(Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..ON() }, 5_000);
+    breaks(Rules { reply_false_at_once: false, ..ON() }, 500);
+    breaks(Rules { truncate_only_on_conflict: false, ..ON() }, 20_000);
+}
+
+#[test]
+fn commitment() {
+    breaks(Rules { commit_to_last_new_entry: false, ..ON() }, 5_000);
+    breaks(Rules { match_index_from_what_was_sent: false, ..ON() }, 5_000);
+    breaks(Rules { commit_only_current_term: false, ..ON() }, 20_000);
+}
+
+#[test]
+fn leaders_come() {
+    stays_without_leader(Rules { adopt_higher_term: false, ..ON() }, 500);
+    stays_without_leader(Rules { randomize_election_timeout: false, ..ON() }, 500);
+    stays_without_leader(Rules { rearm_only_as_stated: false, ..ON() }, 20_000);
+}
+
+#[test]
+fn only_those_rules_stay_off_that_a_run_needs_to_break() {
+    let off = Rules { check_prev_log: CheckPrevLog::Never, ..ON() };
+    let found = find(Rules { up_to_date: UpToDate::LengthOnly, ..off }, 500);
+    assert_eq!(found.record.setup().rules, off);
+}
+
+#[test]
+fn nothing_breaks_with_all_rules_on() {
+    for servers in [3, 5] {
+        let mut search = Search::new(Setup::new(1, servers)).expect("a cluster");
+        while search.runs() < 3_000 {
+            assert_eq!(search.advance(), None);
+            assert!(!search.has_found(), "{servers} servers, seed {}", search.runs());
+        }
+    }
+}
+
+#[test]
+fn two_searches_share_the_seeds_of_one() {
+    let rules = Rules { check_prev_log: CheckPrevLog::Never, ..ON() };
+    let run = |number| {
+        let mut search = Search::new(setup(rules)).expect("a cluster").share(number, 2);
+        std::iter::from_fn(|| Some(search.advance())).flatten().next().expect("it ends")
+    };
+    let seeds = [run(0), run(1)].map(|found| found.record.setup().seed);
+    assert_eq!(seeds.map(|seed| seed % 2), [1, 0]);
+    assert_eq!(run(0), run(0), "the same search finds the same run");
+}
+
+/// What runs of five servers with these election timeouts say.
+fn ask(question: &str, (min, max): (u64, u64), runs: u64) -> Vec<Sample> {
+    let mut setup = Setup::new(1, 5);
+    setup.dials.election_timeout = Span::millis(min, max);
+    let question = Question::parse(question, setup).expect("a question");
+    Order::whole(Goal::Answers(question), runs).ask_all().expect("a cluster")
+}
+
+fn count(samples: &[Sample], answer: Answer) -> usize {
+    samples.iter().filter(|sample| sample.answer == answer).count()
+}
+
+#[test]
+fn split_votes_are_rare_with_timeouts_that_differ() {
+    let split = |timeouts| {
+        let samples = ask("wait until leader; expect any term >= 2", timeouts, 300);
+        assert_eq!(count(&samples, Answer::Yes) + count(&samples, Answer::No), 300);
+        count(&samples, Answer::Yes)
+    };
+    let (wide, narrow) = (split((150, 300)), split((150, 160)));
+    assert!(wide * 3 < narrow, "{wide} and {narrow} of 300");
+}
+
+#[test]
+fn a_run_that_was_asked_says_the_same_as_its_script() {
+    let text = "elect S1; propose S1 \"set x 5;6\"; crash S1; wait until leader within 300ms";
+    let question = Question::parse(text, Setup::new(1, 5)).expect("a question");
+    let samples = ask(text, (150, 300), 40);
+    assert!(count(&samples, Answer::Yes) > 0 && count(&samples, Answer::No) > 0, "{samples:?}");
+    for sample in samples {
+        let script = raftglass_script::script::Script::parse(&question.script(sample.seed).to_string())
+            .expect("a script");
+        assert_eq!(raftglass_script::script::run(&script).is_ok(), sample.answer == Answer::Yes);
+    }
+    let samples = ask("crash S1; propose S1 \"set x 5\"", (150, 300), 3);
+    assert_eq!(count(&samples, Answer::Impossible), 3);
+}
+
+#[test]
+fn the_settings_of_a_question_count_and_its_mistakes_are_told() {
+    let parse = |text| Question::parse(text, Setup::new(1, 5));
+    assert_eq!(parse("raftglass servers=3 seed=9; wait 1s").expect("a question").setup, Setup::new(9, 3));
+    assert_eq!(parse("wait 1s; expect x").expect_err("a mistake")[0].line, 2);
+    for nothing in ["", " ; \n", "// wait 1s", "raftglass servers=3"] {
+        assert_eq!(parse(nothing).expect_err("no question")[0].error.expected, Expected::Step, "{nothing:?}");
+    }
+}
+
+#[test]
+fn the_examples_have_both_answers_with_some_timeouts() {
+    for question in Question::EXAMPLES {
+        let samples: Vec<Sample> = [(150, 155), (150, 300), (50, 3000)]
+            .into_iter()
+            .flat_map(|timeouts| ask(question, timeouts, 40))
+            .collect();
+        let (yes, no) = (count(&samples, Answer::Yes), count(&samples, Answer::No));
+        assert!(yes > 0 && no > 0 && yes + no == samples.len(), "{question}: {yes} yes, {no} no");
+    }
+}
+
+#[test]
+fn shares_ask_the_same_runs_as_one() {
+    let question = Question::parse("wait until leader", Setup::new(7, 3)).expect("a question");
+    let whole = Order::whole(Goal::Answers(question), 10);
+    let share = |number| Order { share: (number, 3), ..whole.clone() }.ask_all().expect("a cluster");
+    let mut samples: Vec<Sample> = (0..3).flat_map(share).collect();
+    samples.sort_unstable();
+    assert_eq!(samples, whole.ask_all().expect("a cluster"));
+}

@@ -1,0 +1,185 @@
+//! Actions on a run: the label, tooltip and accessible name of each button, and the sentence once it is done.
+
+use super::servers::server_list;
+use super::units::milliseconds;
+use crate::Label;
+use raftglass_raft::ServerId;
+use raftglass_script::script;
+use raftglass_sim::{Action, Span};
+
+/// The texts of an action's button.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ActionText {
+    pub label: Label,
+    pub tooltip: Label,
+    /// The accessible name, with `{server}` in it. If `None`, the server follows the label.
+    name: Option<Label>,
+}
+
+impl ActionText {
+    const fn new(label: Label, tooltip: Label) -> ActionText {
+        ActionText { label, tooltip, name: None }
+    }
+
+    const fn named(self, name: Label) -> ActionText {
+        ActionText { name: Some(name), ..self }
+    }
+
+    /// The accessible name of the button: `Crash S1`.
+    pub fn name(self, server: ServerId) -> String {
+        self.name.map_or_else(|| format!("{} {server}", self.label), |name| name.fill(&[&server]))
+    }
+}
+
+pub const PROPOSE: ActionText = ActionText::new(label!("Send"), label!("Send a command to this server"))
+    .named(label!("Send to {server}"));
+pub const TIME_OUT: ActionText = ActionText::new(label!("Time out"), label!("Let its timer run out now"))
+    .named(label!("Time out {server}"));
+pub const CRASH: ActionText =
+    ActionText::new(label!("Crash"), label!("Stop it: it loses its memory and keeps its disk"));
+pub const RESTART: ActionText = ActionText::new(label!("Restart"), label!("Start it from its disk"));
+pub const RELOAD: ActionText =
+    ActionText::new(label!("Reload"), label!("Restart it now: it loses its memory and starts from its disk"));
+pub const DISCONNECT: ActionText =
+    ActionText::new(label!("Disconnect"), label!("Cut it off: no message reaches it or leaves it"));
+pub const CONNECT: ActionText = ActionText::new(label!("Connect"), label!("Connect it to the others again"));
+pub const FILL_DISK: ActionText = ActionText::new(
+    label!("Fill disk"),
+    label!("Leave no space on its disk: its next write fails, and it stops"),
+)
+.named(label!("Fill disk of {server}"));
+pub const FREE_DISK: ActionText =
+    ActionText::new(label!("Free disk"), label!("Make space on its disk again"))
+        .named(label!("Free disk of {server}"));
+pub const WIPE: ActionText = ActionText::new(
+    label!("Wipe disk"),
+    label!("Delete its term, vote and log. A server that forgets its vote can break Election Safety."),
+)
+.named(label!("Wipe disk of {server}"));
+pub const REPAIR: ActionText = ActionText::new(
+    label!("Repair disk"),
+    label!("Keep its term and vote, and its log up to the first damaged entry"),
+)
+.named(label!("Repair disk of {server}"));
+pub const DROP: ActionText = ActionText::new(label!("Drop"), label!("Lose this message"));
+pub const HOLD: ActionText =
+    ActionText::new(label!("Hold"), label!("Hold this message back until you release it"));
+pub const RELEASE: ActionText = ActionText::new(label!("Release"), label!("Let this message travel on"));
+pub const DUPLICATE: ActionText = ActionText::new(
+    label!("Duplicate"),
+    label!("Send a copy, which may arrive earlier, later or not at all"),
+);
+pub const PAUSE: ActionText = ActionText::new(
+    label!("Pause"),
+    label!("Suspend it: its timers, messages and disk writes wait until it resumes"),
+);
+pub const RESUME: ActionText =
+    ActionText::new(label!("Resume"), label!("Let it run again; everything that waited happens at once"));
+pub const FREEZE: ActionText =
+    ActionText::new(label!("Freeze timers"), label!("Stop its timers: none runs out by itself"))
+        .named(label!("Freeze timers of {server}"));
+pub const THAW: ActionText =
+    ActionText::new(label!("Thaw timers"), label!("Let its timers run again from where they stopped"))
+        .named(label!("Thaw timers of {server}"));
+pub const SET_TIMER: ActionText =
+    ActionText::new(label!("Set timer"), label!("Let its timer run out after this time"))
+        .named(label!("Set timer of {server}"));
+pub const FAIL_DISK: ActionText =
+    ActionText::new(label!("Fail disk"), label!("Make its next write fail. The server then stops."))
+        .named(label!("Fail disk of {server}"));
+pub const SLOW_DISK: ActionText =
+    ActionText::new(label!("Slow disk"), label!("Make each write to its disk take 50 to 150 ms longer"))
+        .named(label!("Slow disk of {server}"));
+pub const QUICK_DISK: ActionText =
+    ActionText::new(label!("Normal speed"), label!("Writes to its disk take the usual time again"))
+        .named(label!("Normal speed for the disk of {server}"));
+pub const LIE: ActionText = ActionText::new(
+    label!("Fake fsync"),
+    label!("The disk reports writes as saved, but loses them in the next crash. Raft cannot survive this."),
+)
+.named(label!("Fake fsync on {server}"));
+pub const SYNC: ActionText = ActionText::new(
+    label!("Real fsync"),
+    label!("Save everything that the disk has reported as saved, and report correctly from now on"),
+)
+.named(label!("Real fsync on {server}"));
+pub const TRANSFER: ActionText = ActionText::new(
+    label!("Transfer"),
+    label!("Bring the other server up to date, then let it start an election at once"),
+)
+.named(label!("Transfer the leadership of {server}"));
+pub const READ: ActionText = ActionText::new(
+    label!("Read"),
+    label!("Read this key without a log entry: the leader first confirms that it still leads (§8)"),
+)
+.named(label!("Read from {server}"));
+
+/// The sentence for an action on the network, a disk or a timer.
+pub fn done(action: &Action) -> String {
+    match action {
+        Action::Cut { from, to } => t!("The link from {from} to {to} is cut.", from, to),
+        Action::Heal { from, to } => t!("The link from {from} to {to} works again.", from, to),
+        Action::HealAll => t!("The network is whole again.").to_owned(),
+        Action::Partition { groups } => {
+            let mut groups: Vec<String> = groups.iter().map(|group| server_list(*group)).collect();
+            if groups.len() == 1 {
+                groups.push(t!("the others").to_owned());
+            }
+            t!("The network is partitioned: {groups}.", groups = groups.join(" | "))
+        }
+        Action::SlowLink { from, to, extra } => {
+            t!("Messages from {from} to {to} take {time} longer.", from, to, time = longer(*extra))
+        }
+        Action::Duplicate { .. } => t!("A message is duplicated.").to_owned(),
+        Action::Hold { .. } => t!("A message is held back.").to_owned(),
+        Action::Release { .. } => t!("The message that was held back travels on.").to_owned(),
+        Action::Pause { server } => {
+            t!("{server} is paused: its timers, messages and disk writes wait.", server)
+        }
+        Action::Resume { server } => t!("{server} resumes.", server),
+        Action::Freeze { server } => t!("{server}'s timers are frozen.", server),
+        Action::Thaw { server } => t!("{server}'s timers run again.", server),
+        Action::SetTimer { server, after } => {
+            t!("{server}'s timer is set to run out in {time}.", server, time = milliseconds(after.0))
+        }
+        Action::FailDisk { server } => {
+            t!("{server}'s disk fails: its current or next write reports an error.", server)
+        }
+        Action::Lie { server } => {
+            t!("{server}'s disk reports writes as saved, but will lose them in the next crash.", server)
+        }
+        Action::Sync { server } => {
+            t!("{server}'s disk works again: what it reports as saved is saved.", server)
+        }
+        Action::SlowDisk { server, extra } => {
+            t!("Writes to {server}'s disk take {time} longer.", server, time = longer(*extra))
+        }
+        // These cause events that have their own sentences.
+        Action::Propose { .. }
+        | Action::Ask { .. }
+        | Action::Timeout { .. }
+        | Action::Crash { .. }
+        | Action::Restart { .. }
+        | Action::Reload { .. }
+        | Action::ReloadAll
+        | Action::Drop { .. }
+        | Action::Disconnect { .. }
+        | Action::Connect { .. }
+        | Action::SetCell { .. }
+        | Action::Wipe { .. }
+        | Action::Repair { .. }
+        | Action::FillDisk { .. }
+        | Action::FreeDisk { .. }
+        | Action::Transfer { .. }
+        | Action::Read { .. }
+        | Action::Turn { .. } => t!("Done: {action}.", action = script::print_action(action)),
+    }
+}
+
+fn longer(Span { min, max }: Span) -> String {
+    if min == max {
+        milliseconds(min.0)
+    } else {
+        t!("{min} to {max}", min = milliseconds(min.0), max = milliseconds(max.0))
+    }
+}

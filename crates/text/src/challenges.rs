@@ -1,0 +1,197 @@
+//! The list of challenges, and the texts of a challenge's card.
+
+use super::lessons::{ENDING, Part, name_in, names_of, translated};
+use super::{Label, votes};
+use raftglass_raft::{Kind, ServerId, VoteRefusal};
+use raftglass_script::script::{Fate, Hindrance, Judgement, Pattern, print_action};
+use raftglass_sim::{Action, Micros};
+
+/// A challenge in the list. Its script is `www/challenges/NAME.raft`, in Chinese `www/challenges/zh/NAME.raft`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ChallengeCard {
+    /// In file names and URLs.
+    pub name: &'static str,
+    pub part: Part,
+    pub title: Label,
+    /// The difficulty, from 1 to 3.
+    pub level: u8,
+}
+
+const FOLDER: &str = "challenges/";
+
+pub const CHALLENGES: &[ChallengeCard] = &[
+    card(Part::Elections, 1, "elect-s3", label!("Elect S3")),
+    card(Part::Elections, 1, "lonely-candidate", label!("A lonely candidate in term 5")),
+    card(Part::Elections, 1, "two-leaders", label!("Two leaders at once")),
+    card(Part::Elections, 2, "behind", label!("Elect a server with an old log")),
+    card(Part::Elections, 2, "split-vote", label!("Two votes each")),
+    card(Part::Elections, 2, "no-leader", label!("Prevent every election")),
+    card(Part::Elections, 3, "pre-vote", label!("Elect S3 despite pre-vote")),
+    card(Part::Log, 1, "old-entry", label!("Commit an entry of an old term")),
+    card(Part::Log, 1, "two-replies", label!("Commit with two replies")),
+    card(Part::Log, 2, "lost-tail", label!("Delete a leader's entry")),
+    card(Part::Log, 2, "unchecked-log", label!("Break State Machine Safety")),
+    card(Part::Log, 3, "figure-7", label!("A log of Figure 7")),
+    card(Part::Log, 3, "majority-lost", label!("Lose an entry that a majority has")),
+    card(Part::Persistence, 2, "lying-disk", label!("Lose a confirmed command")),
+    card(Part::Persistence, 2, "wiped-disk", label!("Two leaders in one term")),
+    card(Part::Persistence, 3, "forgotten-vote", label!("Vote twice without touching a disk")),
+    card(Part::Clients, 1, "lost-read", label!("Lose a read")),
+    card(Part::Clients, 2, "old-value", label!("Change x behind the leader's back")),
+    card(Part::Clients, 2, "unknown-outcome", label!("Execute a command without a reply")),
+    card(Part::Clients, 3, "counted-twice", label!("Add 1 and get 2")),
+];
+
+const fn card(part: Part, level: u8, name: &'static str, title: Label) -> ChallengeCard {
+    ChallengeCard { name, part, title, level }
+}
+
+/// The path of a challenge's English script.
+pub fn address_of(name: &str) -> String {
+    format!("{FOLDER}{name}{ENDING}")
+}
+
+/// The inverse of [`address_of`].
+pub fn name_at(address: &str) -> Option<&str> {
+    name_in(FOLDER, address)
+}
+
+impl ChallengeCard {
+    pub fn named(name: &str) -> Option<&'static ChallengeCard> {
+        CHALLENGES.iter().find(|card| card.name == name)
+    }
+
+    /// The challenge whose English script has this path.
+    pub fn at(path: &str) -> Option<&'static ChallengeCard> {
+        ChallengeCard::named(name_at(path)?)
+    }
+
+    /// The path of its script in the current language.
+    pub fn path(&self) -> String {
+        translated(FOLDER, self.name)
+    }
+
+    pub fn next(&self) -> Option<&'static ChallengeCard> {
+        let place = CHALLENGES.iter().position(|card| card == self)?;
+        CHALLENGES.get(place + 1)
+    }
+
+    pub fn difficulty(&self) -> Label {
+        match self.level {
+            1 => label!("Easy"),
+            2 => label!("Medium"),
+            _ => label!("Hard"),
+        }
+    }
+}
+
+pub const TITLE: Label = label!("Challenges");
+
+/// The title and all names, as in [`lessons::names`](super::lessons::names).
+pub fn names() -> String {
+    names_of(TITLE, CHALLENGES.iter().map(|card| card.name))
+}
+
+pub const ABOUT: Label = label!(
+    "Each challenge has a goal. Time is paused until you press Play. You may use everything on the page. Going back and undoing are free."
+);
+pub const GOALS: Label = label!("Goals");
+pub fn hint(next: usize, all: usize) -> String {
+    t!("Hint {next} of {all}", next, all)
+}
+pub const WATCH_SOLUTION: Label = label!("Watch the solution");
+pub const SOLUTION: Label = label!("Solution");
+pub const BACK_TO_ATTEMPT: Label = label!("Back to your attempt");
+pub const START_AGAIN: Label = label!("Start again");
+pub const ALL_CHALLENGES: Label = label!("All challenges");
+pub const BEGINS_OTHERWISE: Label =
+    label!("This moment is before the beginning of the challenge. Go forward, or start again.");
+
+pub fn next_challenge(card: &ChallengeCard) -> String {
+    t!("Next challenge: {title}", title = card.title)
+}
+
+fn actions(count: usize) -> String {
+    if count == 1 { t!("1 action").to_string() } else { t!("{count} actions", count) }
+}
+
+/// The status line: the actions so far, or the result beside the best known one.
+pub fn standing(judgement: &Judgement, best: usize) -> String {
+    let (actions, best) = (actions(judgement.actions), best);
+    if judgement.solved.is_some() && judgement.actions < best {
+        t!("Solved with {actions}. That is fewer than the best known: {best}.", actions, best)
+    } else if judgement.solved.is_some() {
+        t!("Solved with {actions}. Best known: {best}.", actions, best)
+    } else {
+        t!("{actions} so far", actions)
+    }
+}
+
+pub fn forbidden(action: &Action) -> String {
+    t!("“{action}” is not allowed in this challenge. Undo it to go on.", action = print_action(action))
+}
+
+/// Seeks to the last moment at which the goal could still be reached.
+pub const GO_BACK: Label = label!("Go back to just before");
+
+/// Why the next goal can no longer be reached.
+pub fn hindrance(hindrance: &Hindrance) -> String {
+    match hindrance {
+        Hindrance::LaterTerm { server, term } => t!(
+            "{server} is already in term {term}. A server's term never goes down while its disk is intact.",
+            server,
+            term
+        ),
+        &Hindrance::VoteSpent { server, candidate: voted_for, term } => {
+            let reason =
+                votes::refusal_reason(server, voted_for, VoteRefusal::AlreadyVoted { voted_for, term });
+            t!("{server} has no vote left: {reason}.", server, reason)
+        }
+        Hindrance::TooMany { messages, most: 0, .. } => {
+            t!("A server has sent {messages}, which this goal does not allow.", messages = kind(messages))
+        }
+        Hindrance::TooMany { messages, sent, most } => t!(
+            "{messages}: {sent} were sent, but this goal allows only {most}.",
+            messages = kind(messages),
+            sent,
+            most
+        ),
+        Hindrance::Settled(Fate::Answered(_)) => t!("The client already has its reply.").to_owned(),
+        Hindrance::Settled(Fate::Lost) => t!("The command is lost: it will never be executed.").to_owned(),
+        Hindrance::Settled(Fate::Waits | Fate::Unknown) => {
+            t!("The client has given up: it will not get a reply.").to_owned()
+        }
+        Hindrance::ReadThroughLog { server, key } => t!(
+            "get {key} is a command in the log. This goal needs a read without an entry: read {key} from {server}.",
+            key,
+            server
+        ),
+    }
+}
+
+fn kind(messages: &Pattern) -> &'static str {
+    messages.kind.map_or_else(|| t!("Messages"), Kind::name)
+}
+
+pub fn heartbeats_are_rare(leader: ServerId, apart: Micros) -> String {
+    t!(
+        "Nothing happens by itself for a while: heartbeats are {time} apart here. Time out {leader}, and it sends one now.",
+        time = whole_seconds(apart),
+        leader
+    )
+}
+
+pub fn timers_are_long(timeout: Micros) -> String {
+    t!(
+        "Nothing happens by itself for a while: election timers take {time} here. Time out a server, and it asks for votes now.",
+        time = whole_seconds(timeout)
+    )
+}
+
+fn whole_seconds(length: Micros) -> String {
+    format!("{} s", length.0 / 1_000_000)
+}
+
+pub fn solved_with(count: usize) -> String {
+    t!("solved with {actions}", actions = actions(count))
+}

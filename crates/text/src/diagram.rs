@@ -1,0 +1,226 @@
+//! The space-time diagram.
+
+use super::Label;
+use super::decisions::Sentence;
+use super::happenings::happening;
+use super::units::{grouped, milliseconds, seconds};
+use super::violations::violation;
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::{Gist, HappeningKind, LossReason, Micros, Trip, Violation};
+
+pub use super::timeline::term;
+
+/// The accessible name of the drawing.
+pub const DIAGRAM: Label = label!("Space-time diagram");
+/// The accessible name of its toolbar.
+pub const CONTROLS: Label = label!("View of the diagram");
+pub const ZOOM_IN: Label = label!("Zoom in");
+pub const ZOOM_OUT: Label = label!("Zoom out");
+pub const FIT: Label = label!("Whole run");
+/// A switch: scrolls with the run.
+pub const FOLLOW: Label = label!("Follow");
+pub const FOLLOW_ABOUT: Label = label!("Keep the newest events in view");
+pub const FOLD: Label = label!("Hide heartbeats");
+pub const FOLD_ABOUT: Label =
+    label!("Hide heartbeats and their replies; a notch in the leader's bar marks each round");
+pub const SAVE_SVG: Label = label!("Save as SVG");
+pub const SAVE_PNG: Label = label!("Save as PNG");
+pub const NOT_SAVED: Label = label!("The PNG could not be made. Save it as SVG instead.");
+pub const GATHERING: Label = label!("Replaying earlier events…");
+/// Shown while the pointer is over nothing.
+pub const HINT: Label =
+    label!("Point at an arrow or a symbol to see what it is. Click it to go to that moment.");
+/// Replaces [`HINT`] when zoomed out too far for single messages.
+pub const FAR_HINT: Label =
+    label!("The shading of a lane shows how many messages its server sent. Zoom in to see single messages.");
+/// Names the list for screen readers.
+pub const LATEST: Label = label!("Latest events in view");
+/// For screen readers.
+pub const KEYS: Label = label!(
+    "Left and right: move through time. Up and down: previous or next event. Enter: go to that moment. \
+     Plus and minus: zoom. 0: whole run. End: now."
+);
+
+/// An item of the exported picture's legend.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Key {
+    Vote,
+    Entries,
+    Heartbeat,
+    /// A reply of any kind.
+    Answer,
+    /// The arrow of a lost message.
+    Lost,
+    /// The number of messages, when zoomed out.
+    Traffic,
+    /// The number of lost messages, when zoomed out.
+    Losses,
+    Elected,
+    Crash,
+    Leader,
+    Candidate,
+    Follower,
+    Stopped,
+    Timeout,
+    /// A write that became durable.
+    Durable,
+    Commit,
+}
+
+pub fn key(key: Key) -> &'static str {
+    match key {
+        Key::Vote => t!("vote"),
+        Key::Entries => t!("entries"),
+        Key::Heartbeat => t!("heartbeat"),
+        Key::Answer => t!("reply"),
+        Key::Lost | Key::Losses => t!("lost"),
+        Key::Traffic => t!("messages sent"),
+        Key::Elected => t!("elected"),
+        Key::Crash => t!("crash"),
+        Key::Leader => t!("leader"),
+        Key::Candidate => t!("candidate"),
+        Key::Follower => t!("follower"),
+        Key::Stopped => t!("stopped"),
+        Key::Timeout => t!("timeout"),
+        Key::Durable => t!("durable"),
+        Key::Commit => t!("commitIndex"),
+    }
+}
+
+/// A label of the time axis.
+pub fn tick(at: Micros) -> String {
+    match at.0 % 1_000 {
+        0 => format!("{} ms", grouped(at.0 / 1_000)),
+        _ => milliseconds(at.0),
+    }
+}
+
+/// The drawing's description for screen readers.
+pub fn summary(from: Micros, to: Micros, messages: usize, lost: usize) -> String {
+    let (from, to) = (seconds(from.0), seconds(to.0));
+    let messages = grouped(messages as u64);
+    t!("Space-time diagram from {from} to {to}: messages {messages}, lost {lost}.", from, to, messages, lost)
+}
+
+/// Replaces [`summary`] when zoomed out too far for single messages.
+pub fn summary_from_afar(from: Micros, to: Micros, elections: u64, crashes: u64, commits: u64) -> String {
+    t!(
+        "Space-time diagram from {from} to {to}, overview: elections {elections}, crashes {crashes}, \
+         commits {commits}.",
+        from = seconds(from.0),
+        to = seconds(to.0),
+        elections = grouped(elections),
+        crashes = grouped(crashes),
+        commits = grouped(commits)
+    )
+}
+
+/// The tooltip of a stretch of a server's lane.
+pub fn lane(server: ServerId, role: Key, term: Term, from: Micros, to: Micros) -> String {
+    t!(
+        "{server}: {role}, term {term}, from {from} to {to}.",
+        server,
+        role = key(role),
+        term,
+        from = seconds(from.0),
+        to = seconds(to.0)
+    )
+}
+
+/// The outcome of a message. Durations count from when it was sent.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Ended {
+    Flying,
+    Held,
+    Received(Micros),
+    Lost(Micros, LossReason),
+}
+
+/// The tooltip of a message's arrow.
+pub fn message(trip: &Trip, sent: Micros, ended: Ended) -> Sentence {
+    let Trip { from, to, term, .. } = *trip;
+    let (what, sent) = (message_kind(trip), seconds(sent.0));
+    let sentence = match ended {
+        Ended::Flying => {
+            t!("{from} → {to}: {what} of term {term}, sent at {sent}, in flight.", from, to, what, term, sent)
+        }
+        Ended::Held => {
+            t!("{from} → {to}: {what} of term {term}, sent at {sent}, held back.", from, to, what, term, sent)
+        }
+        Ended::Received(after) => {
+            let after = milliseconds(after.0);
+            t!(
+                "{from} → {to}: {what} of term {term}, sent at {sent}, received {after} later.",
+                from,
+                to,
+                what,
+                term,
+                sent,
+                after
+            )
+        }
+        Ended::Lost(after, why) => {
+            let (after, why) = (milliseconds(after.0), loss_reason(why));
+            t!(
+                "{from} → {to}: {what} of term {term}, sent at {sent}, lost {after} later: {why}.",
+                from,
+                to,
+                what,
+                term,
+                sent,
+                after,
+                why
+            )
+        }
+    };
+    Sentence::new("", sentence)
+}
+
+fn message_kind(trip: &Trip) -> String {
+    let kind = trip.kind.name();
+    match trip.gist {
+        _ if trip.is_heartbeat() => t!("AppendEntries (heartbeat)").to_owned(),
+        Gist::Agrees => t!("{kind} (yes)", kind),
+        Gist::Refuses => t!("{kind} (no)", kind),
+        Gist::Asks | Gist::Heartbeat => kind.to_owned(),
+    }
+}
+
+fn loss_reason(why: LossReason) -> &'static str {
+    match why {
+        LossReason::Chance => t!("random loss"),
+        LossReason::Disconnected => t!("a server is disconnected"),
+        LossReason::Cut => t!("the link is cut"),
+        LossReason::ReceiverStopped => t!("the receiver is stopped"),
+        LossReason::Dropped => t!("it was dropped"),
+        LossReason::Reloaded => t!("the page was reloaded"),
+    }
+}
+
+/// The tooltip of an event's symbol.
+pub fn mark(what: &HappeningKind, at: Micros) -> Sentence {
+    let Sentence { section, sentence } = happening(what);
+    Sentence::new(section, format!("{}: {sentence}", seconds(at.0)))
+}
+
+/// The tooltip of a violation.
+pub fn broken(found: &Violation) -> Sentence {
+    let Sentence { section, sentence } = violation(found);
+    Sentence::new(section, format!("{}: {sentence}", seconds(found.at.0)))
+}
+
+/// The exported picture's title.
+pub fn title(from: Micros, to: Micros) -> String {
+    t!("Raft from {from} to {to}", from = seconds(from.0), to = seconds(to.0))
+}
+
+/// Says in the exported picture which run it shows.
+pub fn origin(seed: u64, servers: u8, engine: u32, actions: usize) -> String {
+    t!(
+        "Raftglass · seed {seed} · servers {servers} · actions {actions} · engine {engine}",
+        seed,
+        servers,
+        actions,
+        engine
+    )
+}

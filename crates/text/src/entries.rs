@@ -1,0 +1,68 @@
+//! A log entry in the inspector, and its quorum.
+
+use super::units::{milliseconds, seconds};
+use crate::Label;
+use raftglass_raft::{Index, ServerId, ServerSet};
+
+pub const JUMP: Label = label!("Go to index");
+/// The placeholder of the field [`JUMP`].
+pub const JUMP_HINT: Label = label!("index");
+pub const ENTRY_HOLDERS: Label = label!("Servers that have it");
+/// The server has another entry at the index.
+pub const HAS_ANOTHER: Label = label!("another entry");
+/// The server's log ends before the index.
+pub const HAS_NOTHING: Label = label!("nothing there");
+pub const KNOWS_COMMITTED: Label = label!("knows it is committed");
+pub const CONFLICTS: Label = label!(
+    "The leader has a different entry here, or none. This server deletes its entry when the leader sends another one for this index (§5.3)."
+);
+pub const ENTRY_BEFORE: Label = label!("Previous entry");
+pub const NEXT_ENTRY: Label = label!("Next entry");
+
+pub fn entry_heading(index: Index) -> String {
+    t!("Entry {index}", index)
+}
+
+pub fn entry_of(server: ServerId) -> String {
+    t!("in {server}'s log", server)
+}
+
+pub fn quorum(on_disk: ServerSet, all: usize, majority: usize, committed: bool) -> String {
+    let count = on_disk.len();
+    match (committed, count >= majority) {
+        (true, _) => {
+            t!("Committed. On {count} of {all} disks; a majority is {majority}.", count, all, majority)
+        }
+        (false, true) => {
+            t!("On {count} of {all} disks, a majority, but not committed yet.", count, all)
+        }
+        (false, false) => {
+            t!("On {count} of {all} disks; it takes {majority} to commit it.", count, all, majority)
+        }
+    }
+}
+
+pub fn quorum_in_short(count: usize, all: usize) -> String {
+    t!("{count}/{all} disks", count, all)
+}
+
+/// Heads the time at which a leader appended the entry.
+pub const PROPOSED: Label = label!("Proposed");
+/// Heads the time at which a commitIndex first covered the entry.
+pub const FIRST_COMMITTED: Label = label!("Committed");
+pub const NOT_PROPOSED: Label = label!("before this run began");
+pub const NOT_COMMITTED: Label = label!("not yet");
+/// The entry is committed, but no running server's commitIndex covers it.
+pub const FORGOTTEN: Label = label!(
+    "No running server knows this now, because commitIndex is only in memory. They learn it again when the next leader commits an entry (Figure 2)."
+);
+
+/// When it was proposed or committed, in microseconds; the server's name stands before it.
+pub fn at_moment(at: u64) -> String {
+    t!("at {time}", time = seconds(at))
+}
+
+/// The time from proposal to commit.
+pub fn took(micros: u64) -> String {
+    t!("after {time}", time = milliseconds(micros))
+}

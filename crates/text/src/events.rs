@@ -1,0 +1,112 @@
+//! The panel “Events”: the list, its filter, and the controls of the card “Why”.
+
+use super::units::{grouped, seconds};
+use crate::Label;
+use raftglass_raft::ServerId;
+
+/// A category of the filter.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Kind {
+    Elections,
+    /// Entries, and how far they are committed.
+    Replication,
+    /// Heartbeats and the replies to them.
+    Heartbeats,
+    /// Clients' commands and their outcomes.
+    Clients,
+    Disk,
+    /// Messages sent, received and lost.
+    Network,
+    /// Faults and repairs: crashes, cut links and the like.
+    Faults,
+    Violations,
+}
+
+impl Kind {
+    pub const ALL: [Kind; 8] = [
+        Kind::Elections,
+        Kind::Replication,
+        Kind::Heartbeats,
+        Kind::Clients,
+        Kind::Disk,
+        Kind::Network,
+        Kind::Faults,
+        Kind::Violations,
+    ];
+}
+
+pub fn kind(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Elections => t!("Elections"),
+        Kind::Replication => t!("Replication"),
+        Kind::Heartbeats => t!("Heartbeats"),
+        Kind::Clients => t!("Clients"),
+        Kind::Disk => t!("Disk"),
+        Kind::Network => t!("Network"),
+        Kind::Faults => t!("Faults"),
+        Kind::Violations => t!("Violations"),
+    }
+}
+
+pub const LIST: Label = label!("What happened");
+pub const SEARCH: Label = label!("Search events");
+/// The placeholder of the field [`SEARCH`].
+pub const SEARCH_HINT: Label = label!("Search");
+pub const SERVER: Label = label!("Show only this server");
+/// The filter's option for all servers.
+pub const ALL_SERVERS: Label = label!("All");
+pub const KINDS: Label = label!("Types of events");
+pub const NEWEST_FIRST: Label = label!("Newest first");
+pub const OLDEST_FIRST: Label = label!("Oldest first");
+pub const CLEAR: Label = label!("Clear the filter");
+pub const TO_PRESENT: Label = label!("Scroll to the current moment");
+pub const BEGINNING: Label = label!("Start of the run.");
+
+/// How many categories the filter lets through.
+pub fn kinds_listed(listed: usize) -> String {
+    t!("{listed} types", listed = kinds_in_short(listed))
+}
+
+pub fn kinds_in_short(listed: usize) -> String {
+    format!("{listed}/{}", Kind::ALL.len())
+}
+
+/// The empty list's message, which names the filter.
+pub fn nothing(words: &str, server: Option<ServerId>, kinds: usize) -> String {
+    let mut of: Vec<String> = Vec::new();
+    if !words.is_empty() {
+        of.push(t!("“{words}”", words));
+    }
+    if let Some(server) = server {
+        of.push(server.to_string());
+    }
+    if kinds < Kind::ALL.len() {
+        of.push(kinds_listed(kinds));
+    }
+    if of.is_empty() {
+        t!("Nothing has happened yet.").to_owned()
+    } else {
+        t!("No events match {filter}.", filter = of.join(", "))
+    }
+}
+
+pub fn reading(event: u64) -> String {
+    t!("Searching the run, at event {event}…", event = grouped(event))
+}
+
+pub fn go_there(at: u64) -> String {
+    t!("Go to {time}", time = seconds(at))
+}
+
+pub const WHY: Label = label!("Why");
+pub const DECISION_BEFORE: Label = label!("Previous decision");
+pub const NEXT_DECISION: Label = label!("Next decision");
+pub const NO_DECISION: Label = label!("No decision yet.");
+pub const COMPARED: Label = label!("Numbers compared");
+/// Marks the comparison that settled the decision.
+pub const DECIDED: Label = label!("decides");
+
+/// Whose decisions [`DECISION_BEFORE`] and [`NEXT_DECISION`] go through.
+pub fn decisions_of(server: Option<ServerId>) -> String {
+    server.map_or_else(|| t!("all servers").to_owned(), |server| t!("{server} only", server))
+}

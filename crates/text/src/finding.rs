@@ -1,0 +1,30 @@
+//! Signposts: titles of search hits, the header's notes on elections, and the buttons to the next event and its reason.
+
+use super::Label;
+use raftglass_raft::{ServerId, Term};
+
+pub fn lesson(title: &Label) -> String {
+    t!("Lesson: {title}", title)
+}
+
+pub fn challenge(title: &Label) -> String {
+    t!("Challenge: {title}", title)
+}
+
+pub const SETTINGS: Label = label!("Settings: latency, loss, election timeout, heartbeat, disk");
+
+pub fn split_vote(majority: usize, servers: usize) -> String {
+    t!("Split vote: nobody has {majority} of {servers}", majority, servers)
+}
+
+pub fn no_majority(running: usize, servers: usize) -> String {
+    t!("No majority: {running} of {servers} servers are running", running, servers)
+}
+
+pub fn two_leaders((new, term): (ServerId, Term), (old, before): (ServerId, Term)) -> String {
+    t!("Two leaders: {new} in term {term}, {old} still in term {before}", new, term, old, before)
+}
+
+pub const STEP_ON: Label = label!("Step to the next important event");
+pub const ASK_WHY: Label = label!("Why?");
+pub const KEY_EVENT: Label = label!("step one event forward or back");

@@ -1,0 +1,119 @@
+//! The introduction of a first visit: one sentence for each moment from the first election to the second.
+
+use super::{Label, server_list};
+use raftglass_raft::{ServerId, ServerSet, Term};
+
+/// A step of the introduction, with what happened in this run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Moment {
+    /// No server has been a candidate yet.
+    NoLeader,
+    /// A server's election timer ran out, and its requests are on their way.
+    Election(ServerId, Term),
+    /// A candidate has the votes of a majority.
+    Leader(ServerId, ServerSet),
+    /// All others have heard from this leader, which can take a command.
+    Ready(ServerId),
+    /// This leader's copies of the command are on their way to the followers.
+    Copies(ServerId),
+    /// This leader knows that these servers have the command on disk: a majority. It crashes next.
+    Committed(ServerId, ServerSet),
+    Crashed(ServerId),
+    /// This server leads now, and has the command.
+    Kept(ServerId),
+}
+
+impl Moment {
+    pub const STEPS: usize = 7;
+
+    /// Counts from 1.
+    pub fn step(self) -> usize {
+        match self {
+            Moment::NoLeader => 1,
+            Moment::Election(..) => 2,
+            Moment::Leader(..) => 3,
+            Moment::Ready(_) => 4,
+            Moment::Copies(_) => 5,
+            Moment::Committed(..) => 6,
+            Moment::Crashed(_) | Moment::Kept(_) => Moment::STEPS,
+        }
+    }
+
+    pub fn says(self) -> String {
+        match self {
+            Moment::NoLeader => t!(
+                "Five servers, and no leader yet. The arc around each server is its timer. Which one runs out first?"
+            )
+            .to_string(),
+            Moment::Election(server, Term(1)) => {
+                t!(
+                    "{server}'s timer ran out first. It asks the others to vote for it as their leader.",
+                    server
+                )
+            }
+            Moment::Election(server, _) => t!(
+                "Split vote: no server got a majority. {server}'s timer ran out next, and it asks for votes again.",
+                server
+            ),
+            Moment::Leader(server, votes) => t!(
+                "{voters} voted for {server}. That is a majority, so {server} is the leader. Its heartbeats restart the others' timers.",
+                voters = server_list(votes),
+                server
+            ),
+            Moment::Ready(server) => {
+                t!("A client wants to store x=5. It sends the command to the leader, {server}.", server)
+            }
+            Moment::Copies(server) => {
+                t!("{server} adds the command to its log and sends a copy to each follower.", server)
+            }
+            Moment::Committed(leader, servers) => t!(
+                "{servers} have it on disk. That is a majority, so it is committed. {leader} crashes next. Is x=5 lost?",
+                servers = server_list(servers),
+                leader
+            ),
+            Moment::Crashed(server) => {
+                t!("{server} has crashed. Its heartbeats stop, and the others' timers run out.", server)
+            }
+            Moment::Kept(server) => t!(
+                "x=5 is not lost: {server} leads now and has it. A server only votes for a candidate whose log is as up-to-date as its own, and a majority has x=5.",
+                server
+            ),
+        }
+    }
+
+    /// The label of the button to the next step.
+    pub fn next(self) -> Label {
+        match self {
+            Moment::Ready(_) => super::palette::SEND_A_COMMAND,
+            Moment::Kept(_) => label!("Try it yourself"),
+            _ => NEXT,
+        }
+    }
+}
+
+/// The status of the client in the picture.
+pub fn client(sent_to: Option<ServerId>, answered: bool) -> String {
+    match sent_to {
+        None => t!("not sent yet").to_string(),
+        Some(_) if answered => t!("stored").to_string(),
+        Some(server) => t!("sent to {server}", server),
+    }
+}
+
+pub fn progress(step: usize, all: usize) -> String {
+    t!("{step} of {all}", step, all)
+}
+
+pub const PITCH: Label =
+    label!("How do servers agree, even when some crash? Watch a real Raft cluster, live in this page.");
+pub const INTRODUCTION: Label = label!("Introduction");
+pub const NEXT: Label = label!("Next");
+pub const BACK: Label = label!("Back");
+/// This and [`NOT_LOST`] answer the question “Is x=5 lost?”.
+pub const LOST: Label = label!("Yes");
+pub const NOT_LOST: Label = label!("No");
+pub const RIGHT: Label = label!("You are right.");
+pub const WRONG: Label = label!("You said it is lost.");
+pub const CLIENT: Label = label!("Client");
+pub const SKIP: Label = label!("Skip");
+pub const AGAIN: Label = label!("Show the introduction again");

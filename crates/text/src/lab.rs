@@ -1,0 +1,374 @@
+//! The lab's tests: their descriptions, why one failed, and the output of `raftglass lab`.
+
+use super::Label;
+use super::units::{decimals, grouped, seconds, truncated};
+use raftglass_lab::maelstrom::{self, NodeFailure, name};
+use raftglass_lab::{Counted, Failure, Kind, MOST_MESSAGES, Mistake, ProgramFailure, ProgramFault, Silence};
+use raftglass_raft::Term;
+use raftglass_sim::Micros;
+
+/// Why a test has failed, or what it warns of.
+pub fn failure(failure: &Failure) -> String {
+    match failure {
+        Failure::NoLeader => t!("no connected server has become leader within 5 seconds").to_owned(),
+        Failure::TwoLeaders(one, other, term) => {
+            t!("{one} and {other} are both leaders in term {term}", one, other, term)
+        }
+        Failure::LeaderWithoutMajority(server) => {
+            t!("{server} says that it leads, but nobody can reach a majority", server)
+        }
+        Failure::TermsDiffer(terms) => {
+            let terms = terms.iter().map(Term::to_string).collect::<Vec<_>>().join(", ");
+            t!("the connected servers are in different terms: {terms}", terms)
+        }
+        Failure::TermZero => t!("there is a leader in term 0; the first election is in term 1").to_owned(),
+        Failure::TermChanged(before, after) => t!(
+            "the term changed from {before} to {after} although nothing failed: are heartbeats often enough, and election timeouts longer?",
+            before,
+            after
+        ),
+        Failure::TermChangesTooOften => t!("no leader stays for the length of the test").to_owned(),
+        Failure::NoAgreement(command) => {
+            t!("the servers do not agree on command “{command}” in time", command = short(command))
+        }
+        Failure::TooFewApplied { index, servers, wanted } => {
+            t!("of {wanted} servers that should apply index {index}, {servers} did", wanted, index, servers)
+        }
+        Failure::AppliedBeforeCommands => {
+            t!("an entry was applied before a client sent a command").to_owned()
+        }
+        Failure::AppliedWithoutMajority(servers) => {
+            t!("an entry without a majority was applied; servers that did: {servers}", servers)
+        }
+        Failure::WrongIndex { index, expected: (first, last) } if first == last => {
+            t!("the command is at index {index}, but should be at {first}", index, first)
+        }
+        Failure::WrongIndex { index, expected: (first, last) } => {
+            t!(
+                "the command is at index {index}, but should be between {first} and {last}",
+                index,
+                first,
+                last
+            )
+        }
+        Failure::Refused(server, command) => {
+            t!("{server} leads, but did not take command “{command}”", server, command = short(command))
+        }
+        Failure::NotAt { index, command } => {
+            t!(
+                "command “{command}” was not applied at index {index}, which its leader named",
+                command = short(command),
+                index
+            )
+        }
+        Failure::TooFewEntries { last, commands } => {
+            t!("{commands} commands were agreed on, but the log ends at index {last}", commands, last)
+        }
+        Failure::Lost { index, command } => {
+            t!(
+                "command “{command}” was applied at index {index}, and later it was not there",
+                command = short(command),
+                index
+            )
+        }
+        Failure::NoRequests => t!("there is a leader, but no server sent a request").to_owned(),
+        Failure::TooMuch { what, got, limit } => too_much(*what, *got, *limit),
+        Failure::OutOfOrder { server, index, after: 0 } => {
+            t!("{server} applied index {index} first, but logs begin with index 1", server, index)
+        }
+        Failure::OutOfOrder { server, index, after } => {
+            t!("{server} applied index {index} right after {after}", server, index, after)
+        }
+        Failure::Noop(server, index) => {
+            t!(
+                "{server} applied a no-op at index {index}; the lab's tests need logs without no-ops",
+                server,
+                index
+            )
+        }
+        Failure::OtherCommand { server, index, applied, before } => t!(
+            "{server} applied “{applied}” at index {index}, where “{before}” was applied before",
+            server,
+            applied = short(applied),
+            index,
+            before = short(before)
+        ),
+        Failure::LeaderLacks(server, term, index) => {
+            t!("{server} leads term {term}, but lacks the committed entry {index}", server, term, index)
+        }
+        Failure::Program(failure) => program_failure(failure),
+        Failure::TooLong => t!("it takes longer than 120 seconds of virtual time").to_owned(),
+    }
+}
+
+fn too_much(what: Counted, got: u64, limit: u64) -> String {
+    let (got, limit) = (grouped(got), grouped(limit));
+    match what {
+        Counted::Bytes => {
+            t!("the messages for ten commands have {got} bytes; {limit} are allowed", got, limit)
+        }
+        Counted::FirstElection => {
+            t!("the first election takes {got} requests; {limit} are allowed", got, limit)
+        }
+        Counted::TenCommands => t!("ten commands take {got} requests; {limit} are allowed", got, limit),
+        Counted::IdleSecond => {
+            t!("a second without commands takes {got} requests; {limit} are allowed", got, limit)
+        }
+        Counted::Requests => {
+            t!("the servers have sent {got} requests: does one repeat its own without waiting?", got)
+        }
+    }
+}
+
+fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> String {
+    match fault {
+        ProgramFault::Silence(silence) => match silence {
+            Silence::NotStarted(why) => not_started(why),
+            Silence::Slow(seconds) => t!(
+                "{server} gave no answer within {seconds} seconds. Does it flush standard output after each line?",
+                server,
+                seconds
+            ),
+            Silence::HalfALine(_, seconds) => {
+                t!(
+                    "{server} began an answer, but did not end the line within {seconds} seconds",
+                    server,
+                    seconds
+                )
+            }
+            Silence::Unasked(_) => t!(
+                "{server} printed more than one line for an event. To print anything else, use standard error",
+                server
+            ),
+            Silence::Ended(how) => t!("the program of {server} ended ({how})", server, how),
+            Silence::Memory(megabytes) => {
+                t!("{server} took more than {megabytes} MB of memory", server, megabytes)
+            }
+            Silence::Length(megabytes) => {
+                t!("an answer of {server} is longer than {megabytes} MB", server, megabytes)
+            }
+            Silence::Patience(seconds) => {
+                t!("the programs took longer than {seconds} seconds for this test", seconds)
+            }
+        },
+        ProgramFault::Mistake(_, mistake) => mistake_of(&server.to_string(), mistake),
+    }
+}
+
+fn mistake_of(server: &str, mistake: &Mistake) -> String {
+    match mistake {
+        Mistake::NoObject => t!(
+            "the answer of {server} is not an object of JSON. To print anything else, use standard error",
+            server
+        ),
+        Mistake::More => t!("{server} answered with more than one object on a line", server),
+        Mistake::UnknownField(field) => {
+            t!("the answer of {server} has an unknown field “{field}”", server, field = short(field))
+        }
+        Mistake::Lacks(place, field) => {
+            t!("in the answer of {server}, “{place}” lacks “{field}”", server, place, field)
+        }
+        Mistake::Not(field, kind) => {
+            let kind = match kind {
+                Kind::Number => t!("a whole number from 0 on"),
+                Kind::Index => t!("a whole number from 1 on: the first entry has index 1"),
+                Kind::Millis => t!("a number of milliseconds from 1 on"),
+                Kind::YesOrNo => t!("true or false"),
+                Kind::Text => t!("a text"),
+                Kind::Object => t!("an object"),
+                Kind::List => t!("a list"),
+            };
+            t!("in the answer of {server}, “{field}” has to be {kind}", server, field, kind)
+        }
+        Mistake::NoServer(to) => {
+            t!("{server} sent a message to server {to}, which is not one of its peers", server, to)
+        }
+        Mistake::TooManyMessages(messages) => t!(
+            "{server} sent {messages} messages in one answer; {most} are allowed",
+            server,
+            messages = grouped(*messages as u64),
+            most = grouped(MOST_MESSAGES as u64)
+        ),
+        Mistake::NoReply => t!("{server} got a request, but its answer has no “reply”", server),
+        Mistake::ReplyToNobody => {
+            t!("the answer of {server} has a “reply”, but the event is not a request", server)
+        }
+        Mistake::NoIndex => t!(
+            "{server} leads and got a command, but its answer has no “index”: where the command is in its log",
+            server
+        ),
+    }
+}
+
+/// A text of the program under test, which may be of any length.
+fn short(text: &str) -> String {
+    truncated(text, 40)
+}
+
+/// `lab` without a program.
+pub const NO_PROGRAM: Label = label!(
+    "Name the program of a server after --, for example: raftglass lab -- python3 my_raft.py. raftglass lab --new python writes \
+     one to start from."
+);
+/// `lab --new` with something else than a language.
+pub const NO_LANGUAGE: Label = label!("Name the language: raftglass lab --new python, or --new javascript.");
+pub const NO_PROCESSES: Label = label!(
+    "The program of the npm package cannot start your servers. Get the one of a release, or run cargo install --path . in a clone \
+     of Raftglass."
+);
+pub const NO_MESSAGES: Label = label!("the servers sent no messages");
+/// For a failed run in whose trace no error is found.
+pub const NOTHING_WRONG: Label =
+    label!("no message breaks Figure 2 in this run: look at the timers, and at what is applied and when");
+pub const PRINTED: Label = label!("its last lines on standard error:");
+
+pub fn no_test(word: &str) -> String {
+    t!(
+        "There is no test or part “{word}”. raftglass lab --list names the tests; the parts are elections, agreement and persistence.",
+        word
+    )
+}
+
+pub fn exists(file: &str) -> String {
+    t!("{file} exists already. Rename it, or go to another folder.", file)
+}
+
+pub fn begun(file: &str, by: &str) -> String {
+    t!("{file} has been written. To test it: raftglass lab elections -- {by} {file}", file, by)
+}
+
+pub fn progress(done: u64, all: u64, failed: u64) -> String {
+    t!("{done} of {all} runs, {failed} failed", done, all, failed)
+}
+
+pub fn passed(passed: usize, all: usize) -> String {
+    t!("{passed} of {all} tests passed", passed, all)
+}
+
+pub fn left_out(tests: usize) -> String {
+    t!("{tests} tests with restarts were left out, because the program has no disk", tests)
+}
+
+/// For a test that passed all its runs.
+pub fn runs(runs: u64) -> String {
+    t!("{runs} runs", runs)
+}
+
+pub fn failed_runs(failed: u64, runs: u64) -> String {
+    t!("{failed} of {runs} runs", failed, runs)
+}
+
+pub fn took(time: Micros, requests: u64) -> String {
+    t!("{seconds} s, {requests} requests", seconds = decimals(time.0, 6, 1), requests = grouped(requests))
+}
+
+pub fn seed_and_time(seed: u64, time: &str) -> String {
+    t!("seed {seed}, after {time}", seed, time)
+}
+
+pub fn note(what: &str) -> String {
+    t!("note: {what}", what)
+}
+
+pub fn wrong_step(step: &str) -> String {
+    t!("first wrong step: {step}", step)
+}
+
+pub fn next_wrong_step(step: &str) -> String {
+    t!("also wrong: {step}", step)
+}
+
+pub fn questions_about(trace: &str) -> String {
+    t!("questions about this run: raftglass exam --trace {trace}", trace)
+}
+
+pub fn repeat(command: &str) -> String {
+    t!("the same run again: {command}", command)
+}
+
+/// The input line that a program failed on.
+pub fn given(time: &str, line: &str) -> String {
+    t!("it was given, after {time}: {line}", time, line)
+}
+
+/// The program's reply to that line.
+pub fn answer(line: &str) -> String {
+    t!("it answered: {line}", line)
+}
+
+/// A test's description; empty for an unknown name.
+pub fn about(test: &str) -> &'static str {
+    match test {
+        "InitialElection" => t!("a leader is elected, and stays"),
+        "ReElection" => t!("a new leader when the old one is cut off, and none without a majority"),
+        "ManyElections" => t!("seven servers, of which three are cut off again and again"),
+        "BasicAgree" => t!("three commands reach all servers"),
+        "RPCBytes" => t!("each command is sent to each server once"),
+        "FollowerFailure" => t!("the followers are cut off one after the other"),
+        "LeaderFailure" => t!("the leaders are cut off one after the other"),
+        "FailAgree" => t!("a follower misses entries, comes back and gets them"),
+        "FailNoAgree" => t!("nothing is committed while three of five are cut off"),
+        "ConcurrentStarts" => t!("five commands at the same time"),
+        "Rejoin" => t!("an old leader comes back with entries that nobody else has"),
+        "Backup" => t!("logs that differ by 50 entries and more become equal quickly"),
+        "Count" => t!("not too many requests"),
+        "Persist1" => t!("all servers restart, then the leader, then a follower"),
+        "Persist2" => t!("majorities that have only one server in common"),
+        "Persist3" => t!("a leader restarts with a follower that has missed an entry"),
+        "Figure8" => t!("leaders crash before and after they commit, as in Figure 8"),
+        "UnreliableAgree" => t!("250 commands while messages are lost and late"),
+        "Figure8Unreliable" => t!("leaders are cut off while replies come late and in any order"),
+        "ReliableChurn" => t!("servers crash and come back while three clients work"),
+        "UnreliableChurn" => t!("the same while messages are lost and late"),
+        _ => "",
+    }
+}
+
+pub fn not_started(why: &str) -> String {
+    t!("the program cannot be started: {why}", why)
+}
+
+pub fn seconds_of(done: u64, all: u64) -> String {
+    t!("{done} of {all} seconds", done, all)
+}
+
+pub fn answered(commands: usize) -> String {
+    t!("{commands} commands were answered, as a single store would", commands)
+}
+
+/// Why a run of Maelstrom nodes has failed, if it has.
+pub fn node_run(found: &maelstrom::Outcome) -> Option<String> {
+    let nodes = |failure: &NodeFailure| match failure {
+        NodeFailure::NotThere(node) => t!("{node} did not answer init within 15 seconds", node = name(*node)),
+        NodeFailure::NoMessage(node, line) => t!(
+            "{node} printed “{line}”, which is not a message. To print anything else, use standard error",
+            node = name(*node),
+            line = short(line)
+        ),
+        NodeFailure::Ended(node) => t!("the program of {node} ended", node = name(*node)),
+    };
+    let why = found.failure.as_ref().map(nodes);
+    let key = found.evidence.as_ref().and_then(|evidence| Some(evidence.operations.first()?.command.key()));
+    let why = why.or_else(|| key.map(|key| t!("the answers about key {key} are not linearizable: no order of the commands explains the last one", key)));
+    let none = match found.answered {
+        (0, _) => Some(t!("no command was answered")),
+        (_, 0) => Some(t!("no command was answered in the 10 seconds after the last fault")),
+        _ => None,
+    };
+    why.or_else(|| none.map(str::to_owned))
+}
+
+/// The last answered commands on a key that is not linearizable.
+pub fn evidence(found: &maelstrom::Outcome) -> Vec<String> {
+    const SHOWN: usize = 10;
+    let Some(evidence) = &found.evidence else { return Vec::new() };
+    let answers =
+        evidence.operations.iter().filter_map(|operation| Some((operation.answered.as_ref()?, operation)));
+    let mut answers: Vec<_> = answers.collect();
+    answers.sort_by_key(|((at, _), _)| *at);
+    let lines = answers.iter().skip(answers.len().saturating_sub(SHOWN)).map(|((at, answer), operation)| {
+        let (from, client, command) = (seconds(operation.invoked), operation.client, &operation.command);
+        format!("{from} – {}  c{client}: {command} → {answer}", seconds(*at))
+    });
+    lines.collect()
+}

@@ -1,0 +1,385 @@
+//! The list of lessons, the paths of their scripts, and the texts of a lesson's card.
+
+pub use super::wrong_answers::why_wrong;
+use super::{Label, Language};
+use raftglass_practice::Kind;
+
+/// A part of the course, in the order of the paper; the first three are those of the lab of MIT 6.5840.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Part {
+    Elections,
+    Log,
+    Persistence,
+    Clients,
+    /// The most common bugs in implementations.
+    Mistakes,
+}
+
+impl Part {
+    pub const ALL: [Part; 5] = [Part::Elections, Part::Log, Part::Persistence, Part::Clients, Part::Mistakes];
+
+    pub fn title(self) -> Label {
+        match self {
+            Part::Elections => label!("Elections"),
+            Part::Log => label!("Log"),
+            Part::Persistence => label!("Persistence"),
+            Part::Clients => super::PANEL_CLIENTS,
+            Part::Mistakes => label!("Mistakes in your own Raft"),
+        }
+    }
+
+    /// The matching part of that lab.
+    pub fn lab(self) -> Option<&'static str> {
+        match self {
+            Part::Elections => Some("3A"),
+            Part::Log => Some("3B"),
+            Part::Persistence => Some("3C"),
+            Part::Clients | Part::Mistakes => None,
+        }
+    }
+}
+
+/// A lesson. Its script is `www/lessons/NAME.raft`, in Chinese `www/lessons/zh/NAME.raft`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Lesson {
+    /// In file names and URLs.
+    pub name: &'static str,
+    pub part: Part,
+    pub title: Label,
+    /// What to watch for.
+    pub about: Label,
+    pub minutes: u8,
+    /// The exam questions about it.
+    pub questions: Kind,
+}
+
+const FOLDER: &str = "lessons/";
+pub(super) const ENDING: &str = ".raft";
+/// The file extension in a SCORM package: some web servers do not serve unknown extensions.
+const PACKED: &str = ".txt";
+
+/// In order: each question can be answered from the lessons before it.
+pub const LESSONS: &[Lesson] = &[
+    lesson(
+        Part::Elections,
+        Kind::Timing,
+        3,
+        "first-election",
+        label!("The first election"),
+        label!("How five equal servers get one leader."),
+    ),
+    lesson(
+        Part::Elections,
+        Kind::Timing,
+        3,
+        "split-vote",
+        label!("A split vote"),
+        label!("Why two candidates can both lose, and what ends it."),
+    ),
+    lesson(
+        Part::Elections,
+        Kind::Timing,
+        4,
+        "timing",
+        label!("Timeouts and latency"),
+        label!("Why the election timeout is much longer than a message takes."),
+    ),
+    lesson(
+        Part::Elections,
+        Kind::Story,
+        4,
+        "disruptive-server",
+        label!("The server that comes back"),
+        label!("How one server with a high term ends a healthy leader's term."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Applied,
+        3,
+        "one-entry",
+        label!("The life of an entry"),
+        label!("When an entry is committed, and which server knows it first."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Story,
+        4,
+        "crashes",
+        label!("How many crashes are too many"),
+        label!("Why five servers survive two crashes, but not three."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Message,
+        4,
+        "follower-returns",
+        label!("A follower catches up"),
+        label!("How the leader finds out what a follower has missed."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Story,
+        4,
+        "minority-leader",
+        label!("A leader in a minority"),
+        label!("Why two leaders do no harm."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Elected,
+        4,
+        "election-restriction",
+        label!("Whose log is newer"),
+        label!("Why a server with an old log cannot become the leader."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Elected,
+        4,
+        "shared-voter",
+        label!("The voter in both majorities"),
+        label!("Why every new leader has all committed entries."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Possible,
+        5,
+        "figure-7",
+        label!("Figure 7: six followers"),
+        label!("How a new leader repairs six different logs."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        6,
+        "figure-8",
+        label!("Figure 8: a majority is not enough"),
+        label!("Why a leader does not count copies of an old entry."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        4,
+        "figure-8-e",
+        label!("Figure 8 (e): safe after all"),
+        label!("How one entry of the current term protects those before it."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        5,
+        "crashed-leader",
+        label!("A leader crashes halfway"),
+        label!("One unfinished command with two possible futures."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        3,
+        "no-op",
+        label!("The first entry of a term"),
+        label!("Why a new leader appends an entry that does nothing."),
+    ),
+    lesson(
+        Part::Persistence,
+        Kind::Lost,
+        3,
+        "forgotten-vote",
+        label!("The forgotten vote"),
+        label!("What happens if votedFor is not on disk."),
+    ),
+    lesson(
+        Part::Persistence,
+        Kind::Lost,
+        4,
+        "saved-too-late",
+        label!("Saved too late"),
+        label!("Why a follower saves an entry before it replies."),
+    ),
+    lesson(
+        Part::Clients,
+        Kind::Applied,
+        3,
+        "counted-twice",
+        label!("Counted twice"),
+        label!("Why a retried command needs a serial number."),
+    ),
+    lesson(
+        Part::Clients,
+        Kind::Statements,
+        4,
+        "old-read",
+        label!("Reading from an old leader"),
+        label!("Why a leader asks a majority before it answers a read."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Message,
+        4,
+        "late-message",
+        label!("A message that comes late"),
+        label!("Why a follower must not cut its log after every message."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Message,
+        4,
+        "heartbeat",
+        label!("A heartbeat is checked, too"),
+        label!("Why an empty AppendEntries can still be rejected."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Message,
+        4,
+        "commit-index",
+        label!("How far a follower commits"),
+        label!("The minimum in the last line of AppendEntries."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Rule,
+        5,
+        "old-reply",
+        label!("An old reply in a new term"),
+        label!("Why a true statement from an old term must be ignored."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Statements,
+        6,
+        "index-comes-back",
+        label!("An index that comes back"),
+        label!("Why an index alone does not tell a client that its command is done."),
+    ),
+];
+
+const fn lesson(
+    part: Part,
+    questions: Kind,
+    minutes: u8,
+    name: &'static str,
+    title: Label,
+    about: Label,
+) -> Lesson {
+    Lesson { name, part, title, about, minutes, questions }
+}
+
+impl Lesson {
+    pub fn named(name: &str) -> Option<&'static Lesson> {
+        LESSONS.iter().find(|lesson| lesson.name == name)
+    }
+
+    /// The lesson whose English script has this path.
+    pub fn at(path: &str) -> Option<&'static Lesson> {
+        Lesson::named(name_at(path)?)
+    }
+
+    /// The path of its script in the current language.
+    pub fn path(&self) -> String {
+        translated(FOLDER, self.name)
+    }
+
+    pub fn next(&self) -> Option<&'static Lesson> {
+        let place = LESSONS.iter().position(|lesson| lesson == self)?;
+        LESSONS.get(place + 1)
+    }
+}
+
+/// The path of a script in the current language.
+pub(super) fn translated(folder: &str, name: &str) -> String {
+    let language = match super::language() {
+        Language::English => "",
+        Language::Chinese => "zh/",
+    };
+    format!("{folder}{language}{name}{ENDING}")
+}
+
+/// The name of the English script with this path, if it is in the folder.
+pub(super) fn name_in<'a>(folder: &str, address: &'a str) -> Option<&'a str> {
+    let file = address.strip_prefix(folder)?;
+    file.strip_suffix(ENDING).or_else(|| file.strip_suffix(PACKED))
+}
+
+/// The path of a script in a SCORM package: `lessons/figure-8-zh.txt`. Open edX finds a file by its base name
+/// only, so that differs between languages.
+pub fn packed(path: &str) -> String {
+    let path = path.strip_suffix(ENDING).unwrap_or(path);
+    match path.split_once("/zh/") {
+        Some((folder, name)) => format!("{folder}/{name}-zh{PACKED}"),
+        None => format!("{path}{PACKED}"),
+    }
+}
+
+/// Whether a script's path is one that [`packed`] makes.
+pub fn is_packed(address: &str) -> bool {
+    address.ends_with(PACKED) && (name_at(address).is_some() || super::challenges::name_at(address).is_some())
+}
+
+/// The path of a lesson's English script.
+pub fn address_of(name: &str) -> String {
+    format!("{FOLDER}{name}{ENDING}")
+}
+
+/// The inverse of [`address_of`].
+pub fn name_at(address: &str) -> Option<&str> {
+    name_in(FOLDER, address)
+}
+
+pub const LESSONS_TITLE: Label = label!("Lessons");
+
+/// The title and all names: `Lessons: first-election, split-vote`.
+pub fn names() -> String {
+    names_of(LESSONS_TITLE, LESSONS.iter().map(|lesson| lesson.name))
+}
+
+pub(super) fn names_of(title: Label, names: impl Iterator<Item = &'static str>) -> String {
+    format!("{title}: {}", names.collect::<Vec<_>>().join(", "))
+}
+
+pub const LEARN: Label = label!("Learn");
+pub const LEARN_ABOUT: Label =
+    label!("Each lesson runs on a real cluster and asks you before something decisive happens.");
+pub const BACK: Label = super::first_minute::BACK;
+pub const STRAYED: Label = label!("You have changed this run. The script will continue from where it was.");
+pub const RETURN: Label = label!("Return to this step");
+pub const LEAVE: Label = label!("Leave");
+/// After a lesson's last step.
+pub const END: Label =
+    label!("All servers are running again, with the usual timers. You can change anything.");
+pub const ALL_LESSONS: Label = label!("All lessons");
+pub fn next_lesson(lesson: &Lesson) -> String {
+    t!("Next lesson: {title}", title = lesson.title)
+}
+
+pub const EXAM_QUESTIONS: Label = label!("Exam questions");
+
+pub fn minutes(lesson: &Lesson) -> String {
+    t!("{minutes} min", minutes = lesson.minutes)
+}
+
+pub fn continue_at(step: usize) -> String {
+    t!("Continue at step {step}", step)
+}
+
+pub fn questions_right(points: usize, of: usize) -> String {
+    t!("{points} of {of} questions answered correctly", points, of)
+}
+
+pub const RESULT_CODE: Label = label!("Result code");
+pub const RESULT_CODE_ABOUT: Label = label!("Copy this code if your teacher asks for your result.");
+pub const LINK_IS_CUT: Label = label!(
+    "The end of this link is missing, so some of your progress has not arrived. Copy the whole link, and open it again."
+);
+pub const TAKE_ALONG: Label = label!("Continue on another device");
+pub const TAKE_ALONG_ABOUT: Label = label!(
+    "Open this link in another browser to continue there. Progress that is already saved there is kept."
+);
+pub fn done_of(done: usize, all: usize) -> String {
+    t!("{done} of {all} done", done, all)
+}
+
+/// Shown while the run plays on to the right answer.
+pub fn guessed(answer: &str) -> String {
+    t!("Your answer: {answer}", answer)
+}

@@ -1,0 +1,100 @@
+//! Explanations that compare two logs: who gets a vote, what a follower appends, which log cannot exist.
+
+use super::phrases::terms;
+use super::votes::vote;
+use raftglass_practice::{Flaw, ServerInScene};
+use raftglass_raft::{Entry, EntryId, Index, Term};
+
+/// Whether a server votes for a candidate in a new term, and why.
+pub(super) fn why_vote(voter: &ServerInScene, candidate: &ServerInScene) -> String {
+    vote((voter.id, voter.last()), (candidate.id, candidate.last()))
+}
+
+/// What is wrong with a log.
+pub(super) fn flaw(log: &[Term], flaw: &Flaw) -> String {
+    let term = |index: Index| log.get(index.previous().0 as usize).copied().unwrap_or_default();
+    match flaw {
+        Flaw::Falls(index) => t!(
+            "In {log}, entry {index} is from term {lower}, after one from term {higher}.",
+            log = without_breaks(log),
+            index,
+            lower = term(*index),
+            higher = term(index.previous())
+        ),
+        Flaw::Differs { from, shared, at } => t!(
+            "In {log}, entry {shared} is the same as {server}'s, and entry {at} is not.",
+            log = without_breaks(log),
+            shared,
+            server = from,
+            at
+        ),
+        Flaw::Begins { from, at, there } => t!(
+            "{log} is impossible: term {term} begins at index {at}, and at index {there} on {server}. A term has one leader, which appends its first entry once.",
+            log = without_breaks(log),
+            term = term(*at),
+            at,
+            there,
+            server = from
+        ),
+        Flaw::Gap(index) => t!(
+            "{log} is impossible: leaders and followers leave no gap, and index {index} is empty.",
+            log = gaps(log),
+            index
+        ),
+        Flaw::Unsent { leader, at } => t!(
+            "{log} is impossible: entry {at} is from {leader}'s own term, and {leader} does not have it.",
+            log = without_breaks(log),
+            at,
+            leader
+        ),
+        Flaw::Uncommitted { leader, index, term } => t!(
+            "{log} is impossible: {leader} has committed entry {index}, so the leader of term {term} had the same entry.",
+            log = without_breaks(log),
+            leader,
+            index,
+            term
+        ),
+    }
+}
+
+/// A log within a sentence, which no line breaks.
+fn without_breaks(log: &[Term]) -> String {
+    terms(log).replace(' ', "\u{a0}")
+}
+
+/// A log with a dash at each index that has no entry.
+pub(super) fn gaps(log: &[Term]) -> String {
+    let sign = |term: &Term| if *term == Term(0) { "–".to_owned() } else { term.to_string() };
+    log.iter().map(sign).collect::<Vec<_>>().join(" ")
+}
+
+/// What a follower does with the entries that it accepts.
+pub(super) fn why_appended(server: &ServerInScene, prev_log: EntryId, entries: &[Entry]) -> String {
+    let to = server.id;
+    let own = server.log.iter().skip(prev_log.index.0 as usize);
+    let conflict = own.zip(entries).position(|(own, new)| *own != new.term);
+    match conflict {
+        Some(place) => t!(
+            "{to}'s entry {index} conflicts with the new one, so {to} deletes it and all after it, and appends the new entries.",
+            to,
+            index = prev_log.index.plus(place + 1)
+        ),
+        None if prev_log.index.plus(entries.len()) <= server.last().index => {
+            t!("{to} has these entries already. Nothing conflicts, so it deletes nothing.", to)
+        }
+        None => t!(
+            "The logs agree up to index {index}, so {to} appends the new entries.",
+            index = prev_log.index,
+            to
+        ),
+    }
+}
+
+/// How far a follower commits.
+pub(super) fn why_commits(leader_commit: Index, last_new: Index) -> String {
+    t!(
+        "commitIndex only rises, to leaderCommit ({leader_commit}) at most, and not beyond the last entry received ({last_new}).",
+        leader_commit,
+        last_new
+    )
+}

@@ -1,0 +1,286 @@
+//! The command palette with its suggestions and page commands; also context menus, first things to try, and presenter mode.
+
+use crate::{Label, Language};
+use raftglass_raft::ServerId;
+use raftglass_script::script::Verb;
+
+pub const PALETTE: Label = label!("Search");
+pub const KEY_PALETTE: Label = label!("search: answers to questions, and everything that can be done");
+pub const PALETTE_ABOUT: Label = label!("Search for answers and commands (Ctrl K)");
+/// The accessible name of the input field.
+pub const PALETTE_LINE: Label = label!("Question or command");
+/// Its placeholder.
+pub const PALETTE_HINT: Label = label!("Ask about Raft, or type a command");
+pub const PALETTE_LIST: Label = label!("Suggestions");
+pub const PALETTE_WHOLE: Label = label!("Press Enter to run this line.");
+pub const PALETTE_MORE: Label = label!("Press Enter for the selected line.");
+pub const PALETTE_EMPTY: Label =
+    label!("For example “why an odd number of servers” or “crash S1”. Arrow up shows earlier commands.");
+/// The result of an `expect` line that is met.
+pub const LINE_HOLDS: Label = label!("Yes, this is true.");
+pub const LINE_SAYS_NOTHING: Label = label!("This line only works in a script.");
+
+pub fn line_failed(line: &str, why: &str) -> String {
+    t!("{line}: {why}", line, why)
+}
+
+pub fn in_column(column: usize, mistake: &str) -> String {
+    t!("Column {column}: {mistake}", column, mistake)
+}
+
+pub fn nothing_found(line: &str) -> String {
+    t!("Nothing found for “{line}”. Learn has lessons and short answers.", line)
+}
+
+/// The description of a script command; empty for any other word.
+pub fn command_explained(word: &str) -> &'static str {
+    match word {
+        "elect" => t!("let a server start elections until it leads"),
+        "wait" => t!("let time pass: for a duration, until a condition holds, or for an event"),
+        "mark" => t!("name this moment, and reset the message counters"),
+        "expect" => t!("check a condition"),
+        "raftglass" => t!("start a new run with these settings"),
+        _ => Verb::of(word).map_or("", verb_explained),
+    }
+}
+
+fn verb_explained(verb: Verb) -> &'static str {
+    match verb {
+        Verb::Propose => t!("send a client's command to a server"),
+        Verb::Timeout => t!("let a server's timer run out now"),
+        Verb::Crash => t!("stop a server: it loses its memory and keeps its disk"),
+        Verb::Restart => t!("start a server from its disk"),
+        Verb::Reload => t!("crash a server and restart it at once"),
+        Verb::ReloadAll => t!("crash and restart all servers, as a page reload does"),
+        Verb::Drop => t!("lose a message"),
+        Verb::Disconnect => t!("cut a server off from all others"),
+        Verb::Connect => t!("connect a server to the others again"),
+        Verb::Ask => t!("send a command as a client that retries until it gets a reply"),
+        Verb::Cut => t!("cut the link from one server to another"),
+        Verb::Heal => t!("restore the link from one server to another"),
+        Verb::HealAll => t!("restore the whole network"),
+        Verb::Partition => t!("partition the network into groups"),
+        Verb::SlowLink => t!("slow down the link from one server to another"),
+        Verb::Duplicate => t!("send a copy of a message"),
+        Verb::Hold => t!("hold a message back until it is released"),
+        Verb::Release => t!("let a held message travel on"),
+        Verb::Pause => t!("suspend a server: its timers, messages and disk writes wait"),
+        Verb::Resume => t!("let a paused server run again"),
+        Verb::Freeze => t!("stop a server's timers"),
+        Verb::Thaw => t!("let frozen timers run again"),
+        Verb::SetTimer => t!("set when a server's timer runs out"),
+        Verb::Transfer => t!("transfer the leadership to another server"),
+        Verb::Read => t!("read a key from the leader without a log entry (§8)"),
+        Verb::Turn => t!("change a setting: latency, loss, timeouts, heartbeat, disk time"),
+        Verb::Disk => t!("make a disk full, slow or faulty, or change what it holds"),
+    }
+}
+
+const RULE: Label = label!("a rule of the paper");
+
+pub fn setting_explained(name: &str) -> &'static str {
+    match name {
+        "engine" => t!("engine version"),
+        "seed" => t!("random seed"),
+        "servers" => t!("number of servers"),
+        "noop" => t!("a new leader appends a no-op (§8)"),
+        "backtracking" => t!("how nextIndex decreases after a rejection (§5.3)"),
+        "entries-per-message" => t!("most entries in one AppendEntries"),
+        "bytes-per-message" => t!("most bytes in one AppendEntries"),
+        "entries-in-flight" => t!("most entries sent ahead of their replies"),
+        "max-uncommitted" => t!("most uncommitted entries"),
+        "pre-vote" => t!("ask for votes before starting an election"),
+        "check-quorum" => t!("a leader without a majority steps down"),
+        "election-timeout" => t!("range of the random election timeout (§5.2)"),
+        "heartbeat" => t!("time between heartbeats"),
+        "latency" => t!("how long a message takes"),
+        "disk" => t!("how long a disk write takes"),
+        "loss" => t!("lost messages per million"),
+        "duplication" => t!("duplicated messages per million"),
+        "clients" => t!("number of automatic clients"),
+        "commands-per-second" => t!("commands per second of all clients together"),
+        "client-patience" => t!("how long a client waits for a reply"),
+        "client-attempts" => t!("attempts per command"),
+        "duplicate-table" => t!("run a repeated command only once (§8)"),
+        _ => RULE.say(),
+    }
+}
+
+/// The description of a word within a line; empty if it needs none.
+pub fn word_explained(word: &str) -> &'static str {
+    match word {
+        "within" => t!("time limit"),
+        "until" => t!("a condition"),
+        "for" => t!("an event"),
+        "holds" => t!("set its term, vote and log"),
+        "term" => t!("currentTerm"),
+        "commit" => t!("commitIndex"),
+        "applied" => t!("lastApplied"),
+        "last" => t!("the index of the log's last entry"),
+        "durable" => t!("the last entry on its disk"),
+        "vote" => t!("votedFor"),
+        "follows" => t!("the leader it knows"),
+        "log" => t!("exactly these entries"),
+        "key" => t!("a value in its key-value store"),
+        "match" => t!("the leader's matchIndex"),
+        "next" => t!("the leader's nextIndex"),
+        "all" => t!("every server"),
+        "running" => t!("every running server"),
+        "majority" => t!("more than half of all servers"),
+        "any" => t!("at least one"),
+        "messages" => t!("messages sent since the last mark"),
+        "invariants" => t!("no safety property is violated"),
+        "violated" => t!("this safety property is violated"),
+        "request" => t!("the last proposed command"),
+        "read" => t!("the last read"),
+        "fill" => t!("no space is left: the next write fails"),
+        "free" => t!("it has space again"),
+        "fail" => t!("its next write reports an error"),
+        "fake-fsync" => t!("the next crash loses writes that it reported as saved"),
+        "real-fsync" => t!("what it reports as saved is saved again"),
+        "wipe" => t!("delete everything on it"),
+        "repair" => t!("keep what is not damaged"),
+        "|" => t!("the next group"),
+        _ => "",
+    }
+}
+
+/// Describes a suggestion, like the next two.
+pub const A_SERVER: Label = label!("server");
+pub const ON_ITS_WAY: Label = label!("in flight");
+pub const FOR_EXAMPLE: Label = label!("for example");
+
+pub fn speak_in(language: Language) -> String {
+    t!("Language: {name}", name = language.own_name())
+}
+
+/// The names of the page's own commands.
+pub mod page_commands {
+    use crate::Label;
+
+    pub const PLAY: Label = label!("Play");
+    pub const PAUSE: Label = label!("Pause");
+    pub const STEP: Label = label!("Step to the next event");
+    pub const BACK: Label = label!("Step back");
+    pub const NEXT_MARK: Label = label!("Next mark on the timeline");
+    pub const MARK_BEFORE: Label = label!("Previous mark on the timeline");
+    pub const NOW: Label = label!("Back to now");
+    pub const FASTER: Label = label!("Faster");
+    pub const SLOWER: Label = label!("Slower");
+    pub const UNDO: Label = label!("Undo the last action");
+    pub const REDO: Label = label!("Redo");
+    pub const BRANCHES: Label = label!("Times and branches of the run");
+    pub const LEADER: Label = label!("Show the leader's details");
+    pub const PARTITION: Label = label!("Partition: draw a line between servers");
+    pub const HEAL: Label = label!("Heal the network");
+    pub const NEW_RUN: Label = label!("New run");
+    pub const SHARE: Label = label!("Share this run");
+    pub const LIGHT: Label = label!("Theme: light");
+    pub const DARK: Label = label!("Theme: dark");
+    pub const AUTO: Label = label!("Theme: system setting");
+    pub const PANELS: Label = label!("Arrange the panels");
+    pub const COMMAND_LINE: Label = label!("Go to the command field");
+    pub const KEYS: Label = label!("Keyboard shortcuts");
+}
+
+pub fn show_panel(panel: &str) -> String {
+    t!("Show {panel}", panel)
+}
+
+/// The heading of a server's context menu.
+pub fn in_role(server: ServerId, role: &str) -> String {
+    t!("{server}, {role}", server, role)
+}
+
+/// The heading of a message's context menu.
+pub fn message(kind: &str, from: &str, to: &str) -> String {
+    t!("{kind}, {from} → {to}", kind, from, to)
+}
+
+/// The heading of a log entry's context menu.
+pub fn entry_of(server: ServerId, index: u64, term: u64) -> String {
+    t!("{server}, entry {index} of term {term}", server, index, term)
+}
+
+pub const LOOK_INTO: Label = label!("Show the server's details");
+pub const PROPOSE_AGAIN: Label = label!("Send the command again");
+pub const KEY_MENU: Label = label!("menu of the focused server or message; also right-click or long press");
+
+/// What `theme` may be.
+pub const FITS_THEME: Label = label!("light, dark or auto");
+
+pub const FIRST_THINGS: Label = label!("First things to try");
+pub const SEND_A_COMMAND: Label = label!("Send set x 5");
+pub const WATCH_COMMAND: Label = label!(
+    "The leader appends it to its log and copies it to the others. Once a majority has it on disk, it is \
+     committed, and its box is filled in."
+);
+pub const CRASH_THE_LEADER: Label = label!("Crash the leader");
+pub const WATCH_CRASH: Label = label!(
+    "Its heartbeats stop. The server whose timer (the arc) runs out first asks for votes, and usually \
+     becomes the next leader."
+);
+pub const CUT_THE_NETWORK: Label = label!("Partition the network");
+pub const WATCH_CUT: Label = label!(
+    "The old leader is left in a minority and can no longer commit. The majority elects a new leader in a \
+     higher term. “Heal” reconnects them."
+);
+/// Marks one of the first things to try.
+pub const TRIED: Label = label!("done");
+pub const ALL_TRIED: Label =
+    label!("Lessons, challenges and exam questions are under Learn. Ctrl K finds everything else.");
+
+pub const PRESENTER: Label = label!("Presenter mode");
+pub const PRESENT_NEXT: Label = label!("Next step");
+pub const PRESENT_STOP: Label = label!("Stop here");
+pub const PRESENT_BACK: Label = label!("Previous step");
+pub const FULL_SCREEN: Label = label!("Full screen");
+pub const LEAVE_PRESENTER: Label = label!("Exit presenter mode");
+pub const NOTHING_TO_TELL: Label = label!("Nothing important happens for a while.");
+pub const KEY_PRESENTER: Label = label!("presenter mode: large type, few controls");
+pub const KEY_PRESENT: Label = label!(
+    "in presenter mode, also with a remote control: next step, previous step, blank screen, full screen, \
+     exit"
+);
+
+/// In presenter mode.
+pub fn seed(seed: u64) -> String {
+    t!("seed {seed}", seed)
+}
+
+/// The palette's footer.
+pub const PALETTE_KEYS: [(&str, Label); 4] = [
+    ("↑↓", label!("choose")),
+    ("Tab", label!("complete")),
+    ("Enter", label!("run")),
+    ("Esc", label!("close")),
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_script::script::{Sort, Surroundings, complete};
+    use raftglass_sim::{Setup, World};
+
+    fn sorts(line: &str) -> Vec<Sort> {
+        let around = Surroundings::of(&World::new(Setup::new(1, 3)).expect("a world"));
+        complete(line, line.len(), &around).into_iter().map(|offer| offer.sort).collect()
+    }
+
+    #[test]
+    fn all_that_a_line_begins_with_is_explained() {
+        for sort in sorts("") {
+            let Sort::Command(word) = sort else { panic!("{sort:?}") };
+            assert!(!command_explained(word).is_empty(), "{word}");
+        }
+    }
+
+    #[test]
+    fn settings_that_are_no_rules_are_explained() {
+        let explained = sorts("raftglass ").into_iter().filter(|sort| {
+            let Sort::Setting(name) = sort else { panic!("{sort:?}") };
+            setting_explained(name) != RULE.say()
+        });
+        assert_eq!(explained.count(), 22);
+    }
+}

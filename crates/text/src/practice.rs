@@ -1,0 +1,281 @@
+//! The wording of exam questions and of their options.
+
+pub use super::assumptions::assumed;
+use super::log_comparisons::gaps;
+pub use super::marking::reasons;
+pub use super::misconceptions::misconception;
+use super::phrases::listed;
+pub use super::phrases::{cluster_size, sentences, terms};
+pub use super::reasons::{reason, why};
+use super::{Label, study};
+use raftglass_practice::{
+    AfterStory, Answer, Applied, Arrives, Claim, Committed, Elected, Forgotten, Happens, Kind, Level,
+    Outcome, Possible, Prompt, Question, Refusals, Statement, Timing,
+};
+use raftglass_raft::{Body, EntryId, Message, ServerSet, Term};
+use raftglass_script::script::{Condition, Fact, Line, LogEntry, ServerSelector, Step, Wait};
+use raftglass_sim::Action;
+
+/// The title of a kind of question.
+pub fn kind(kind: Kind) -> Label {
+    match kind {
+        Kind::Elected => label!("Who can be elected?"),
+        Kind::Committed => label!("What is committed?"),
+        Kind::Possible => label!("Can this log exist?"),
+        Kind::Message => label!("What does this message do?"),
+        Kind::Story => label!("How does this story end?"),
+        Kind::Rule => label!("What does a changed rule break?"),
+        Kind::Lost => label!("What breaks if a crash loses state?"),
+        Kind::Applied => label!("How often is it applied?"),
+        Kind::Timing => label!("Who wins this election?"),
+        Kind::Statements => label!("Which statements are true?"),
+        Kind::Study => study::TITLE,
+    }
+}
+
+pub fn level(level: Level) -> Label {
+    match level {
+        Level::Easy => label!("Easy"),
+        Level::Medium => label!("Medium"),
+        Level::Hard => label!("Hard"),
+    }
+}
+
+/// The question itself.
+pub fn asked(question: &Question) -> String {
+    if let Some(number) = question.name.study() {
+        return study::asked(number).to_owned();
+    }
+    match &question.asked {
+        Prompt::Elected(Elected { candidate: Some(candidate), .. }) => t!(
+            "{candidate} starts an election in a term that is new to all servers. Whose votes does {candidate} get, its own included?",
+            candidate
+        ),
+        Prompt::Elected(_) => t!("Which servers can become the next leader?").to_owned(),
+        Prompt::Committed(Committed { leader, term, known: Some(known), .. }) => t!(
+            "{leader} is the leader of term {term}. When it was elected, its commitIndex was {known}. What is its commitIndex now?",
+            leader,
+            term,
+            known
+        ),
+        // Its servers have restarted.
+        Prompt::Committed(Committed { leader, .. })
+            if question.scene.server(*leader).is_some_and(|server| !server.leads) =>
+        {
+            t!("Which entries of {leader}'s log can still be lost?", leader)
+        }
+        Prompt::Committed(Committed { leader, term, .. }) => t!(
+            "{leader} is the leader of term {term}. Which entries of its log can still be lost?",
+            leader,
+            term
+        ),
+        Prompt::Possible(Possible { leader: Some(leader), .. }) => t!(
+            "{leader} is the leader, and this is its log. Which of these logs can another server have at the same moment?",
+            leader
+        ),
+        Prompt::Possible(_) if question.scene.servers.is_empty() => {
+            t!("Which of these logs can a server have?").to_owned()
+        }
+        Prompt::Possible(_) => {
+            t!("These are the logs of three servers. Which of the following can a fourth one have at the same moment?")
+                .to_owned()
+        }
+        Prompt::Message(arrives) => arriving_message(arrives),
+        Prompt::Refusals(Refusals { leader, follower, next_index, .. }) => t!(
+            "{leader} has just been elected. Its nextIndex for {follower} is {next_index}. How many of its AppendEntries does {follower} refuse before it accepts one?",
+            leader,
+            follower,
+            next_index
+        ),
+        Prompt::Story(AfterStory::Logs) => {
+            t!("Which commands are in the logs of all servers in the end?").to_owned()
+        }
+        Prompt::Story(AfterStory::NextLeader { back, term, .. }) => t!(
+            "{back} was cut off and started elections by itself. Now the network is whole again, and {back}'s RequestVote of term {term} reaches all others. Who can lead next, and in which term at the earliest?",
+            back,
+            term
+        ),
+        Prompt::Changed(..) | Prompt::Forgotten(..) => {
+            t!("Which property of Figure 3 is the first to be violated in this story?").to_owned()
+        }
+        Prompt::Applied(Applied { command, .. }) => {
+            t!("How many times is command {command} applied, counting all servers?", command)
+        }
+        Prompt::Timing(Timing { term, asks_when: true, .. }) => {
+            t!("How many milliseconds after the crash does term {term} have a leader?", term)
+        }
+        Prompt::Timing(Timing { term, .. }) => t!("Which server becomes the leader of term {term}?", term),
+        Prompt::Statements(_) => t!("Which of these statements are true?").to_owned(),
+        Prompt::Study => String::new(),
+    }
+}
+
+/// One sentence for each step.
+pub fn story(question: &Question) -> Vec<String> {
+    question.story.iter().map(story_step).collect()
+}
+
+fn story_step(event: &Happens) -> String {
+    match event {
+        Happens::Elected { server, term } => t!("{server} is elected in term {term}.", server, term),
+        Happens::Takes { leader, command, .. } => {
+            t!("{leader} appends command {command} from a client.", leader, command)
+        }
+        Happens::Splits { one, other } => {
+            t!("The network splits into {one} and {other}.", one = group(*one), other = group(*other))
+        }
+        Happens::Heals => t!("The network is whole again.").to_owned(),
+        Happens::Crashes(server) => t!("{server} crashes.", server),
+        Happens::Restarts(server) => t!("{server} restarts.", server),
+        Happens::Forgets(server, Forgotten::Vote) => {
+            t!("{server} crashes and restarts. Its votedFor is lost.", server)
+        }
+        Happens::Forgets(server, Forgotten::LastEntry) => {
+            t!("{server} crashes and restarts. The last entry of its log is lost.", server)
+        }
+        Happens::Forgets(server, Forgotten::CommitIndex) => {
+            t!("{server} crashes and restarts. Its commitIndex is lost.", server)
+        }
+    }
+}
+
+/// `{S1, S2}`, so that two groups are told apart.
+fn group(servers: ServerSet) -> String {
+    format!("{{{}}}", listed(servers.iter()))
+}
+
+/// A message with its arguments, and what it asks of the learner.
+fn arriving_message(Arrives { message, late }: &Arrives) -> String {
+    let Message { from, to, term, body } = message;
+    match body {
+        Body::AppendEntries { prev_log, entries, leader_commit } => {
+            let entries: Vec<Term> = entries.iter().map(|entry| entry.term).collect();
+            let entries = if entries.is_empty() { t!("none").to_owned() } else { terms(&entries) };
+            let (index, previous) = (prev_log.index, prev_log.term);
+            let arrives = t!(
+                "{to} receives this AppendEntries from {from}: term {term}, prevLogIndex {index}, prevLogTerm {previous}, terms of the entries: {entries}, leaderCommit {leader_commit}.",
+                to,
+                from,
+                term,
+                index,
+                previous,
+                entries,
+                leader_commit
+            );
+            let copy = late.then(|| {
+                t!("It is a copy that was delayed in the network: {to} received the original earlier.", to)
+            });
+            let asks = t!("What does {to} do?", to);
+            sentences([arrives].into_iter().chain(copy).chain([asks]))
+        }
+        Body::RequestVote { last_log } => t!(
+            "{to} receives this RequestVote from {from}: term {term}, lastLogIndex {index}, lastLogTerm {last}. What does {to} do?",
+            to,
+            from,
+            term,
+            index = last_log.index,
+            last = last_log.term
+        ),
+        // No question is about others.
+        _ => String::new(),
+    }
+}
+
+/// The text of an option.
+pub fn claim(claim: &Claim) -> String {
+    match claim {
+        Claim::Server(server) => server.to_string(),
+        Claim::Entry(entry) => self::entry(*entry),
+        Claim::Nobody => t!("No server").to_owned(),
+        Claim::That(statement) => statement_text(*statement),
+        Claim::Study { number, place } => study::answer(*number, *place).to_owned(),
+        Claim::Log(log) => gaps(log),
+        Claim::Outcome(outcome) => self::outcome(outcome),
+        Claim::Command(command) => command.clone(),
+        Claim::Breaks(Some(invariant)) => super::invariant_name(*invariant).to_owned(),
+        Claim::Breaks(None) => t!("No property").to_owned(),
+        Claim::Leads { servers, term } => {
+            t!("in term {term}: {servers}", term, servers = listed(servers.iter()))
+        }
+    }
+}
+
+/// What the run shows in the end, where no option says it.
+pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
+    let lines = question.watch(answer).lines;
+    let proposes = lines.iter().rev().find_map(|line| match line {
+        Line::Step { step: Step::Act(Action::Propose { server, .. }), .. } => Some(*server),
+        _ => None,
+    });
+    let Line::Step { step, .. } = lines.last()? else { return None };
+    match (&question.asked, step) {
+        (
+            Prompt::Possible(_),
+            Step::Expect(Condition::Servers(ServerSelector::One(server), Fact::Log(log))),
+        ) => {
+            let log: Vec<Term> = log.iter().map(|entry| entry.term).collect();
+            Some(t!("In this run, {server} has the log {log}.", server, log = terms(&log)))
+        }
+        (
+            Prompt::Committed(Committed { known: Some(_), .. }),
+            Step::Wait(Wait::Until { condition: Condition::Servers(who, fact), .. }),
+        ) => match (who, fact) {
+            (ServerSelector::None, Fact::Has(LogEntry { term, command: Some(command) })) => Some(t!(
+                "{winner} is elected without command {command} of term {term}, and its own entry replaces it. So that was not committed.",
+                winner = proposes?,
+                command,
+                term
+            )),
+            (ServerSelector::One(leader), Fact::Number(..)) => Some(t!(
+                "{leader} appends an entry of its own term. A majority stores it, and this commits all entries before it, too.",
+                leader
+            )),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+pub fn entry(entry: EntryId) -> String {
+    t!("entry {index}, from term {term}", index = entry.index, term = entry.term)
+}
+
+fn statement_text(statement: Statement) -> String {
+    match statement {
+        Statement::Votes { voter, candidate } => {
+            t!("If {candidate} starts an election in a new term, {voter} votes for it.", candidate, voter)
+        }
+        Statement::Wins { server, without: None } => t!("{server} can become the next leader.", server),
+        Statement::Wins { server, without: Some(crashed) } => {
+            t!("If {crashed} crashes, {server} can become the next leader.", crashed, server)
+        }
+        Statement::Committed(EntryId { index, term }) => {
+            t!("Entry {index}, from term {term}, is committed.", index, term)
+        }
+        Statement::Lost(EntryId { index, term }) => {
+            t!("Entry {index}, from term {term}, can still be lost.", index, term)
+        }
+    }
+}
+
+/// What a server does with a message.
+pub fn outcome(outcome: &Outcome) -> String {
+    match outcome {
+        Outcome::Votes { grants: true, term, vote } => {
+            t!("It grants its vote. currentTerm: {term}, votedFor: {vote}", term, vote = super::vote(*vote))
+        }
+        Outcome::Votes { term, vote, .. } => {
+            t!("It refuses. currentTerm: {term}, votedFor: {vote}", term, vote = super::vote(*vote))
+        }
+        Outcome::Appends { accepts: true, log, commit } => {
+            t!("It accepts. Log: {log}, commitIndex: {commit}", log = log_of(log), commit)
+        }
+        Outcome::Appends { log, commit, .. } => {
+            t!("It refuses. Log: {log}, commitIndex: {commit}", log = log_of(log), commit)
+        }
+    }
+}
+
+fn log_of(log: &[Term]) -> String {
+    if log.is_empty() { t!("none").to_owned() } else { terms(log) }
+}

@@ -1,0 +1,98 @@
+//! The page's texts for practising exam questions and printing an exam.
+
+use super::Label;
+use super::lessons::Lesson;
+use raftglass_practice::Kind;
+
+pub const TITLE: Label = label!("Practice");
+pub const ABOUT: Label = label!(
+    "Questions as in exams, new each time. Answer as many as you like; the cluster then shows why an answer is right."
+);
+pub const START: Label = label!("Start");
+/// The button that submits the answer.
+pub const ANSWER: Label = label!("Answer");
+pub const WATCH: Label = super::scripts::WATCH;
+pub const WATCH_ABOUT: Label = label!("See in the cluster why this is the right answer");
+pub const NEXT: Label = label!("Next question");
+pub const TO_RESULT: Label = label!("Show the result");
+/// Marks a right option that was chosen.
+pub const RIGHT: Label = label!("Right");
+/// Marks a right option that was not chosen.
+pub const MISSED: Label = label!("You missed this");
+/// Marks a wrong option that was chosen.
+pub const WRONG: Label = label!("Wrong");
+/// For screen readers.
+pub const RIGHTLY_LEFT: Label = label!("Not chosen, and not right");
+pub const WATCHED: Label = label!("In the cluster:");
+
+pub const RESULT: Label = label!("Result");
+pub const ALL_RIGHT: Label = label!("Everything right. The next questions are harder.");
+/// Heads the kinds of question that went wrong.
+pub const WEAK: Label = label!("To practise again");
+pub const MORE: Label = label!("More of these");
+pub const AGAIN: Label = label!("More questions");
+pub const NUMBER: Label = label!("Your answer: a number");
+
+pub const PRINT: Label = label!("Print an exam");
+pub const PRINT_ABOUT: Label = label!(
+    "New questions of all kinds, from easy to hard. Open the saved files in a browser to print them. The key has the answers with their reasons."
+);
+/// The field for their number.
+pub const QUESTIONS: Label = label!("Questions");
+/// The field for their number. Versions have different questions of the same difficulty.
+pub const VERSIONS: Label = label!("Versions");
+pub const SAVE_SHEET: Label = label!("Save the exam");
+pub const SAVE_KEY: Label = label!("Save the key");
+pub const NOT_SAVED: Label = label!("The browser could not save the file.");
+
+pub const NOT_YET: Label = label!("Not practised yet");
+
+pub fn so_far(level: Label, right: usize, of: usize) -> String {
+    t!("{level} · {right} of the last {of} right", level, right, of)
+}
+
+/// The lesson that helps with a kind of question.
+pub fn lesson(kind: Kind) -> Option<&'static Lesson> {
+    Lesson::named(match kind {
+        Kind::Elected => "election-restriction",
+        Kind::Committed | Kind::Rule | Kind::Study => "figure-8",
+        Kind::Possible => "figure-7",
+        Kind::Message => "follower-returns",
+        Kind::Story => "minority-leader",
+        Kind::Lost => "forgotten-vote",
+        Kind::Applied => "one-entry",
+        Kind::Timing => "split-vote",
+        Kind::Statements => "election-restriction",
+    })
+}
+
+pub fn right_of(right: usize, of: usize) -> String {
+    t!("{right} of {of} right", right, of)
+}
+
+/// The accessible name of [`MORE`].
+pub fn more_of(kind: Label) -> String {
+    t!("More questions: {kind}", kind)
+}
+
+/// A question's position in its series, and its level.
+pub fn place(number: Option<(usize, usize)>, level: Option<Label>) -> String {
+    let number = number.map(|(number, all)| super::first_minute::progress(number, all));
+    number.into_iter().chain(level.map(|level| level.to_string())).collect::<Vec<_>>().join(" · ")
+}
+
+pub fn stands_at(step: usize) -> String {
+    t!("The cluster is shown after step {step}.", step)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_kind_leads_to_a_lesson() {
+        for kind in Kind::ALL {
+            assert!(lesson(*kind).is_some(), "{kind:?}");
+        }
+    }
+}

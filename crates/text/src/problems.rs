@@ -1,0 +1,228 @@
+//! Notices and error messages about URL parameters, the browser's storage, other tabs and saved runs.
+
+use super::errors::{line_error, replay_error, setup_error};
+use super::servers::{LISTED, server_list};
+use crate::Label;
+use raftglass_raft::{ServerId, ServerSet};
+use raftglass_run::{HeaderError, HeaderLine, Unreadable};
+use raftglass_sim::{Micros, SetupError};
+
+pub fn unknown_parameter(name: &str, known: &[&str]) -> String {
+    t!(
+        "The address has an unknown parameter “{name}”. Known parameters: {known}.",
+        name,
+        known = known.join(LISTED.say())
+    )
+}
+
+pub fn repeated_parameter(name: &str) -> String {
+    t!("The address has “{name}” more than once. The first one is used.", name)
+}
+
+pub fn bad_parameter(name: &str, value: &str, fits: &str) -> String {
+    t!("{name}={value} in the address was ignored: {fits}.", name, value, fits)
+}
+
+/// [`bad_parameter`] for a call of a host page.
+pub fn bad_value(name: &str, value: &str, fits: &str) -> String {
+    t!("{name}={value} was ignored: {fits}.", name, value, fits)
+}
+
+pub fn beside_parameter(name: &str, with: &str) -> String {
+    t!("“{name}” in the address was ignored, because “{with}” already sets it.", name, with)
+}
+
+pub fn needs_id(persist: &str) -> String {
+    t!("The run is not saved: persist={persist} in the address also needs an id=….", persist)
+}
+
+/// What `servers` may be.
+pub fn fits_servers(max: u8) -> String {
+    t!("there can be 1 to {max} servers", max)
+}
+
+/// What `seed` may be.
+pub fn fits_seed(max: u64) -> String {
+    t!("a seed is a whole number from 0 to {max}", max)
+}
+
+/// What `script` and `script-url` may be.
+pub const FITS_SCRIPT: Label = label!("it must be a script, or the address of one");
+
+/// What `at` may be.
+pub fn fits_at(max: Micros) -> String {
+    t!(
+        "a time is in milliseconds from 0 to {max}, such as 1500 or 1500.25, or “end” for the end of a \
+         script",
+        max = max.0 / 1_000
+    )
+}
+
+/// What `hide` may be.
+pub fn fits_hide(known: &[&str]) -> String {
+    t!("it must be a list of parts of the page, with commas: {known}", known = known.join(LISTED.say()))
+}
+
+/// What `persist` may be.
+pub const FITS_PERSIST: Label = label!("it must be none, session or named");
+
+/// What `id` may be.
+pub const FITS_ID: Label = label!("a name has 1 to 40 characters: a–z, 0–9 and -");
+
+/// What `speed` may be.
+pub const FITS_SPEED: Label = label!("a speed is a number from 0.001 to 10, or a fraction such as 1/50");
+
+/// What `paused` and `embed` may be.
+pub const FITS_SWITCH: Label = label!("it has no value, or 1 or 0");
+
+/// What `lang` may be.
+pub const FITS_LANGUAGE: Label = label!("a language is a tag like en or zh");
+
+pub const LANGUAGE_NOT_FETCHED: Label =
+    label!("The language could not be loaded. Check your connection and try again.");
+
+/// What `panels` may be.
+pub fn fits_panels(known: &[&str]) -> String {
+    t!(
+        "it must list the panels at the side, a semicolon, and the panels at the bottom, with a star after \
+         each open one, such as details,events*;logs. The panels are {known}",
+        known = known.join(LISTED.say())
+    )
+}
+
+// How a run was opened.
+
+pub const OPENING: Label = label!("Replaying the run…");
+
+/// After a reload.
+pub const RESUMED: Label = label!(
+    "Welcome back. All running servers restarted from their disks, as saved in this browser. They lost their memory, including commitIndex, and have to learn again what is committed."
+);
+
+pub fn resumed_changed(cells: &[(ServerId, String)]) -> String {
+    let named: Vec<String> = cells.iter().take(4).map(|(server, cell)| format!("{server}/{cell}")).collect();
+    let more = if cells.len() > named.len() { t!(" and more") } else { "" };
+    t!(
+        "The disks in this browser’s storage have changed since your last visit ({named}{more}). Every \
+         running server restarted from what is there now.",
+        named = named.join(LISTED.say()),
+        more
+    )
+}
+
+pub const COPIED: Label =
+    label!("This is a copy of the run in the other tab. Changes in one do not affect the other.");
+
+pub const FROM_DISKS: Label =
+    label!("This run starts with the disks of the run that could not be read. That run is unchanged.");
+
+// The browser's storage.
+
+pub const STORAGE_BLOCKED: Label = label!(
+    "This browser does not let the page save anything (a private window, or a frame without its own \
+     storage). Everything works, but a reload starts a new run."
+);
+
+pub const STORAGE_FULL: Label =
+    label!("This browser’s storage is full, so the run is no longer saved. Delete old runs to make space.");
+
+pub const NOT_DELETED: Label = label!("The run was not deleted: it is open in another tab.");
+
+pub fn refused_disks(servers: ServerSet) -> String {
+    t!(
+        "{servers} cannot start: the disk is damaged. Click a stopped server to see why, and to repair or \
+         wipe its disk.",
+        servers = server_list(servers)
+    )
+}
+
+pub fn storage_failed(said: &str) -> String {
+    t!("This browser’s storage does not work ({said}). The run continues, but is no longer saved.", said)
+}
+
+pub const STILL_FULL: Label = label!("This browser’s storage is still full. Delete old runs to make space.");
+
+pub const TAKEN_OVER: Label =
+    label!("Another tab has taken over this run. It continues here, but is no longer saved.");
+
+pub const VIEW: Label = label!("This shows the run of the other tab up to now. It is not saved here.");
+
+pub const ELSEWHERE_TITLE: Label = label!("This run is open in another tab");
+pub const ELSEWHERE: Label = label!(
+    "Continue in the other tab, or open a copy here. When you close the other tab, the run continues here."
+);
+pub const OPEN_COPY: Label = label!("Open a copy");
+pub const OPEN_VIEW: Label = label!("View without saving");
+
+pub const UNREADABLE_TITLE: Label = label!("The saved run cannot be read");
+pub const UNREADABLE: Label = label!("Nothing was changed. Start a run from its disks, or a new run.");
+pub const NOT_FETCHED_TITLE: Label = label!("This run could not be opened");
+pub const LATER_NOT_FETCHED: Label =
+    label!("This part of the page could not be loaded. Check your connection and try again.");
+pub const OUTDATED: Label =
+    label!("There is a newer version of this page. Reload to get it; the run is kept.");
+pub const RELOAD: Label = label!("Reload");
+pub const TRY_AGAIN: Label = label!("Try again");
+pub const OPEN_DISKS: Label = label!("Start from its disks");
+
+/// Why a saved run cannot be read.
+pub fn unreadable(why: &Unreadable) -> String {
+    match why {
+        Unreadable::NoHeader => t!("Its header is missing.").to_string(),
+        Unreadable::Header(HeaderError::Setup { error }) => {
+            t!("Its header is not valid: {error}.", error = line_error(error))
+        }
+        Unreadable::Header(HeaderError::Line { line, found: None, expected }) => {
+            t!(
+                "Its header ends before line {line}, which must be {fits}.",
+                line,
+                fits = header_line(expected)
+            )
+        }
+        Unreadable::Header(HeaderError::Line { line, found: Some(found), expected }) => {
+            t!(
+                "Its header has “{found}” in line {line}, which must be {fits}.",
+                found,
+                line,
+                fits = header_line(expected)
+            )
+        }
+        Unreadable::Record { block, line, error } => {
+            t!(
+                "Its record is not valid in block {block}, line {line}: {error}.",
+                block,
+                line,
+                error = line_error(error)
+            )
+        }
+        Unreadable::RecordShort { found, expected } => {
+            t!("Its record has only {found} of {expected} actions.", found, expected)
+        }
+        Unreadable::Impossible(error) => {
+            t!("Its record cannot be replayed: {error}.", error = replay_error(error))
+        }
+    }
+}
+
+/// What has to stand in a line of a header.
+fn header_line(line: &HeaderLine) -> String {
+    let example = match line {
+        HeaderLine::Exactly(line) => return format!("“{line}”"),
+        HeaderLine::Incarnations { servers: 1 } => t!("“incarnations” and a number"),
+        HeaderLine::Incarnations { servers } => {
+            return t!("“incarnations” and {servers} numbers, one for each server", servers);
+        }
+        HeaderLine::Setup => t!("a setup, as in “raftglass seed=7 servers=5”"),
+        HeaderLine::Actions => t!("a number of actions, as in “actions 12”"),
+        HeaderLine::Place => t!("a time in µs and a number of events, as in “place @1234567 #890”"),
+        HeaderLine::Redo => t!("a number of actions, as in “redo after 64”"),
+        HeaderLine::Action => t!("an action with its time, as in “@1200000 #870 crash S1”"),
+    };
+    example.to_owned()
+}
+
+pub const IMPOSSIBLE_TITLE: Label = label!("This cluster is not possible");
+
+pub fn impossible(error: &SetupError) -> String {
+    t!("The settings are not valid: {error}.", error = setup_error(error))
+}

@@ -1,0 +1,379 @@
+//! Why the right answer to an exam question is right, with the numbers that decide, and the section of the paper.
+
+use super::Sentence;
+use super::log_comparisons::{flaw, why_appended, why_commits, why_vote};
+use super::phrases::{cluster_size, listed, sentences};
+use super::practice::claim;
+use super::servers::server_list;
+use super::votes::{refusal, vote};
+use raftglass_practice::{
+    AfterStory, Applied, Arrives, Because, Change, Choice, Committed, Elected, Flaw, Forgotten, Happens,
+    Possible, Prompt, Question, Refusals, Scene, ServerInScene, Stated, Statement, Timing,
+};
+use raftglass_raft::{Backtracking, Body, EntryId, Index, Message, ServerId, ServerSet, Term, VoteRefusal};
+use raftglass_sim::{Invariant, Violation};
+
+pub fn reason(question: &Question) -> Sentence {
+    if let (Prompt::Study, Some(number)) = (&question.asked, question.name.study()) {
+        return super::study::reason(number);
+    }
+    let mut explanation = why(&question.asked, &question.scene, question.options());
+    if let Prompt::Applied(applied) = &question.asked {
+        explanation.sentence =
+            sentences([explanation.sentence].into_iter().chain(why_not_applied(applied, question)));
+    }
+    explanation
+}
+
+/// [`reason`] for a question of which only the prompt, the servers and the options are known.
+pub fn why(asked: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
+    match asked {
+        Prompt::Study => Sentence::new("", String::new()),
+        Prompt::Elected(elected) => why_elected(elected, scene),
+        Prompt::Committed(committed) => why_committed(committed, scene),
+        Prompt::Possible(possible) => why_possible(possible),
+        Prompt::Message(arrives) => why_answered(arrives, scene),
+        Prompt::Statements(all) => why_statements(all, scene),
+        Prompt::Timing(timing) => why_timing(timing),
+        Prompt::Refusals(refusals) => why_refused_so_often(refusals),
+        Prompt::Story(AfterStory::Logs) => {
+            let lost = options.iter().filter(|option| !option.right);
+            let lost = listed(lost.map(|option| claim(&option.claim)));
+            let lost = t!(
+                "Lost: {commands}. A later leader did not have these entries. Followers delete what conflicts with their leader's log, and only committed entries are safe.",
+                commands = lost
+            );
+            Sentence::new("§5.3", lost)
+        }
+        Prompt::Story(AfterStory::NextLeader { leader, back, term }) => {
+            let stepped_down = t!(
+                "All servers adopt term {term}, and {leader} steps down. Most of them refuse {back} their votes, because it lacks entries that they have. So the next leader needs a higher term.",
+                term,
+                leader,
+                back
+            );
+            Sentence::new("§5.1, §5.4.1", stepped_down)
+        }
+        Prompt::Changed(change, None) if !change.is_harmless() => {
+            why_nothing_violated(change_section(*change))
+        }
+        Prompt::Changed(change, broken) => why_violated(broken.as_ref(), change_section(*change), false),
+        Prompt::Forgotten(Forgotten::Vote | Forgotten::LastEntry, None) => {
+            why_nothing_violated(t!("Figure 2"))
+        }
+        Prompt::Forgotten(_, broken) => why_violated(broken.as_ref(), t!("Figure 2"), true),
+        Prompt::Applied(applied) => why_applied(applied),
+    }
+}
+
+fn why_elected(Elected { candidate, votes }: &Elected, scene: &Scene) -> Sentence {
+    let voters = votes.first().map_or(ServerSet::EMPTY, |(_, voters)| *voters);
+    if let Some(candidate) = candidate.and_then(|candidate| scene.server(candidate)) {
+        let refusing = scene.running().filter(|server| !voters.contains(server.id));
+        return Sentence::new("§5.4.1", sentences(refusing.map(|voter| why_vote(voter, candidate))));
+    }
+    let votes: Vec<String> =
+        votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())).collect();
+    let sentence = t!(
+        "The votes that each can get are {votes}. To win, a server needs {majority} of {all}. Servers vote only for a candidate whose log is at least as up-to-date as their own.",
+        votes = votes.join(super::servers::LISTED.say()),
+        majority = scene.majority(),
+        all = scene.servers.len()
+    );
+    Sentence::new("§5.2, §5.4.1", sentence)
+}
+
+fn why_committed(committed: &Committed, scene: &Scene) -> Sentence {
+    let Committed { leader, term, known, entries } = committed;
+    let all = scene.servers.len();
+    let Some(known) = known else { return why_lost(committed) };
+    let on_majority = entries.iter().rfind(|copies| copies.on.len() >= scene.majority());
+    let Some(last) = on_majority else { return Sentence::new("§5.3", String::new()) };
+    let (index, servers) = (last.entry.index, server_list(last.on));
+    if last.entry.term != *term {
+        let sentence = t!(
+            "{servers} have entry {index}, a majority, but it is from term {old}. {leader} may count copies only of entries from its own term, {term}. So its commitIndex is still {known}.",
+            servers,
+            index,
+            old = last.entry.term,
+            leader,
+            term,
+            known
+        );
+        return Sentence::new("§5.4.2", sentence);
+    }
+    let committed = t!(
+        "{servers} have entry {index}, which is {count} of {all}, and it is from {leader}'s own term. This commits it and all entries before it.",
+        servers,
+        index,
+        count = last.on.len(),
+        all,
+        leader
+    );
+    let next = entries.iter().find(|copies| copies.entry.index == index.next());
+    let next = next.map(|next| {
+        t!("Entry {index} is on only {count} of {all}.", index = next.entry.index, count = next.on.len(), all)
+    });
+    Sentence::new("§5.3, §5.4.2", sentences([committed].into_iter().chain(next)))
+}
+
+/// What can be lost is the end of the log, from an entry on.
+fn why_lost(committed: &Committed) -> Sentence {
+    let lost = committed.entries.iter().find_map(|copies| Some((copies, copies.lost_to?)));
+    let Some((copies, winner)) = lost else { return Sentence::new("§5.4.1", String::new()) };
+    let index = copies.entry.index;
+    let replaced = t!(
+        "{winner} does not have entry {index} and can still win an election. Its own entries would then replace entry {index} and all after it.",
+        winner,
+        index
+    );
+    let safe = (index > Index(1))
+        .then(|| t!("The entries before it are committed, and no server without them can win.").to_owned());
+    Sentence::new("§5.4", sentences([replaced].into_iter().chain(safe)))
+}
+
+fn why_possible(possible: &Possible) -> Sentence {
+    let is = |is: fn(&Flaw) -> bool| possible.flaws.iter().any(|(_, flaw)| is(flaw));
+    let rule = is(|flaw| matches!(flaw, Flaw::Falls(_))).then(|| {
+        t!("Terms never decrease along a log, but one can be missing: nobody was elected in it, or its leader appended nothing.")
+            .to_owned()
+    });
+    let shared = is(|flaw| matches!(flaw, Flaw::Differs { .. }))
+        .then(|| super::promises::promise(Invariant::LogMatching).0.to_owned());
+    let section = if is(|flaw| matches!(flaw, Flaw::Uncommitted { .. })) { "§5.3, §5.4" } else { "§5.3" };
+    let flaws = possible.flaws.iter().map(|(log, found)| flaw(log, found));
+    Sentence::new(section, sentences(rule.into_iter().chain(shared).chain(flaws)))
+}
+
+/// The reason of each statement, without duplicates.
+fn why_statements(all: &[Stated], scene: &Scene) -> Sentence {
+    let mut reasons: Vec<String> = Vec::new();
+    for stated in all {
+        let why = why_true(stated, scene);
+        if !reasons.contains(&why) {
+            reasons.push(why);
+        }
+    }
+    Sentence::new("§5.3, §5.4", sentences(reasons))
+}
+
+pub(super) fn entry_in_sentence(entry: EntryId) -> String {
+    t!("entry {index} of term {term}", index = entry.index, term = entry.term)
+}
+
+pub(super) fn why_true(Stated { statement, because, .. }: &Stated, scene: &Scene) -> String {
+    match (statement, because) {
+        (Statement::Votes { voter, candidate }, Because::Votes(_)) => {
+            let both = scene.server(*voter).zip(scene.server(*candidate));
+            both.map_or_else(String::new, |(voter, candidate)| why_vote(voter, candidate))
+        }
+        (Statement::Wins { server, without: Some(crashed) }, Because::Votes(votes)) => t!(
+            "Without {crashed}, {server} can get {count} of {all} votes, and needs {majority}.",
+            crashed,
+            server,
+            count = votes.len(),
+            all = scene.servers.len(),
+            majority = scene.majority()
+        ),
+        (Statement::Wins { server, .. }, Because::Votes(votes)) => t!(
+            "{server} can get {count} of {all} votes, and needs {majority}.",
+            server,
+            count = votes.len(),
+            all = scene.servers.len(),
+            majority = scene.majority()
+        ),
+        (_, Because::CommitIndex(leader, index)) => t!("{leader}'s commitIndex is {index}.", leader, index),
+        (Statement::Committed(entry) | Statement::Lost(entry), Because::CanWinWithout(winner)) => {
+            t!(
+                "{winner} does not have {entry} and can still win an election.",
+                winner,
+                entry = entry_in_sentence(*entry)
+            )
+        }
+        (Statement::Committed(entry) | Statement::Lost(entry), Because::CanWinWith(winner)) => t!(
+            "{winner} has {entry} and can win an election. Its next entry commits both.",
+            winner,
+            entry = entry_in_sentence(*entry)
+        ),
+        (Statement::Committed(entry) | Statement::Lost(entry), Because::NobodyWinsWith) => {
+            t!("No server with {entry} can win an election.", entry = entry_in_sentence(*entry))
+        }
+        (Statement::Committed(entry) | Statement::Lost(entry), _) => {
+            t!("No server without {entry} can win an election.", entry = entry_in_sentence(*entry))
+        }
+        _ => String::new(),
+    }
+}
+
+/// Who votes for whom, and when that is enough.
+fn why_timing(timing: &Timing) -> Sentence {
+    let votes = listed(timing.votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())));
+    let votes = t!(
+        "Candidates vote for themselves, the others for the candidate whose request arrives first. The votes are {votes}.",
+        votes
+    );
+    let members = timing.members();
+    let (majority, all) = (members.majority(), members.len());
+    let end = match timing.won {
+        Some((winner, after)) => {
+            let starts = timing.timers.iter().find(|(server, _)| *server == winner).map_or(0, |(_, at)| *at);
+            t!(
+                "{winner} asks for votes after {starts} ms. The reply that completes its {majority} of {all} votes arrives {later} ms later, after {after} ms.",
+                winner,
+                starts,
+                majority,
+                all,
+                later = after.saturating_sub(starts),
+                after
+            )
+        }
+        None => t!("Nobody gets {majority} of {all} votes.", majority, all),
+    };
+    Sentence::new("§5.2", sentences([votes, end]))
+}
+
+/// The decisive comparison, in the order of the steps of Figure 2.
+fn why_answered(Arrives { message, .. }: &Arrives, scene: &Scene) -> Sentence {
+    let Message { from, to, term, body } = message;
+    let Some(server) = scene.server(*to) else { return Sentence::new(t!("Figure 2"), String::new()) };
+    if *term < server.term {
+        let stale = t!(
+            "The message is from term {term}, and {to} is already in term {newer}. A server refuses requests from older terms.",
+            term,
+            to,
+            newer = server.term
+        );
+        return Sentence::new("§5.1", stale);
+    }
+    match body {
+        Body::RequestVote { last_log } => why_voted(server, *from, *term, *last_log),
+        Body::AppendEntries { prev_log, entries, leader_commit } => {
+            let previous = server.log.get(prev_log.index.previous().0 as usize);
+            if prev_log.index > Index::ZERO && previous != Some(&prev_log.term) {
+                let refused = t!(
+                    "{to} has no entry with index {index} and term {term}, so it refuses and keeps its log as it is.",
+                    to,
+                    index = prev_log.index,
+                    term = prev_log.term
+                );
+                return Sentence::new("§5.3", refused);
+            }
+            let log = why_appended(server, *prev_log, entries);
+            let commit = why_commits(*leader_commit, prev_log.index.plus(entries.len()));
+            Sentence::new(t!("Figure 2"), sentences([log, commit]))
+        }
+        _ => Sentence::new(t!("Figure 2"), String::new()),
+    }
+}
+
+fn why_voted(server: &ServerInScene, candidate: ServerId, term: Term, last_log: EntryId) -> Sentence {
+    let (to, mine) = (server.id, server.last());
+    let term_first = (term > server.term)
+        .then(|| t!("{to} first moves to term {term}, in which it has not voted yet.", to, term));
+    let other = server.vote.filter(|voted_for| *voted_for != candidate && term == server.term);
+    let (section, vote) = match other {
+        Some(voted_for) => ("§5.2", refusal(to, candidate, VoteRefusal::AlreadyVoted { voted_for, term })),
+        None => ("§5.4.1", vote((to, mine), (candidate, last_log))),
+    };
+    Sentence::new(section, sentences(term_first.into_iter().chain([vote])))
+}
+
+fn why_refused_so_often(refusals: &Refusals) -> Sentence {
+    let Refusals { leader, follower, agrees, next_index, backtracking } = refusals;
+    let agree = t!(
+        "The logs of {leader} and {follower} agree up to index {agrees}, so the first AppendEntries that {follower} accepts has a prevLogIndex of {agrees} at most.",
+        leader,
+        follower,
+        agrees
+    );
+    let backtracks = match backtracking {
+        Backtracking::OneByOne => {
+            t!(
+                "The first prevLogIndex is {first}, and each refusal lowers it by one.",
+                first = next_index.previous()
+            )
+        }
+        Backtracking::ByTerm => t!(
+            "The first prevLogIndex is {first}, and each refusal skips all entries of the conflicting term, or the part that {follower} does not have.",
+            first = next_index.previous(),
+            follower
+        ),
+    };
+    Sentence::new("§5.3", sentences([agree, backtracks]))
+}
+
+fn change_section(change: Change) -> &'static str {
+    match change {
+        Change::VoteForAnyLog | Change::VoteForLongerLog => "§5.4.1",
+        Change::TakeAnyEntries | Change::StepBackSlowly => "§5.3",
+        Change::CountOldEntries => "§5.4.2",
+        Change::KeepVoteInMemory => "§5.2",
+        Change::StartWithNoop => "§8",
+    }
+}
+
+/// What the run violates, and what that property says.
+fn why_violated(broken: Option<&Violation>, section: &'static str, forgets: bool) -> Sentence {
+    if let Some(violation) = broken {
+        let (promise, _) = super::promises::promise(violation.invariant);
+        let found = super::violation(violation).sentence;
+        return Sentence::new(section, sentences([found, promise.to_owned()]));
+    }
+    let harmless = if forgets {
+        t!("commitIndex does not have to be saved: the server learns it from the leader again.")
+    } else {
+        t!(
+            "This only changes how long things take. The rules that protect elections and logs are all in force."
+        )
+    };
+    Sentence::new(section, harmless.to_owned())
+}
+
+/// Nothing is violated, though it could be.
+fn why_nothing_violated(section: &'static str) -> Sentence {
+    let spared = t!(
+        "This could violate a property, but in this story it does not: no term has two leaders, each new leader has all committed entries, and the logs match."
+    );
+    Sentence::new(section, spared.to_owned())
+}
+
+fn why_applied(Applied { command, by }: &Applied) -> Sentence {
+    if by.is_empty() {
+        let never = t!("Command {command} is never committed, so no server applies it.", command);
+        return Sentence::new("§5.3", never);
+    }
+    let counts = t!(
+        "How often each server applies it: {counts}.",
+        counts = listed(by.iter().map(|(server, count)| format!("{server}: {count}")))
+    );
+    let again = by.iter().any(|(_, count)| *count > 1).then(|| {
+        t!("lastApplied is lost in a crash: a server that restarts applies the committed entries again.")
+            .to_owned()
+    });
+    Sentence::new(t!("Figure 2"), sentences([counts].into_iter().chain(again)))
+}
+
+/// Which servers do not apply a committed command, and why.
+fn why_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Option<String> {
+    let all = ServerSet::up_to(cluster_size(question)?);
+    let without: ServerSet =
+        all.iter().filter(|server| by.iter().all(|(other, _)| other != server)).collect();
+    if by.is_empty() || without.is_empty() {
+        return None;
+    }
+    let split = question.story.iter().rev().find_map(|event| match event {
+        Happens::Splits { one, other } => Some([*one, *other]),
+        Happens::Heals => Some([all, ServerSet::EMPTY]),
+        _ => None,
+    });
+    // No server that has applied it is on their side.
+    let is_alone = |side: &ServerSet| by.iter().all(|(server, _)| !side.contains(*server));
+    let alone =
+        split.into_iter().flatten().find(|side| !side.is_empty() && is_alone(side)).unwrap_or_default();
+    let servers = server_list(without);
+    Some(if without.iter().all(|server| alone.contains(server)) {
+        t!("Not applied by {servers}: cut off from the leader that committed it.", servers)
+    } else {
+        t!("Not applied by {servers}: no message says yet that it is committed.", servers)
+    })
+}

@@ -1,0 +1,221 @@
+//! The panel “Rules” and `raftglass search`: the search for a run that breaks, and questions to many runs.
+
+mod lines;
+
+use super::Label;
+pub use super::panels::PANEL_RULES as TITLE;
+use super::promises::rules_off;
+use super::units::{grouped, milliseconds, percentage};
+use super::violations::invariant_name;
+pub use lines::{RULES, Rule, WrongLine};
+use raftglass_script::script::{Line, Script};
+use raftglass_script::search::{Answer, Breach, Question, Sample};
+
+pub fn breach(breach: Breach) -> String {
+    match breach {
+        Breach::Violated(invariant) => {
+            t!("This run violates {property}.", property = invariant_name(invariant))
+        }
+        Breach::NoLeader => {
+            t!("In this run, no leader is elected for 5 seconds, although all servers and links work.")
+                .to_owned()
+        }
+    }
+}
+
+pub fn in_vain(runs: u64) -> String {
+    t!("Nothing breaks in {runs} runs.", runs = grouped(runs))
+}
+
+pub fn found_after(runs: u64) -> String {
+    if runs == 1 {
+        t!("Found in the first run.").to_owned()
+    } else {
+        t!("Found after {runs} runs.", runs = grouped(runs))
+    }
+}
+
+pub fn no_rule(word: &str) -> String {
+    t!("There is no rule “{word}”. The rules are: {rules}.", word, rules = names())
+}
+
+pub fn names_no_rule() -> String {
+    t!("--off needs the name of a rule after it. The rules are: {rules}.", rules = names())
+}
+
+pub fn no_number(option: &str) -> String {
+    t!("{option} needs a whole number after it.", option)
+}
+
+/// `search --runs 0`.
+pub const NO_RUNS: Label = label!("--runs needs a number from 1 on after it.");
+
+fn names() -> String {
+    RULES.map(|rule| rule.setting).join(", ")
+}
+
+pub const ABOUT: Label = label!(
+    "Write Figure 2: choose a line for each rule. The page then searches thousands of short runs with random faults for one that breaks your Raft."
+);
+/// The panel's name in *Learn*.
+pub const WRITE: Label = label!("Write the rules");
+pub const WRITE_ABOUT: Label =
+    label!("Fill the gaps in Figure 2, and see whether your Raft holds in 20,000 runs");
+/// The placeholder of a line that is still to be chosen.
+pub const GAP: Label = label!("Choose a line…");
+pub const CLEAR: Label = label!("Start with gaps");
+pub const FILL: Label = label!("Use the paper's lines");
+/// Below a line without which the run that was found breaks nothing.
+pub const CAUSE: Label = label!("This line breaks it.");
+/// Replaces [`CAUSE`] where it may be another line.
+pub const POSSIBLE_CAUSE: Label = label!("This line may break it.");
+pub const SEARCH: Label = label!("Find a run that breaks");
+pub const STOP: Label = label!("Stop the search");
+pub const WATCH: Label = label!("Watch this run");
+pub const ALL_ON: Label = label!("All lines are the paper's: this is Raft.");
+pub const QUESTIONS: Label = label!("Ask 1000 runs");
+pub const QUESTIONS_ABOUT: Label = label!(
+    "In how many of 1000 runs does this happen? Each run has its own random seed. Separate the lines of the script with semicolons."
+);
+pub const EXAMPLES: Label = label!("Choose a question");
+pub const QUESTION: Label = label!("Question");
+pub const TIMEOUTS_FROM: Label = label!("Election timeouts from");
+/// Between the fields for the shortest and the longest timeout.
+pub const TIMEOUTS_TO: Label = label!("to");
+pub const ASK: Label = label!("Run 1000 clusters");
+/// The chart's caption.
+pub const TIMES: Label =
+    label!("Runs by the time of their answer, in milliseconds: filled for yes, outlined for no");
+pub const NO_QUESTION: Label =
+    label!("--ask needs a question after it, such as \"wait until leader within 300ms\".");
+
+/// `--csv` without a question.
+pub const NO_ANSWERS: Label = label!("--csv prints the answers to a question: add --ask and its lines.");
+pub const SAVE_CSV: Label = label!("Save as CSV");
+pub const SAVE_CHART: Label = label!("Save the chart");
+
+/// What [`Question::EXAMPLES`] ask, in their order.
+pub const EXAMPLES_ASK: [Label; Question::EXAMPLES.len()] = [
+    label!("Is a vote split before the first leader is elected?"),
+    label!("Is there still no leader after 1 second?"),
+    label!("Is a crashed leader replaced within 300 ms?"),
+    label!("Are there two leaders within 300 ms after one is cut off?"),
+    label!("Is x = 5 on all servers within 60 ms?"),
+];
+
+pub fn gaps_left(gaps: usize) -> String {
+    if gaps == 1 {
+        t!("1 line is still to be chosen.").to_owned()
+    } else {
+        t!("{gaps} lines are still to be chosen.", gaps)
+    }
+}
+
+pub fn searched(runs: u64) -> String {
+    t!("{runs} runs searched…", runs = grouped(runs))
+}
+
+/// The progress of a question.
+pub fn asked(runs: usize, all: u64) -> String {
+    t!("{runs} of {all} runs…", runs = grouped(runs as u64), all = grouped(all))
+}
+
+/// In how many runs the answer is yes.
+pub fn answered(samples: &[Sample]) -> String {
+    let count = |answer| samples.iter().filter(|sample| sample.answer == answer).count() as u64;
+    let (yes, runs, impossible) = (count(Answer::Yes), samples.len() as u64, count(Answer::Impossible));
+    let share = percentage(1_000 * (1_000 * yes / runs.max(1)));
+    let answered =
+        t!("Yes in {yes} of {runs} runs ({share} %).", yes = grouped(yes), runs = grouped(runs), share);
+    if impossible == 0 {
+        return answered;
+    }
+    let not = t!("In {runs} of them, a line of the script was not possible.", runs = grouped(impossible));
+    format!("{answered} {not}")
+}
+
+pub fn example(sample: &Sample) -> String {
+    let answer = match sample.answer {
+        Answer::Yes => t!("Yes"),
+        Answer::No => t!("No"),
+        Answer::Impossible => t!("Not possible"),
+    };
+    let (seed, time) = (sample.seed, milliseconds(sample.at.0));
+    t!("{answer}: for example seed {seed}, after {time}", answer, seed, time)
+}
+
+pub fn watch(answer: Answer) -> Label {
+    match answer {
+        Answer::Yes => label!("Watch a “yes”"),
+        Answer::No => label!("Watch a “no”"),
+        Answer::Impossible => label!("Watch one that was not possible"),
+    }
+}
+
+/// The chart for screen readers. A bar is its start in milliseconds and its runs with yes and with no.
+pub fn chart(bars: impl Iterator<Item = (u64, u64, u64)>) -> String {
+    let bar = |(from, yes, no)| t!("from {from} ms on: {yes} yes, {no} no", from, yes, no);
+    bars.map(bar).collect::<Vec<_>>().join("; ")
+}
+
+/// The settings of a question's clusters: the election timeouts, a warning if their range is narrow, and the
+/// rules that are off.
+pub fn asked_of(question: &Question) -> String {
+    let timeouts = question.setup.dials.election_timeout;
+    let (from, to) = (timeouts.min.0 / 1_000, timeouts.max.0 / 1_000);
+    let mut text = t!("Election timeouts: {from} to {to} ms.", from, to);
+    if to - from < NARROW {
+        text.push(' ');
+        text.push_str(t!("They are almost equal, so votes are often split. Try 150 to 300 ms."));
+    }
+    let off = rules_off(&question.setup);
+    if !off.is_empty() {
+        text.push(' ');
+        text.push_str(&changed(&off));
+    }
+    text
+}
+
+/// Election timeouts that differ by less than this, in milliseconds, split votes again and again.
+const NARROW: u64 = 30;
+
+/// An example question in words; any other as it was typed.
+pub fn in_words(text: &str) -> &str {
+    let place = Question::EXAMPLES.iter().position(|example| *example == text);
+    place.map_or(text, |place| EXAMPLES_ASK[place].say())
+}
+
+/// The previous answer, for comparison.
+pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> String {
+    t!(
+        "Before: {text} {clusters} {answered}",
+        text = in_words(text),
+        clusters = asked_of(question),
+        answered = answered(samples)
+    )
+}
+
+/// The wrong lines that these settings of a script choose.
+pub fn changed(settings: &[String]) -> String {
+    let sentence = |setting: &String| {
+        let (name, value) = setting.split_once('=')?;
+        let rule = RULES.iter().find(|rule| rule.setting == name)?;
+        let line = rule.wrong.iter().find(|wrong| wrong.value == value)?;
+        Some(line.sentence.say())
+    };
+    let lines: Vec<&str> = settings.iter().filter_map(sentence).collect();
+    if lines.len() == 1 {
+        t!("Changed rule: {rules}", rules = lines.concat())
+    } else {
+        t!("Changed rules: {rules}", rules = lines.join(" "))
+    }
+}
+
+/// The script of a run that was found, with a note before it that says what is going to happen.
+pub fn introduced(script: &Script, off: &[String]) -> Script {
+    let breach = breach(Breach::expected_by(script));
+    let note = if off.is_empty() { breach } else { format!("{} {breach}", changed(off)) };
+    let mut script = script.clone();
+    script.lines.insert(script.lines.len().min(1), Line::Prose(note));
+    script
+}

@@ -1,0 +1,74 @@
+//! A server's role and state: on the ring, and as its accessible name.
+
+use crate::Label;
+use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
+
+/// The roles as the paper has them (§5.1).
+pub const FOLLOWER: Label = label!("follower");
+pub const CANDIDATE: Label = label!("candidate");
+pub const LEADER: Label = label!("leader");
+/// In place of a role, like [`UNKNOWN`].
+pub const STOPPED: Label = label!("stopped");
+
+pub const UNKNOWN: Label = label!("unknown");
+
+/// `S1, S2 and S4`; `nobody` for the empty set.
+pub fn server_list(servers: ServerSet) -> String {
+    let names: Vec<String> = servers.iter().map(|server| server.to_string()).collect();
+    match names.split_last() {
+        None => t!("nobody").to_string(),
+        Some((only, [])) => only.clone(),
+        Some((last, others)) => t!("{others} and {last}", others = others.join(LISTED.say()), last),
+    }
+}
+
+pub fn entry_id(entry: EntryId) -> String {
+    t!("index {index}, term {term}", index = entry.index, term = entry.term)
+}
+
+/// The value of votedFor.
+pub fn vote(voted_for: Option<ServerId>) -> String {
+    voted_for.map_or_else(|| t!("none").to_string(), |server| server.to_string())
+}
+
+/// The accessible name of a server: `S1: leader, term 3, commit index 7`.
+pub fn server_name(server: ServerId, role: Label, term: Term, commit_index: Index) -> String {
+    t!("{server}: {role}, term {term}, commit index {commit_index}", server, role, term, commit_index)
+}
+
+/// [`server_name`], followed by the words beside the server on the ring.
+pub fn server_name_and(name: &str, more: &str) -> String {
+    t!("{name}, {more}", name, more)
+}
+
+pub fn term_in_short(term: Term) -> String {
+    t!("T{term}", term)
+}
+
+pub fn term_badge(term: Term) -> String {
+    t!("term {term}", term)
+}
+
+/// A vote, on the ring.
+pub fn voted(voted_for: ServerId) -> String {
+    t!("vote: {voted_for}", voted_for)
+}
+
+/// A candidate's votes, on the ring.
+pub fn votes_of(votes: usize, majority: usize) -> String {
+    t!("{votes}/{majority} votes", votes, majority)
+}
+
+pub const DISCONNECTED: Label = label!("disconnected");
+pub const PAUSED: Label = label!("paused");
+pub const FROZEN: Label = label!("timers frozen");
+
+/// The disk reports writes as saved and loses them in a crash.
+pub const DISK_LIES: Label = label!("loses writes");
+
+pub fn role_and(role: Label, more: &str) -> String {
+    if more.is_empty() { role.to_string() } else { format!("{role} · {more}") }
+}
+
+/// The separator of a list.
+pub(super) const LISTED: Label = label!(", ");

@@ -1,0 +1,82 @@
+//! Branches: their names, and the notices for a new branch, a switch, undo and redo.
+
+use crate::Label;
+use crate::units::seconds;
+use raftglass_sim::Micros;
+
+pub const UNDO_IT: Label = label!("Undo it");
+pub const REDO_IT: Label = label!("Redo it");
+/// The button that leaves a branch that has just begun.
+pub const WITHDRAW: Label = label!("Undo this");
+/// The button that switches to the previous branch.
+pub const GO_BACK: Label = label!("Go back");
+
+pub fn branch_name(name: &str, number: u32) -> String {
+    if name.is_empty() { t!("branch {number}", number) } else { name.to_string() }
+}
+
+pub fn branches_button(name: &str, count: usize) -> String {
+    t!("Branches: {name}, of {count}", name, count)
+}
+
+/// Where a branch forks from its parent, and where it ends.
+pub fn leaves(parent: Option<&str>, at: Micros, end: Micros) -> String {
+    match parent {
+        Some(parent) => {
+            t!("from {parent} at {at}, up to {end}", parent, at = seconds(at.0), end = seconds(end.0))
+        }
+        None => t!("from the start, up to {end}", end = seconds(end.0)),
+    }
+}
+
+/// The accessible name of a button of a branch.
+pub fn branch_button(label: Label, branch: &str) -> String {
+    format!("{label} {branch}")
+}
+
+pub fn delete_branch(branch: &str) -> String {
+    t!("Delete {branch}? The actions that only this branch has are lost.", branch)
+}
+
+pub fn branch_begins(branch: &str, at: Micros, left: &str) -> String {
+    t!(
+        "{branch} starts at {at}. The old timeline is kept as {left}.",
+        branch = capitalized(branch),
+        at = seconds(at.0),
+        left
+    )
+}
+
+pub fn branch_opened(branch: &str, at: Micros) -> String {
+    t!("Switched to {branch} at {at}.", branch, at = seconds(at.0))
+}
+
+pub fn undone(action: &str, left: Option<&str>) -> String {
+    let kept = left.map(|left| t!(" The old timeline is kept as {left}.", left)).unwrap_or_default();
+    t!("Undone: {action}.{kept}", action, kept)
+}
+
+pub fn redone(branch: &str) -> String {
+    t!("Redone: back on {branch}.", branch)
+}
+
+/// The undo button's tooltip.
+pub fn undo_what(action: &str, at: Micros) -> String {
+    t!("Undo: {action}, at {at}", action, at = seconds(at.0))
+}
+
+fn capitalized(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_branch_that_begins_says_where_the_old_one_is() {
+        let notice = branch_begins("branch 2", Micros(1_234_567), "branch 1");
+        assert_eq!(notice, "Branch 2 starts at 1.234 s. The old timeline is kept as branch 1.");
+    }
+}

@@ -1,0 +1,83 @@
+//! The comparison of two branches side by side.
+
+use super::AT_DIFFERENCE;
+use crate::Label;
+use crate::units::{milliseconds, seconds};
+use raftglass_raft::{EntryId, Index, ServerId, Term};
+use raftglass_sim::Micros;
+
+pub fn same_until(at: Micros) -> String {
+    t!("Identical up to {at}.", at = seconds(at.0))
+}
+
+/// A branch's first action after the common part, with its time if that is later.
+pub fn then_in(branch: &str, done: Option<(String, Option<Micros>)>) -> String {
+    match done {
+        Some((action, None)) => t!("Then in {branch}: {action}.", branch, action),
+        Some((action, Some(at))) => {
+            t!("Then in {branch}: {action}, at {at}.", branch, action, at = seconds(at.0))
+        }
+        None => t!("Then in {branch}: no action.", branch),
+    }
+}
+
+/// The first difference, and how many more servers differ.
+pub fn differs(first: &str, more: usize) -> String {
+    match more {
+        0 => first.to_string(),
+        1 => t!("{first} One more server differs.", first),
+        more => t!("{first} {more} more servers differ.", first, more),
+    }
+}
+
+/// A server's value differs.
+pub fn value_differs(server: ServerId, what: &str, one: &str, other: &str) -> String {
+    t!("{server}: {what} is {one} on the left and {other} on the right.", server, what, one, other)
+}
+
+/// A server's role differs.
+pub fn role_differs(server: ServerId, one: Label, other: Label) -> String {
+    t!("{server} is {one} on the left and {other} on the right.", server, one, other)
+}
+
+pub fn runs_on_one_side(server: ServerId, left: bool) -> String {
+    if left {
+        t!("{server} runs on the left and is stopped on the right.", server)
+    } else {
+        t!("{server} runs on the right and is stopped on the left.", server)
+    }
+}
+
+pub fn log_differs(server: ServerId, from: Index) -> String {
+    t!("{server}: the logs differ from index {from} on.", server, from)
+}
+
+pub fn disk_differs(server: ServerId) -> String {
+    t!("{server}: its disks differ.", server)
+}
+
+pub fn service_differs(server: ServerId) -> String {
+    t!("{server}: its key-value states differ.", server)
+}
+
+pub fn standing_differs(server: ServerId) -> String {
+    t!("{server}: what it knows about the other servers differs.", server)
+}
+
+pub const SERVERS_ALIKE: Label = label!("All servers are identical here.");
+
+pub fn term(term: Term) -> String {
+    t!("term {term}", term)
+}
+
+pub fn commit(index: Index) -> String {
+    t!("commit {index}", index)
+}
+
+pub fn entry(entry: EntryId) -> String {
+    format!("{}:{}", entry.index, entry.term)
+}
+
+pub fn later_by(time: Micros) -> String {
+    if time == Micros::ZERO { AT_DIFFERENCE.to_string() } else { milliseconds(time.0) }
+}

@@ -1,0 +1,402 @@
+//! Traces of other Rafts: the results of `raftglass check`, and the trace viewer.
+
+mod failed;
+mod faults;
+mod hangs;
+mod places;
+mod unjudged;
+
+pub use failed::{OTHER_REASONS, why_failed};
+use faults::short_command;
+pub use faults::{fault, fault_here};
+pub use hangs::hang;
+pub use places::place_in_code;
+pub use unjudged::not_judged;
+
+use super::servers::server_list;
+use super::units::grouped;
+use crate::Label;
+use raftglass_raft::{Body, Index, Message, ServerId, ServerSet, Term};
+use raftglass_trace::{
+    Call, Event, EventKind, Fault, LARGEST, MOST_LINES, Notes, OldVote, Outcome, Request, Source, Trace,
+    Unreadable,
+};
+
+pub fn nothing_wrong(events: usize, unsure: usize) -> String {
+    let events = grouped(events as u64);
+    match unsure {
+        0 => t!("nothing wrong in {events} events", events),
+        1 => t!("nothing wrong in {events} events; 1 reply cannot be judged from this trace", events),
+        _ => t!(
+            "nothing wrong in {events} events; {unsure} replies cannot be judged from this trace",
+            events,
+            unsure
+        ),
+    }
+}
+
+pub const PACKED: Label = label!("this is a packed file. Unpack it first; only gzip is read as it is");
+
+/// Lines that begin like those of a trace but cannot be read.
+pub fn torn(lines: usize) -> String {
+    if lines == 1 {
+        t!("1 line is incomplete and was skipped").to_owned()
+    } else {
+        t!("{lines} lines are incomplete and were skipped", lines)
+    }
+}
+
+pub fn missing(calls: u64) -> String {
+    if calls == 1 {
+        t!("the line of 1 call is missing").to_owned()
+    } else {
+        t!("the lines of {calls} calls are missing", calls)
+    }
+}
+
+pub const LACKS_COMMANDS: Label =
+    label!("the trace has only the number of entries, so their commands are not compared");
+
+/// As a clause; [`not_read`] is the sentence.
+pub fn unreadable(why: Unreadable) -> String {
+    match why {
+        Unreadable::TooLarge => {
+            t!(
+                "it has more than {megabytes} MB, the most that a trace may have; run fewer tests at once (go test -run Figure8)",
+                megabytes = LARGEST >> 20
+            )
+        }
+        Unreadable::TooManyLines => {
+            t!(
+                "it has more than {lines} lines, the most that a trace may have",
+                lines = grouped(MOST_LINES as u64)
+            )
+        }
+        Unreadable::NoTrace => {
+            t!(
+                "it has no messages of a Raft: no line with {begin} and {rpc}, as the hook writes them, and no print \
+                 that names a server. docs/debug.md says how to record a trace",
+                begin = "\"t\":",
+                rpc = "\"rpc\":"
+            )
+        }
+    }
+}
+
+/// What a file has that is no trace but belongs to one.
+pub fn found(notes: &Notes) -> String {
+    let lines = grouped(notes.notes.len() as u64);
+    match notes.source {
+        Source::Dslogs => t!("{lines} lines of a log in the format of dslogs", lines),
+        Source::Prints if notes.notes.len() == 1 => t!("one printed line").to_owned(),
+        Source::Prints => t!("{lines} printed lines", lines),
+        Source::TesterPage => t!("the tester's checks, cuts and crashes: {lines}", lines),
+    }
+}
+
+pub fn no_messages(notes: &Notes) -> String {
+    t!(
+        "it has {found}, but no messages between servers; docs/debug.md says how to record them",
+        found = found(notes)
+    )
+}
+
+pub const RECORD_MESSAGES: Label = label!(
+    "Nothing here can be judged, because the messages between the servers are missing. A trace has them."
+);
+pub const LAY_UNDER: Label =
+    label!("If you open the trace first and then this page, the tester's notes appear below the run.");
+pub const OF_ANOTHER_RUN: Label = label!(
+    "This page of the tester is of another run: no test of the open trace has the same cuts and crashes."
+);
+pub const TESTER: Label = label!("tester");
+
+pub fn tester_notes(notes: &str) -> String {
+    t!("The tester: {notes}", notes)
+}
+
+pub fn notes_in_sight(first: usize, last: usize, all: usize) -> String {
+    t!(
+        "{first} to {last} of {all}",
+        first = grouped(first as u64),
+        last = grouped(last as u64),
+        all = grouped(all as u64)
+    )
+}
+
+pub const NOT_KNOWN: Label = label!(
+    "This is neither a saved run nor a script, and has no messages or prints of a Raft. “Debug your own Raft” under Share shows how \
+     to record a trace."
+);
+
+pub fn not_read(why: Unreadable) -> String {
+    t!("This trace cannot be read: {why}.", why = unreadable(why))
+}
+
+pub fn not_written_yet(file: &str) -> String {
+    t!("There is nothing in {file} yet. It opens here once your test writes it.", file)
+}
+
+pub const READING: Label = label!("Reading the trace…");
+pub const TESTS: Label = label!("Tests");
+pub const BACK: Label = label!("Back to the cluster");
+/// The verdict on a test, like the next two.
+pub const WRONG: Label = label!("wrong");
+pub const NOT_WRONG: Label = label!("nothing wrong");
+pub const NOT_JUDGED: Label = label!("not judged");
+/// A note at a server, like the next one.
+pub const CONNECTED_AGAIN: Label = label!("connected again");
+pub const STEPS_DOWN: Label = label!("steps down");
+pub const FIRST_WRONG: Label = label!("First step that breaks Figure 2");
+pub const STEP_MISSING: Label = label!("No step breaks Figure 2, but one is missing");
+/// Heads the right reply, beside [`said_by`].
+pub const FIGURE_2_SAYS: Label = label!("Figure 2 says");
+pub const CORRECT_FIRST: Label = label!("Fix this first: later errors are often a consequence of it.");
+
+/// A test without a name.
+pub fn unnamed(number: usize) -> String {
+    t!("Run {number}", number)
+}
+
+/// The result that the lab's tester reported.
+pub fn result(failed: Option<bool>) -> Label {
+    match failed {
+        Some(true) => label!("test failed"),
+        Some(false) => label!("test passed"),
+        None => label!("test not finished"),
+    }
+}
+
+pub fn said_by(server: ServerId) -> String {
+    t!("{server} said", server)
+}
+
+pub fn line_of(line: usize, file: &str) -> String {
+    t!("line {line} of {file}", line, file)
+}
+
+pub fn summary(tests: usize, wrong: usize, not_judged: usize) -> String {
+    match (tests, wrong) {
+        (1, 0) if not_judged > 0 => t!("1 test, which cannot be judged").to_owned(),
+        (_, 0) if not_judged > 0 => {
+            t!("{tests} tests, {not_judged} of which cannot be judged", tests, not_judged)
+        }
+        (1, 0) => t!("1 test, nothing wrong").to_owned(),
+        (1, _) => t!("1 test, with an error").to_owned(),
+        (_, 0) => t!("{tests} tests, nothing wrong", tests),
+        _ => t!("{tests} tests, {wrong} with an error", tests, wrong),
+    }
+}
+
+pub fn unsure(replies: usize) -> String {
+    if replies == 1 {
+        t!("1 reply cannot be judged from this trace.").to_owned()
+    } else {
+        t!("{replies} replies cannot be judged from this trace.", replies)
+    }
+}
+
+fn outcome(call: &Call) -> Label {
+    let is_vote = matches!(&call.request, Request::Message(Message { body: Body::RequestVote { .. }, .. }));
+    match call.outcome {
+        Outcome::Handled { reply, .. } => match (is_vote, reply.agreed) {
+            (true, true) => label!("granted"),
+            (true, false) => label!("refused"),
+            (false, true) => label!("accepted"),
+            (false, false) => label!("rejected"),
+        },
+        Outcome::NotDelivered => label!("lost"),
+        Outcome::ReplyLost => label!("reply lost"),
+    }
+}
+
+/// A row of the list: what happened, and the outcome of a call. Servers have their names from the trace.
+pub fn event(trace: &Trace, event: &Event) -> (String, Option<Label>) {
+    let (sentence, outcome) = match &event.what {
+        EventKind::Call(call) => (request(&call.request), Some(outcome(call))),
+        EventKind::Start(server) => (t!("{server} starts", server), None),
+        EventKind::Crash(server) => (t!("{server} stops", server), None),
+        EventKind::Connect(server) => (t!("{server} is connected", server), None),
+        EventKind::Disconnect(server) => (t!("{server} is cut off", server), None),
+        EventKind::Save(server) => (t!("{server} saves its state", server), None),
+        EventKind::Apply { server, index, command } => (
+            t!(
+                "{server} applies {command} at index {index}",
+                server,
+                command = short_command(command),
+                index
+            ),
+            None,
+        ),
+        EventKind::Late { .. } => (t!("a reply arrives late").to_owned(), None),
+    };
+    (trace.rename(&sentence), outcome)
+}
+
+fn request(request: &Request) -> String {
+    match request {
+        Request::Message(Message { from, to, term, body }) => match body {
+            Body::AppendEntries { prev_log, entries, .. } => {
+                let (first, last) = (prev_log.index.next(), prev_log.index.plus(entries.len()));
+                match entries.len() {
+                    0 => t!("{from} sends {to} a heartbeat of term {term}", from, to, term),
+                    1 => t!("{from} sends {to} entry {first} in term {term}", from, to, first, term),
+                    _ => t!(
+                        "{from} sends {to} entries {first} to {last} in term {term}",
+                        from,
+                        to,
+                        first,
+                        last,
+                        term
+                    ),
+                }
+            }
+            _ => t!("{from} asks {to} for its vote in term {term}", from, to, term),
+        },
+        Request::Snapshot { from, to, last, .. } => {
+            t!("{from} sends {to} a snapshot up to index {last}", from, to, last = last.index)
+        }
+        Request::Other { name, .. } => name.clone(),
+    }
+}
+
+pub const TRY_RIGHT: Label = label!("Run this on a correct Raft");
+pub const TRY_RIGHT_EXPLAINED: Label = label!(
+    "Starts a new run on this page with the crashes, cuts and commands of this test, and shows where the two differ first."
+);
+pub const FIRST_DIFFERENCE: Label = label!("First difference from a correct Raft");
+pub const ALIKE: Label = label!("The terms, votes, logs and commit indexes of both runs are the same.");
+/// A note in the run on a correct Raft, where the trace goes wrong.
+pub fn wrong_here(sentence: &str) -> String {
+    t!("Here the trace differs from this run. In the trace: {sentence}", sentence)
+}
+
+pub fn right_and_wrong(right: &str, wrong: &str) -> String {
+    t!("{right} In the trace: {wrong}", right, wrong)
+}
+
+/// What a correct server does at this moment, where that can be said in a few words.
+pub fn right_here(trace: &Trace, fault: &Fault) -> Option<String> {
+    let does = match fault {
+        Fault::Answer { said, right, .. } if said.term != right.term => return None,
+        Fault::Answer { server, asked_by, vote: true, right, .. } if right.agreed => {
+            t!("In this run, {server} votes for {asked_by}.", server, asked_by)
+        }
+        Fault::Answer { server, asked_by, vote: true, .. } => {
+            t!("In this run, {server} does not vote for {asked_by}.", server, asked_by)
+        }
+        Fault::Answer { server, asked_by, right, .. } if right.agreed => {
+            t!("In this run, {server} accepts {asked_by}'s AppendEntries.", server, asked_by)
+        }
+        Fault::Answer { server, asked_by, .. } => {
+            t!("In this run, {server} rejects {asked_by}'s AppendEntries.", server, asked_by)
+        }
+        Fault::NobodyLeads { quiet, .. } => {
+            t!("In this run, {quiet} starts an election itself.", quiet)
+        }
+        _ => return None,
+    };
+    Some(trace.rename(&does))
+}
+
+pub const ONLY_CHANCE: Label = label!(
+    "Nothing in the trace is wrong up to here. The runs differ by chance, because the trace does not show everything, \
+     such as the order of messages."
+);
+pub const BACK_TO_TRACE: Label = label!("Back to the trace");
+pub const SHOW_LINE: Label = label!("Show the line");
+pub const BACK_TO_QUESTIONS: Label = label!("Back to the questions");
+pub const ASK_ABOUT: Label = label!("Quiz me on this run");
+pub const ASK_ABOUT_EXPLAINED: Label =
+    label!("Five questions at moments of this trace, such as who could be elected then");
+
+pub fn called(server: ServerId, name: &str) -> String {
+    t!("{server} is {name} in the trace.", server, name)
+}
+
+/// Introduces the run on a correct Raft. `other` is a server that has another name in the trace.
+pub fn retried(other: Option<(ServerId, &str)>) -> String {
+    match other {
+        Some((server, name)) => t!(
+            "The same election timers run out, and servers crash, are cut off and get commands as in the trace. {server} of the \
+             cluster is {name} in the trace.",
+            server,
+            name
+        ),
+        None => t!(
+            "The same election timers run out, and servers crash, are cut off and get commands as in the trace."
+        )
+        .to_owned(),
+    }
+}
+
+pub fn old_vote(trace: &Trace, vote: &OldVote) -> String {
+    let OldVote { voter, candidate, term: old, current, .. } = *vote;
+    trace.rename(&t!(
+        "{candidate} has also counted {voter}'s vote of term {old}, which came when {candidate} was already in term {current}. A \
+         vote counts only in its own term: ignore replies to requests of an earlier term.",
+        candidate,
+        voter,
+        old,
+        current
+    ))
+}
+pub const SHOW_VOTE: Label = label!("Show this vote");
+
+pub fn differs_in_term(server: ServerId, one: Term, other: Term) -> String {
+    t!(
+        "In the trace, {server} is in term {one} now. In a correct Raft, it is in term {other}.",
+        server,
+        one,
+        other
+    )
+}
+
+pub fn differs_in_vote(server: ServerId, term: Term, one: ServerId, other: ServerId) -> String {
+    t!(
+        "In the trace, {server} votes for {one} in term {term}. In a correct Raft, it votes for {other}.",
+        server,
+        one,
+        term,
+        other
+    )
+}
+
+pub fn differs_in_entry(server: ServerId, index: Index, one: Term, other: Term) -> String {
+    t!(
+        "In the trace, entry {index} of {server} is from term {one}. In a correct Raft, it is from term {other}.",
+        index,
+        server,
+        one,
+        other
+    )
+}
+
+pub fn differs_in_commit(server: ServerId, one: Index, other: Index) -> String {
+    t!(
+        "In the trace, {server} treats entry {one} as committed. In a correct Raft, nothing after entry {other} is \
+         committed yet.",
+        server,
+        one,
+        other
+    )
+}
+
+/// The heading and accessible name of the slider.
+pub const WHOLE_TEST: Label = label!("The whole test");
+pub const MESSAGES: Label = label!("Messages around this moment, in order");
+pub const WHAT_HAPPENED: Label = label!("Around this moment");
+pub const EARLIER: Label = label!("Earlier");
+pub const LATER: Label = label!("Later");
+pub const NEXT_WRONG: Label = label!("Next wrong event");
+pub const TO_FIRST_WRONG: Label = label!("First wrong event");
+pub const CANNOT_TELL: Label = label!("cannot be judged");
+pub const ALSO_WRONG: Label = label!("wrong, perhaps as a consequence");
+
+pub fn servers_before(line: usize) -> String {
+    t!("The servers just before line {line}", line)
+}
+
+pub fn may_have_more(trace: &Trace, servers: ServerSet) -> String {
+    trace.rename(&t!("The trace may not show all entries of {servers}.", servers = server_list(servers)))
+}

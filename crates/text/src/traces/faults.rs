@@ -1,0 +1,272 @@
+//! What is wrong in the trace of another Raft, as a sentence that begins with what was done.
+
+use crate::decisions::{Sentence, decision, reason};
+use crate::servers::server_list;
+use crate::units::truncated;
+use raftglass_raft::{Command, Decision, ServerId, Term};
+use raftglass_trace::{Fault, Reply, Trace};
+
+/// What was done, what Figure 2 says instead, and its section. Servers have their names from the trace.
+pub fn fault(trace: &Trace, fault: &Fault) -> Sentence {
+    let Sentence { sentence, section } = fault_here(fault);
+    Sentence::new(section, trace.rename(&sentence))
+}
+
+/// [`fault`] with the page's names of the servers.
+pub fn fault_here(fault: &Fault) -> Sentence {
+    match fault {
+        Fault::Answer { server, asked_by, vote, term, said, right, why } => {
+            wrong_reply(*server, *asked_by, *vote, *term, said, right, why.as_ref())
+        }
+        Fault::OldTerm { server, asked_by, term, said } if said.0 > 0 => Sentence::new(
+            "§5.1",
+            t!(
+                "{server} replies to {asked_by}'s request of term {term} with term {said}: the reply's term was \
+                 filled in before {server} moved to term {term}.",
+                server,
+                asked_by,
+                term,
+                said
+            ),
+        ),
+        Fault::OldTerm { server, asked_by, term, .. } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} replies to {asked_by}'s request of term {term} with term 0: the reply's term was never \
+                 filled in, or before {server} moved to term {term}. It should be {server}'s current term.",
+                server,
+                asked_by,
+                term
+            ),
+        ),
+        Fault::NotSaved { server, asked_by, entry: Some(entry), .. } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} accepts entry {index} (term {term}) from {asked_by}, but saves nothing before it \
+                 replies. After a restart, the entry would be lost.",
+                server,
+                index = entry.index,
+                term = entry.term,
+                asked_by
+            ),
+        ),
+        Fault::NotSaved { server, asked_by, term, .. } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} votes for {asked_by} in term {term}, but saves nothing before it replies. After a \
+                 restart, it could vote again in this term.",
+                server,
+                asked_by,
+                term
+            ),
+        ),
+        Fault::SecondVote { server, term, voted_for } => Sentence::new(
+            "§5.2",
+            t!(
+                "{server} asks for votes in term {term}, in which it has already voted for {voted_for}.",
+                server,
+                term,
+                voted_for
+            ),
+        ),
+        Fault::LostLog { server, had, says } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} asks for votes and says that its log ends at index {says}. It had entry {had} (term {term}) \
+                 before: a server must not lose its log in a restart.",
+                server,
+                says = says.index,
+                had = had.index,
+                term = had.term
+            ),
+        ),
+        Fault::NotElected { server, term, votes, majority } => Sentence::new(
+            "§5.2",
+            t!(
+                "{server} acts as the leader of term {term} with {received} of the {majority} votes it needs (from {votes}).",
+                server,
+                term,
+                received = votes.len(),
+                majority,
+                votes = server_list(*votes)
+            ),
+        ),
+        Fault::SecondLeader { server, leader, term } => Sentence::new(
+            "§5.2",
+            t!(
+                "{server} acts as the leader of term {term}, which {leader} already leads.",
+                server,
+                term,
+                leader
+            ),
+        ),
+        Fault::NotCommitted { server, says, known, why } => {
+            let did = t!("{server} tells its followers that entry {says} is committed.", server, says);
+            match why {
+                Some(why) => {
+                    let Sentence { sentence, section } = decision(*server, why);
+                    Sentence::new(section, by_figure_2(&did, &sentence))
+                }
+                None => Sentence::new(
+                    "§5.3",
+                    t!(
+                        "{did} It cannot know that yet: no majority has confirmed more than entry {known}.",
+                        did,
+                        known
+                    ),
+                ),
+            }
+        }
+        Fault::ChangedEntry { server, entry } => Sentence::new(
+            "§5.3",
+            t!(
+                "{server} sends an entry with index {index} and term {term}, but another command than before.",
+                server,
+                index = entry.index,
+                term = entry.term
+            ),
+        ),
+        Fault::Misplaced { server, follower, prev, .. } if *prev < 0 => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} sends {follower} an AppendEntries with prevLogIndex {prev}, as if an entry came before the first one. \
+                 The log's first index is 1, so nextIndex must never be less than 1.",
+                server,
+                follower,
+                prev
+            ),
+        ),
+        Fault::Misplaced { server, follower, prev, first: Some(first) } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} sends {follower} entry {first} with prevLogIndex {prev}. prevLogIndex must be the index right before the \
+                 first entry that is sent.",
+                server,
+                follower,
+                first,
+                prev
+            ),
+        ),
+        Fault::ChangedTerm { server, index, before, says } => Sentence::new(
+            "§5.3",
+            t!(
+                "{server} says that entry {index} is from term {says}. Earlier in the same term, it said term {before}: an entry \
+                 keeps the term in which a leader created it.",
+                server,
+                index,
+                says,
+                before
+            ),
+        ),
+        Fault::Misplaced { first: None, .. } => Sentence::new("", String::new()),
+        Fault::OtherCommand { server, index, command, other, before } => Sentence::new(
+            "§5.4.3",
+            t!(
+                "{server} applies {command} at index {index}, where {other} has applied {before}.",
+                server,
+                command = short_command(command),
+                index,
+                other,
+                before = short_command(before)
+            ),
+        ),
+        Fault::AppliedEarly { server, index, known } => Sentence::new(
+            "§5.3",
+            t!(
+                "{server} applies entry {index}, but it can only know that entries up to {known} are committed.",
+                server,
+                index,
+                known
+            ),
+        ),
+        Fault::NobodyLeads { candidate, quiet, .. } => Sentence::new(
+            "§5.2",
+            t!(
+                "After this, no leader is heard. {candidate} asks for votes again and again. {quiet} is right to refuse, \
+                 because its own log is more up-to-date, but then it has to start an election itself: a request that it \
+             refuses must not reset its election timer.",
+                candidate,
+                quiet
+            ),
+        ),
+    }
+}
+
+/// For a [`Fault::Answer`].
+fn wrong_reply(
+    server: ServerId,
+    asked_by: ServerId,
+    vote: bool,
+    term: Term,
+    said: &Reply,
+    right: &Reply,
+    why: Option<&Decision>,
+) -> Sentence {
+    if said.term != right.term {
+        let said = said.term;
+        return Sentence::new(
+            "§5.1",
+            if term > said {
+                t!(
+                    "{server} replies to {asked_by}'s request of term {term} with term {said}. It should \
+                     move to term {term} first, and reply with that.",
+                    server,
+                    asked_by,
+                    term,
+                    said
+                )
+            } else {
+                t!(
+                    "{server} replies to {asked_by} with term {said}, but it is in term {right}.",
+                    server,
+                    asked_by,
+                    said,
+                    right = right.term
+                )
+            },
+        );
+    }
+    if let Some(Decision::AcceptEntries { prev_log, .. }) = why {
+        return Sentence::new(
+            "§5.3",
+            t!(
+                "{server} rejects {asked_by}'s AppendEntries, although its log contains the entry before the new ones \
+                 (index {index}, term {previous}).",
+                server,
+                asked_by,
+                index = prev_log.index,
+                previous = prev_log.term
+            ),
+        );
+    }
+    let did = match (vote, said) {
+        (true, Reply { agreed: true, .. }) => {
+            t!("{server} votes for {asked_by} in term {term}.", server, asked_by, term)
+        }
+        (true, _) => t!("{server} does not vote for {asked_by} in term {term}.", server, asked_by, term),
+        (false, Reply { agreed: true, .. }) => {
+            t!("{server} accepts {asked_by}'s AppendEntries.", server, asked_by)
+        }
+        (false, _) => t!("{server} rejects {asked_by}'s AppendEntries.", server, asked_by),
+    };
+    let Some(why) = why else { return Sentence::new("", did) };
+    let Sentence { sentence, section } = decision(server, why);
+    Sentence::new(
+        section,
+        match reason(server, why) {
+            Some(reason) if said.agreed => {
+                t!("{did} According to Figure 2, it must not: {reason}.", did, reason)
+            }
+            Some(reason) => t!("{did} According to Figure 2, it should: {reason}.", did, reason),
+            None => by_figure_2(&did, &sentence),
+        },
+    )
+}
+
+fn by_figure_2(did: &str, rule: &str) -> String {
+    t!("{did} According to Figure 2, {rule}", did, rule)
+}
+
+pub(super) fn short_command(command: &Command) -> String {
+    truncated(&String::from_utf8_lossy(command), 40)
+}

@@ -1,0 +1,25 @@
+//! Where in a program to look for the cause of a mistake.
+
+use crate::Label;
+use raftglass_raft::{Body, Message};
+use raftglass_trace::{Event, Fault, FaultPlace, Request};
+
+/// The part of the program that did it, by the names of Figure 2 and the lab.
+pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
+    let is_vote = event.call().is_some_and(|call| {
+        matches!(&call.request, Request::Message(Message { body: Body::RequestVote { .. }, .. }))
+    });
+    match (fault, fault.shown()) {
+        (Fault::LostLog { .. }, _) => label!("where your server restores its log after a restart"),
+        (Fault::NotElected { .. } | Fault::SecondLeader { .. }, _) => {
+            label!("where your candidate counts votes")
+        }
+        (Fault::NotCommitted { .. }, _) => label!("where your leader advances commitIndex"),
+        (_, FaultPlace::Reply) if is_vote => label!("in your RequestVote handler"),
+        (_, FaultPlace::Reply) => label!("in your AppendEntries handler"),
+        (_, FaultPlace::Request) if is_vote => label!("where your server starts an election"),
+        (_, FaultPlace::Request) => label!("where your leader sends AppendEntries"),
+        (_, FaultPlace::Apply) => label!("where your server applies entries"),
+        (_, FaultPlace::Liveness) => label!("where your server resets its election timer"),
+    }
+}

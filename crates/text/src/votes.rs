@@ -1,0 +1,68 @@
+//! Why a server grants or refuses a vote, in the same words for events, lessons, exams, wrong answers and traces.
+
+use super::servers::entry_id;
+use raftglass_raft::{EntryId, Index, ServerId, VoteRefusal};
+use std::cmp::Ordering;
+
+/// The vote of a server that has not voted yet, decided by the last entries of both logs.
+pub(super) fn vote((voter, mine): (ServerId, EntryId), (candidate, theirs): (ServerId, EntryId)) -> String {
+    if theirs < mine {
+        return refusal(voter, candidate, VoteRefusal::NewerLog { mine, theirs });
+    }
+    let logs = log_comparison(candidate, theirs, voter, mine);
+    t!("{voter} votes for {candidate}: {logs}.", voter, candidate, logs)
+}
+
+pub(super) fn refusal(server: ServerId, candidate: ServerId, because: VoteRefusal) -> String {
+    let reason = refusal_reason(server, candidate, because);
+    t!("{server} does not vote for {candidate}: {reason}.", server, candidate, reason)
+}
+
+/// The reason alone, as a clause.
+pub(super) fn refusal_reason(server: ServerId, candidate: ServerId, because: VoteRefusal) -> String {
+    match because {
+        VoteRefusal::AlreadyVoted { voted_for, term } if voted_for == server => {
+            t!("it has already voted for itself in term {term}", term)
+        }
+        VoteRefusal::AlreadyVoted { voted_for, term } => {
+            t!("it has already voted for {voted_for} in term {term}", voted_for, term)
+        }
+        VoteRefusal::NewerLog { mine, theirs } => t!(
+            "its own log ({mine}) is more up-to-date than {candidate}'s ({theirs})",
+            mine = log_end(mine),
+            candidate,
+            theirs = log_end(theirs)
+        ),
+    }
+}
+
+/// How the log of a candidate that gets a vote compares with the voter's.
+pub(super) fn log_comparison(candidate: ServerId, theirs: EntryId, voter: ServerId, mine: EntryId) -> String {
+    let order = theirs.cmp(&mine);
+    let (theirs, mine) = (log_end(theirs), log_end(mine));
+    match order {
+        Ordering::Equal => t!("{candidate}'s log is as up-to-date as {voter}'s", candidate, voter),
+        Ordering::Greater => t!(
+            "{candidate}'s log ({theirs}) is more up-to-date than {voter}'s ({mine})",
+            candidate,
+            theirs,
+            voter,
+            mine
+        ),
+        Ordering::Less => t!(
+            "{candidate}'s log ({theirs}) is older than {voter}'s ({mine}), but the rule of §5.4.1 is off",
+            candidate,
+            theirs,
+            voter,
+            mine
+        ),
+    }
+}
+
+fn log_end(entry: EntryId) -> String {
+    if entry.index == Index::ZERO {
+        t!("empty").to_string()
+    } else {
+        t!("ends at {entry}", entry = entry_id(entry))
+    }
+}

@@ -1,0 +1,26 @@
+//! Reads what holds up a server that hangs.
+
+use super::event::{Hang, Waiting};
+use super::json::Json;
+use raftglass_raft::ServerId;
+
+pub(super) fn hang(object: &Json<'_>, line: usize, server: ServerId) -> Option<Hang> {
+    let held = object.get("held").map(Json::items).unwrap_or_default();
+    Some(Hang {
+        line,
+        server,
+        waits: waiting(object.get("waits")?)?,
+        held: held.iter().filter_map(waiting).collect(),
+    })
+}
+
+fn waiting(object: &Json<'_>) -> Option<Waiting> {
+    let text = |name| object.get(name).and_then(Json::text).map(str::to_owned);
+    Some(Waiting {
+        method: text("in").unwrap_or_default(),
+        at: text("at")?,
+        code: text("code").unwrap_or_default(),
+        for_lock: object.get("lock").and_then(Json::yes).unwrap_or_default(),
+        holds_since: text("since"),
+    })
+}

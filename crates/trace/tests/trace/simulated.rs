@@ -1,0 +1,201 @@
+//! Servers of this project in a network that loses, delays and reorders, written down as the hook would: whatever happens to
+//! them, nobody may be accused; and where a rule is off, it shows.
+
+use raftglass_raft::*;
+use raftglass_trace::write::{arguments, command, reply as said};
+use raftglass_trace::{Fault, FaultPlace, Trace};
+use std::fmt::Write;
+use std::mem::take;
+
+struct Cluster {
+    servers: Vec<Raft>,
+    disks: Vec<Durable>,
+    /// Requests on their way, with the number and the time of each; replies, with the number of their request.
+    requests: Vec<(u64, u64, Message)>,
+    replies: Vec<(u64, Message)>,
+    rules: Rules,
+    trace: String,
+    time: u64,
+    calls: u64,
+    commands: u64,
+    random: u64,
+}
+
+impl Cluster {
+    fn new(seed: u64, rules: Rules) -> Cluster {
+        let members = ServerSet::up_to(if seed.is_multiple_of(2) { 3 } else { 5 });
+        let start = |id| {
+            Raft::start(id, members, Options::default(), rules, &Durable::default(), &mut Output::default())
+        };
+        let mut cluster = Cluster {
+            servers: members.iter().map(start).collect(),
+            disks: vec![Durable::default(); members.len()],
+            requests: Vec::new(),
+            replies: Vec::new(),
+            rules,
+            trace: String::new(),
+            time: 1_000,
+            calls: 0,
+            commands: 100,
+            random: seed,
+        };
+        (0..members.len()).for_each(|server| cluster.event("start", server));
+        cluster
+    }
+
+    /// A number below this one.
+    fn any(&mut self, below: usize) -> usize {
+        self.random =
+            self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.random >> 33) as usize % below
+    }
+
+    fn line(&mut self, line: &str) {
+        self.time += 10;
+        writeln!(self.trace, "{{\"t\":{},{line}}}", self.time).unwrap();
+    }
+
+    fn event(&mut self, event: &str, server: usize) {
+        self.line(&format!("\"event\":\"{event}\",\"at\":{}", server + 1));
+    }
+
+    /// What a server asks for is done at once; its reply to a request is returned.
+    fn carry_out(&mut self, server: usize, mut output: Output) -> Option<Message> {
+        for write in take(&mut output.writes) {
+            self.disks[server].complete(&write);
+            self.servers[server].written(&self.disks[server], &mut output);
+        }
+        for Apply { index, entry } in take(&mut output.applies) {
+            let (server, command) = (server + 1, command(&entry.payload));
+            self.line(&format!(
+                "\"event\":\"apply\",\"at\":{server},\"index\":{index},\"command\":{command}"
+            ));
+        }
+        let mut reply = None;
+        let (disk, mut messages) = (self.disks[server].clone(), Vec::new());
+        output.release(&disk, |message| messages.push(message));
+        for message in messages {
+            if message.kind().is_request() {
+                self.calls += 1;
+                self.requests.push((self.calls, self.time, message));
+            } else {
+                reply = Some(message);
+            }
+        }
+        reply
+    }
+
+    fn step(&mut self) {
+        let server = self.any(self.servers.len());
+        let mut output = Output::default();
+        match self.any(100) {
+            0..3 => {
+                self.servers[server].timeout(Timer::Election, &mut output);
+                self.carry_out(server, output);
+            }
+            3..10 => {
+                self.servers[server].timeout(Timer::Heartbeat, &mut output);
+                self.carry_out(server, output);
+            }
+            10..16 => {
+                self.commands += 1;
+                let command = self.commands.to_string();
+                if self.servers[server].propose(command.as_bytes(), &mut output).is_ok() {
+                    self.carry_out(server, output);
+                }
+            }
+            16 => self.restart(server),
+            17..60 if !self.requests.is_empty() => {
+                let place = self.any(self.requests.len());
+                let request = self.requests.swap_remove(place);
+                self.deliver(request);
+            }
+            _ if !self.replies.is_empty() => {
+                let place = self.any(self.replies.len());
+                let (number, reply) = self.replies.swap_remove(place);
+                if self.any(5) == 0 {
+                    return self.line(&format!("\"n\":{number},\"sent\":0,\"lost\":\"reply\",\"rpc\":\"\""));
+                }
+                let server = reply.to.position();
+                self.servers[server].receive(reply, &mut output);
+                self.carry_out(server, output);
+            }
+            _ => {}
+        }
+    }
+
+    fn restart(&mut self, server: usize) {
+        self.event("crash", server);
+        self.event("start", server);
+        let (id, members) = (self.servers[server].id(), self.servers[server].members());
+        let disk = &self.disks[server];
+        self.servers[server] =
+            Raft::start(id, members, Options::default(), self.rules, disk, &mut Output::default());
+        // Nobody hears what it was told before.
+        self.replies.retain(|(_, reply)| reply.to != id);
+    }
+
+    fn deliver(&mut self, (number, sent, message): (u64, u64, Message)) {
+        let (rpc, args) = arguments(&message).expect("a request of Figure 2");
+        let (from, to, receiver) = (message.from.number(), message.to.number(), message.to.position());
+        let lost = format!(
+            "\"n\":{number},\"sent\":{sent},\"from\":{from},\"to\":\"{to}\",\"lost\":\"request\",\"rpc\":\"{rpc}\",\"args\":{args}"
+        );
+        if self.any(5) == 0 {
+            return self.line(&lost);
+        }
+        let began = self.time;
+        let mut output = Output::default();
+        self.servers[receiver].receive(message, &mut output);
+        let Some(reply) = self.carry_out(receiver, output) else { return self.line(&lost) };
+        let said = said(&reply).expect("a reply of Figure 2");
+        let (way, us) = (began - sent, self.time - began);
+        writeln!(
+            self.trace,
+            "{{\"t\":{began},\"n\":{number},\"way\":{way},\"us\":{us},\"at\":{to},\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{said}}}"
+        )
+        .unwrap();
+        self.time += 10;
+        self.replies.push((number, reply));
+    }
+}
+
+/// What such servers write.
+pub fn trace_of(seed: u64, rules: Rules) -> String {
+    let mut cluster = Cluster::new(seed, rules);
+    (0..1_500).for_each(|_| cluster.step());
+    cluster.trace
+}
+
+/// The first fault of a run. These servers have no clocks: which of them starts an election is left to chance, so that nothing
+/// is said of the time without a leader.
+fn first_fault(seed: u64, rules: Rules) -> Option<Fault> {
+    let trace = Trace::read(trace_of(seed, rules).as_bytes()).expect("a trace");
+    let judgement = trace.tests[0].judge();
+    judgement.fault().map(|(_, fault)| fault.clone()).filter(|fault| fault.shown() != FaultPlace::Liveness)
+}
+
+#[test]
+fn nobody_is_accused_who_does_what_the_paper_says() {
+    for seed in 0..200 {
+        assert_eq!(first_fault(seed, Rules::default()), None, "seed {seed}");
+    }
+}
+
+#[test]
+fn each_rule_that_is_off_shows() {
+    let on = Rules::default();
+    for (name, rules) in [
+        ("adopt_higher_term", Rules { adopt_higher_term: false, ..on }),
+        ("ignore_old_replies", Rules { ignore_old_replies: false, ..on }),
+        ("up_to_date", Rules { up_to_date: UpToDate::Unchecked, ..on }),
+        ("up_to_date, by length", Rules { up_to_date: UpToDate::LengthOnly, ..on }),
+        ("check_prev_log", Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..on }),
+        ("truncate_only_on_conflict", Rules { truncate_only_on_conflict: false, ..on }),
+        ("commit_to_last_new_entry", Rules { commit_to_last_new_entry: false, ..on }),
+        ("match_index_from_what_was_sent", Rules { match_index_from_what_was_sent: false, ..on }),
+        ("commit_only_current_term", Rules { commit_only_current_term: false, ..on }),
+    ] {
+        assert!((0..200).any(|seed| first_fault(seed, rules).is_some()), "{name}");
+    }
+}

@@ -1,0 +1,159 @@
+//! View models of the network links between servers, and the actions that cut, slow down and heal them.
+
+use raftglass_raft::ServerId;
+use raftglass_sim::{Action, Span, World};
+use raftglass_text as text;
+
+/// One direction of a link.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LinkState {
+    /// Messages arrive, unless the network loses them by chance.
+    Whole,
+    /// With this extra latency.
+    Slow(Span),
+    Cut,
+    /// One of its ends is disconnected: nothing arrives.
+    Apart,
+}
+
+/// The default extra latency of a slow link.
+pub const SLOW: Span = Span::millis(50, 100);
+
+impl LinkState {
+    #[must_use]
+    pub fn of(world: &World, from: ServerId, to: ServerId) -> LinkState {
+        let apart = world.disconnected();
+        match world.extra_latency(from, to) {
+            _ if world.cut(from, to) => LinkState::Cut,
+            _ if apart.contains(from) || apart.contains(to) => LinkState::Apart,
+            Span::NONE => LinkState::Whole,
+            extra => LinkState::Slow(extra),
+        }
+    }
+
+    /// The state as a sentence, for tooltips and accessible names.
+    #[must_use]
+    pub fn description(self, from: ServerId, to: ServerId) -> String {
+        let state = match self {
+            LinkState::Whole => text::WHOLE.to_string(),
+            LinkState::Cut => text::CUT.to_string(),
+            LinkState::Apart => text::CUT_OFF.to_string(),
+            LinkState::Slow(extra) => text::slow_direction(extra),
+        };
+        text::link_direction_state(from, to, &state)
+    }
+
+    /// The actions that heal it; none if it is whole or an end is disconnected.
+    #[must_use]
+    pub fn healed(self, from: ServerId, to: ServerId) -> Vec<Action> {
+        match self {
+            LinkState::Slow(_) | LinkState::Cut => vec![Action::Heal { from, to }],
+            LinkState::Whole | LinkState::Apart => Vec::new(),
+        }
+    }
+
+    #[must_use]
+    pub fn cut(self, from: ServerId, to: ServerId) -> Vec<Action> {
+        if self == LinkState::Cut { Vec::new() } else { vec![Action::Cut { from, to }] }
+    }
+
+    /// The actions that make it slow and not cut.
+    #[must_use]
+    pub fn slowed(self, from: ServerId, to: ServerId) -> Vec<Action> {
+        let slow = Action::SlowLink { from, to, extra: SLOW };
+        match self {
+            LinkState::Slow(_) => Vec::new(),
+            LinkState::Cut => vec![Action::Heal { from, to }, slow],
+            LinkState::Whole | LinkState::Apart => vec![slow],
+        }
+    }
+
+    /// The actions of a click, which cycles through whole, cut and slow.
+    #[must_use]
+    pub fn next(self, from: ServerId, to: ServerId) -> Vec<Action> {
+        match self {
+            LinkState::Whole | LinkState::Apart => self.cut(from, to),
+            LinkState::Cut => self.slowed(from, to),
+            LinkState::Slow(_) => self.healed(from, to),
+        }
+    }
+
+    /// The CSS class.
+    #[must_use]
+    pub fn class(self) -> &'static str {
+        match self {
+            LinkState::Whole => "whole",
+            LinkState::Slow(_) => "slow",
+            LinkState::Cut => "cut",
+            LinkState::Apart => "apart",
+        }
+    }
+}
+
+/// A link in both its directions.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LinkView {
+    /// The end with the lower number.
+    pub one: ServerId,
+    pub other: ServerId,
+    /// From `one` to `other`.
+    pub there: LinkState,
+    /// From `other` to `one`.
+    pub back: LinkState,
+}
+
+impl LinkView {
+    /// The link between two servers, whichever is named first.
+    #[must_use]
+    pub fn between(world: &World, one: ServerId, other: ServerId) -> LinkView {
+        let (one, other) = (one.min(other), one.max(other));
+        let (there, back) = (LinkState::of(world, one, other), LinkState::of(world, other, one));
+        LinkView { one, other, there, back }
+    }
+
+    #[must_use]
+    pub fn all(world: &World) -> Vec<LinkView> {
+        let members = world.members();
+        let pairs = members
+            .iter()
+            .flat_map(|one| members.iter().filter(move |other| one < *other).map(move |other| (one, other)));
+        pairs.map(|(one, other)| LinkView::between(world, one, other)).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_sim::Setup;
+
+    fn id(number: u8) -> ServerId {
+        ServerId::new(number).expect("a server's number")
+    }
+
+    #[test]
+    fn going_through_the_states_of_a_direction_comes_back_to_a_whole_one() {
+        let mut world = World::new(Setup::new(1, 3)).expect("a usual setup");
+        let (from, to) = (id(1), id(3));
+        let mut seen = Vec::new();
+        for _ in 0..3 {
+            let way = LinkState::of(&world, from, to);
+            for action in way.next(from, to) {
+                world.act(action).expect("possible");
+            }
+            seen.push(LinkState::of(&world, from, to));
+            assert_eq!(LinkState::of(&world, to, from), LinkState::Whole, "the other direction is another");
+        }
+        assert_eq!(seen, [LinkState::Cut, LinkState::Slow(SLOW), LinkState::Whole]);
+    }
+
+    #[test]
+    fn a_world_has_a_link_between_each_two_servers() {
+        let mut world = World::new(Setup::new(1, 5)).expect("a usual setup");
+        assert_eq!(LinkView::all(&world).len(), 10);
+        world.act(Action::Disconnect { server: id(2) }).expect("possible");
+        let apart = LinkView::all(&world).iter().filter(|link| link.there == LinkState::Apart).count();
+        assert_eq!(apart, 4);
+        let link = LinkView::between(&world, id(4), id(2));
+        assert_eq!((link.one, link.other, link.back), (id(2), id(4), LinkState::Apart));
+    }
+}

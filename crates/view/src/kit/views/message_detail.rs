@@ -1,0 +1,61 @@
+//! The view model of a message in the inspector. It stays selected after it has arrived or was lost.
+
+use super::expected::Expected;
+use raftglass_sim::{HappeningKind, InFlight, MessageId, World};
+use raftglass_text as text;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct MessageDetail {
+    pub id: MessageId,
+    pub title: &'static str,
+    /// Its sender and receiver.
+    pub ends: (String, String),
+    /// Its fields by the paper's names.
+    pub fields: Vec<(&'static str, String)>,
+    pub size: String,
+    /// Its progress, or whether it has arrived or was lost.
+    pub journey: String,
+    pub in_flight: bool,
+    /// Whether the user has paused it.
+    pub held: bool,
+    /// `None` if it is not in flight, or its receiver does not run.
+    pub expected: Option<Expected>,
+}
+
+impl MessageDetail {
+    #[must_use]
+    pub fn new(flight: &InFlight, world: &World) -> MessageDetail {
+        let message = &flight.message;
+        MessageDetail {
+            id: flight.id,
+            title: text::message_title(message),
+            ends: (message.from.to_string(), message.to.to_string()),
+            fields: text::fields(message),
+            size: text::bytes(flight.bytes),
+            journey: text::journey(flight, world.now()),
+            in_flight: true,
+            held: flight.held.is_some(),
+            expected: Expected::of(message, world),
+        }
+    }
+
+    /// The view after a refresh.
+    #[must_use]
+    pub fn followed(&self, world: &World) -> MessageDetail {
+        if let Some(flight) = world.in_flight().find(|flight| flight.id == self.id) {
+            let (journey, held) = (text::journey(flight, world.now()), flight.held.is_some());
+            let expected = Expected::of(&flight.message, world);
+            return MessageDetail { journey, held, expected, ..self.clone() };
+        }
+        if !self.in_flight {
+            return self.clone();
+        }
+        let lost = world.recent().iter().rev().any(|happening| match happening.what {
+            HappeningKind::Lost { trip, .. } => trip.id == self.id,
+            _ => false,
+        });
+        let journey = if lost { text::LOST } else { text::ARRIVED };
+        let journey = journey.to_string();
+        MessageDetail { journey, in_flight: false, held: false, expected: None, ..self.clone() }
+    }
+}

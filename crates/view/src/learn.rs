@@ -1,0 +1,3 @@
+//! A learner's progress in lessons, challenges and exam questions.
+
+pub mod progress;

@@ -1,0 +1,280 @@
+//! The stored formats of learning: a learner's progress, its link for another browser, and the task note beside a run.
+
+use crate::kit::bookmark::{self, Bookmark};
+use raftglass_practice::{Learner, Series};
+use raftglass_run::share::as_sent;
+use raftglass_text::challenges::ChallengeCard;
+use raftglass_text::finding;
+use raftglass_text::lessons::Lesson;
+use std::fmt;
+
+/// Which lessons were read to their end, where the last one was left, and which challenges were solved.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Progress {
+    done: Vec<&'static str>,
+    last: Option<Bookmark>,
+    /// Each with the fewest actions that it took.
+    solved: Vec<(&'static str, usize)>,
+}
+
+impl Progress {
+    /// Parses the stored text. Unknown words are skipped.
+    #[must_use]
+    pub fn read(text: &str) -> Progress {
+        let mut progress = Progress::default();
+        for word in text.split(' ') {
+            if word.contains('@') {
+                progress.last = Bookmark::read(word);
+            } else if let Some((name, actions)) = word.split_once('*') {
+                if let (Some(card), Ok(actions)) = (ChallengeCard::named(name), actions.parse()) {
+                    progress.solve(card, actions);
+                }
+            } else if let Some(lesson) = Lesson::named(word).filter(|lesson| !progress.is_done(lesson)) {
+                progress.done.push(lesson.name);
+            }
+        }
+        progress
+    }
+
+    /// Adds the progress from another browser. Nothing of this one is lost.
+    pub fn merge(&mut self, other: &Progress) {
+        for name in &other.done {
+            if !self.done.contains(name) {
+                self.done.push(name);
+            }
+        }
+        let solved =
+            other.solved.iter().filter_map(|(name, actions)| Some((ChallengeCard::named(name)?, *actions)));
+        solved.for_each(|(card, actions)| self.solve(card, actions));
+        self.last = self.last.take().or_else(|| other.last.clone());
+    }
+
+    /// Records that a lesson was read up to a step, or to its `end`.
+    pub fn read_to(&mut self, mark: Bookmark, end: bool) {
+        let lesson = mark.lesson;
+        self.last = (!end).then_some(mark);
+        if end && !self.is_done(lesson) {
+            self.done.push(lesson.name);
+        }
+    }
+
+    pub fn solve(&mut self, card: &ChallengeCard, actions: usize) {
+        match self.solved.iter_mut().find(|(name, _)| *name == card.name) {
+            Some((_, fewest)) => *fewest = actions.min(*fewest),
+            None => self.solved.push((card.name, actions)),
+        }
+    }
+
+    /// The fewest actions with which a challenge was solved, if it was.
+    #[must_use]
+    pub fn solved_with(&self, card: &ChallengeCard) -> Option<usize> {
+        self.solved.iter().find(|(name, _)| *name == card.name).map(|(_, actions)| *actions)
+    }
+
+    #[must_use]
+    pub fn solved(&self) -> usize {
+        self.solved.len()
+    }
+
+    #[must_use]
+    pub fn is_done(&self, lesson: &Lesson) -> bool {
+        self.done.contains(&lesson.name)
+    }
+
+    #[must_use]
+    pub fn done(&self) -> usize {
+        self.done.len()
+    }
+
+    /// Each lesson that was begun, with its last step; `usize::MAX` means the end.
+    #[must_use]
+    pub fn read_so_far(&self) -> Vec<Bookmark> {
+        let done = self.done.iter().filter_map(|name| Some(Bookmark::at(Lesson::named(name)?, usize::MAX)));
+        done.chain(self.last.clone()).collect()
+    }
+
+    /// Where a lesson was left, if it is the last one and has begun.
+    #[must_use]
+    pub fn left_at(&self, lesson: &Lesson) -> Option<&Bookmark> {
+        self.last.as_ref().filter(|last| last.lesson == lesson && last.step > 1)
+    }
+}
+
+impl fmt::Display for Progress {
+    /// `first-election split-vote elect-s3*2 figure-8@4-2-0-1`
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.done.join(" "))?;
+        self.solved.iter().try_for_each(|(name, actions)| write!(f, " {name}*{actions}"))?;
+        self.last.as_ref().map_or(Ok(()), |mark| write!(f, " {mark}"))
+    }
+}
+
+const LINK_PREFIX: &str = "learned=";
+
+/// The link that takes progress to another browser: `#learned=first-election.elect-s3*2.elected~2~110`.
+#[derive(PartialEq, Eq, Debug)]
+pub struct ProgressLink {
+    pub progress: Progress,
+    pub learner: Learner,
+    /// Whether the link was truncated within a word.
+    pub is_cut: bool,
+}
+
+impl ProgressLink {
+    /// Parses a URL fragment, also one that a mail or chat program has encoded; `None` if it is no progress link.
+    #[must_use]
+    pub fn read(fragment: &str) -> Option<ProgressLink> {
+        let fragment = as_sent(fragment);
+        let words =
+            fragment.strip_prefix(LINK_PREFIX)?.trim_end_matches(|sign: char| !sign.is_ascii_alphanumeric());
+        let is_unknown = |word: &str| {
+            Progress::read(word) == Progress::default() && Learner::read(word) == Learner::default()
+        };
+        let is_cut = words.rsplit('.').next().is_some_and(|last| !last.is_empty() && is_unknown(last));
+        let words = words.replace('.', " ");
+        Some(ProgressLink { progress: Progress::read(&words), learner: Learner::read(&words), is_cut })
+    }
+}
+
+/// The URL fragment of a [`ProgressLink`], without `#`.
+#[must_use]
+pub fn link_fragment(progress: &Progress, learner: &Learner) -> String {
+    let words = format!("{progress} {learner}");
+    format!("{LINK_PREFIX}{}", words.split_whitespace().collect::<Vec<_>>().join("."))
+}
+
+/// The note beside a saved run: which task is open in it and how far it is, so that the task can resume.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum TaskNote {
+    Lesson(Bookmark),
+    /// A custom lesson, whose script the URL names: the step, and the answers as in a [`Bookmark`].
+    OwnLesson(usize, Vec<usize>),
+    Challenge(&'static ChallengeCard),
+    /// The exam questions so far, the open one last, and the length of the series.
+    Questions(Series, usize),
+}
+
+impl TaskNote {
+    #[must_use]
+    pub fn read(text: &str) -> Option<TaskNote> {
+        if let Some(read) = text.strip_prefix('@') {
+            let (step, answers) = bookmark::read_numbers(read)?;
+            return Some(TaskNote::OwnLesson(step, answers));
+        }
+        let listed = Bookmark::read(text).map(TaskNote::Lesson);
+        listed.or_else(|| ChallengeCard::named(text).map(TaskNote::Challenge)).or_else(|| {
+            let (series, length) = text.split_once('*').unwrap_or((text, ""));
+            Some(TaskNote::Questions(series.parse().ok()?, length.parse().unwrap_or(Series::USUAL)))
+        })
+    }
+
+    /// The run's title in the list of saved runs, for a built-in lesson or challenge.
+    #[must_use]
+    pub fn title(&self) -> Option<String> {
+        match self {
+            TaskNote::Lesson(mark) => Some(finding::lesson(&mark.lesson.title)),
+            TaskNote::Challenge(card) => Some(finding::challenge(&card.title)),
+            TaskNote::OwnLesson(..) | TaskNote::Questions(..) => None,
+        }
+    }
+}
+
+impl fmt::Display for TaskNote {
+    /// `figure-8@4-2-0-1`, `@4-2-0-1`, `elect-s3` or `elected-2-71~1.3,committed-1-5*10`
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            TaskNote::Lesson(mark) => mark.fmt(f),
+            TaskNote::OwnLesson(step, answers) => write!(f, "@{}", bookmark::numbers(*step, answers)),
+            TaskNote::Challenge(card) => f.write_str(card.name),
+            TaskNote::Questions(series, length) => write!(f, "{series}*{length}"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_text::challenges::CHALLENGES;
+    use raftglass_text::lessons::LESSONS;
+
+    #[test]
+    fn what_was_reached_is_remembered() {
+        let [first, second, ..] = LESSONS else { panic!("there are lessons") };
+        let mut progress = Progress::read("");
+        progress.read_to(Bookmark::at(first, 9), true);
+        let mark = Bookmark { answers: vec![2, 0, 1], ..Bookmark::at(second, 4) };
+        progress.read_to(mark.clone(), false);
+        assert_eq!((progress.done(), progress.is_done(first), progress.is_done(second)), (1, true, false));
+        assert_eq!((progress.left_at(first), progress.left_at(second)), (None, Some(&mark)));
+        assert_eq!(Progress::read(&progress.to_string()), progress);
+        progress.read_to(Bookmark::at(second, 9), true);
+        assert_eq!((progress.done(), progress.left_at(second)), (2, None));
+    }
+
+    #[test]
+    fn the_fewest_actions_of_a_challenge_are_remembered() {
+        let [first, second, ..] = CHALLENGES else { panic!("there are challenges") };
+        let mut progress = Progress::default();
+        progress.solve(first, 4);
+        progress.solve(first, 2);
+        progress.solve(first, 3);
+        assert_eq!((progress.solved(), progress.solved_with(first)), (1, Some(2)));
+        assert_eq!(progress.solved_with(second), None);
+        assert_eq!(Progress::read(&progress.to_string()), progress);
+    }
+
+    #[test]
+    fn what_was_reached_in_two_browsers_is_put_together() {
+        let mut here = Progress::read("first-election elect-s3*2 behind*9 figure-8@4-1");
+        let there = Progress::read("split-vote first-election elect-s3*3 behind*3 figure-7@2");
+        here.merge(&there);
+        assert_eq!(here.to_string(), "first-election split-vote elect-s3*2 behind*3 figure-8@4-1");
+    }
+
+    #[test]
+    fn words_that_nobody_knows_are_left_out() {
+        assert_eq!(
+            Progress::read("nothing figure-99@3 first-election@x first-election@2- @ @@ * elect-s3* x*3"),
+            Progress::default()
+        );
+    }
+
+    const LINK: &str = "learned=first-election.elect-s3*2.figure-8@4-1.elected~2~110";
+
+    #[test]
+    fn a_link_is_read_as_programs_pass_it_on() {
+        let whole = ProgressLink::read(LINK).expect("a link");
+        assert_eq!((link_fragment(&whole.progress, &whole.learner).as_str(), whole.is_cut), (LINK, false));
+        let encoded = LINK.replace('=', "%3D").replace('*', "%2A").replace('@', "%40").replace('~', "%7E");
+        for passed_on in [encoded.replace('%', "%25"), encoded, format!("{LINK})."), format!("{LINK}%3E")] {
+            assert_eq!(ProgressLink::read(&passed_on).as_ref(), Some(&whole), "{passed_on}");
+        }
+        assert_eq!(ProgressLink::read("learned=elect-s3*2)").map(|link| link.progress.solved()), Some(1));
+        assert_eq!(ProgressLink::read("run=1.0"), None);
+    }
+
+    #[test]
+    fn a_link_that_ends_within_a_word_brings_the_rest() {
+        let cut = ProgressLink::read("learned=first-election.elect-s").expect("a link");
+        assert_eq!((cut.progress.done(), cut.is_cut), (1, true));
+        assert_eq!(ProgressLink::read("learned=").map(|link| link.is_cut), Some(false));
+    }
+
+    #[test]
+    fn each_task_is_read_as_it_was_noted() {
+        let challenges = CHALLENGES.iter().map(|card| card.name.to_owned());
+        let lessons = LESSONS.iter().map(|lesson| format!("{}@3-0-2", lesson.name));
+        let others = ["@1", "@4-2-0-1", "elected-2-71~1.3,committed-1-5*10", "applied-1-7:3*1"];
+        for text in challenges.chain(lessons).chain(others.map(str::to_owned)) {
+            let note = TaskNote::read(&text).unwrap_or_else(|| panic!("{text} is not read"));
+            assert_eq!(note.to_string(), text);
+        }
+    }
+
+    #[test]
+    fn nothing_goes_on_that_there_is_not() {
+        for text in ["", "@", "@x", "figure-99@3", "no-such-thing", "*", "elected-2-71~0*3"] {
+            assert_eq!(TaskNote::read(text), None, "{text}");
+        }
+    }
+}

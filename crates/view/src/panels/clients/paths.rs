@@ -1,0 +1,191 @@
+//! The path of a client's command: the servers that it was sent to, its log entries, and which of them were executed.
+
+use raftglass_node::kv::{Proposal, RequestTag};
+use raftglass_raft::{EntryId, Log, ServerId};
+use raftglass_sim::{Fate, Journey, JourneyEnd, Request, Server, World};
+use raftglass_text::{CommandState, clients as words};
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EntryFate {
+    /// In a log, not committed yet.
+    Waits,
+    /// Committed as the first entry with its serial number, and executed.
+    Done,
+    /// Committed but not executed: the duplicate table has its serial number, or a later one of its client (§8).
+    Suppressed,
+    /// Committed and executed a second time, because there is no duplicate table.
+    Again,
+    /// No log has it, or another entry was committed in its place.
+    Gone,
+}
+
+/// A log entry with a client's command. Retries can put one command into several entries.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct CommandEntry {
+    pub id: EntryId,
+    pub fate: EntryFate,
+    /// A server whose log has the entry.
+    pub holder: Option<ServerId>,
+}
+
+/// One delivery of a command to a server.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Delivery {
+    pub server: ServerId,
+    pub reason: WhyAsked,
+    pub fate: Fate,
+    /// Whether the client received the reply; `None` while it still can.
+    pub reply_received: Option<bool>,
+    pub entry: Option<CommandEntry>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum WhyAsked {
+    /// The client's first guess at the leader.
+    First,
+    /// A redirect by another server.
+    SentOn,
+    /// A retry after a timeout.
+    Again,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct CommandPath {
+    pub tag: RequestTag,
+    pub command: String,
+    /// When the client got the command, in microseconds.
+    pub at: u64,
+    /// How many earlier deliveries the simulator has dropped from its history.
+    pub omitted: u32,
+    pub deliveries: Vec<Delivery>,
+    pub state: CommandState,
+    /// The answer, or why there is none.
+    pub outcome: String,
+    /// A sentence on how often it was sent and is in the log, if more than once.
+    pub repeated: Option<String>,
+}
+
+/// Works out which of a command's entries were executed.
+pub struct CommandEntries<'a> {
+    world: &'a World,
+    /// The committed entries of each command, in log order.
+    committed: BTreeMap<RequestTag, BTreeSet<EntryId>>,
+}
+
+impl<'a> CommandEntries<'a> {
+    pub fn of(world: &'a World) -> CommandEntries<'a> {
+        let asked = world.journeys().flat_map(|journey| journey.entries().map(|entry| (journey.tag, entry)));
+        let by_hand =
+            world.requests().iter().filter_map(|request| Some((tag(&request.command)?, request.entry)));
+        let mut committed: BTreeMap<RequestTag, BTreeSet<EntryId>> = BTreeMap::new();
+        for (tag, entry) in asked.chain(by_hand).filter(|(_, entry)| is_committed(world, *entry)) {
+            committed.entry(tag).or_default().insert(entry);
+        }
+        CommandEntries { world, committed }
+    }
+
+    fn entry(&self, tag: Option<RequestTag>, entry: EntryId, server: ServerId) -> CommandEntry {
+        let holds = |server: &&Server| log_of(server).contains(entry);
+        let own = self.world.server(server).filter(holds);
+        let holder = own.or_else(|| self.world.servers().find(holds)).map(Server::id);
+        let fate = if is_committed(self.world, entry) {
+            self.committed_fate(tag, entry)
+        } else if holder.is_none() || entry.index <= self.world.committed_upto() {
+            EntryFate::Gone
+        } else {
+            EntryFate::Waits
+        };
+        CommandEntry { id: entry, fate, holder }
+    }
+
+    fn committed_fate(&self, tag: Option<RequestTag>, entry: EntryId) -> EntryFate {
+        let Some(tag) = tag else { return EntryFate::Done };
+        let before = |tag: RequestTag| {
+            let entries = self.committed.get(&tag).into_iter().flatten();
+            entries.map(|one| one.index).any(|index| index < entry.index)
+        };
+        let of_client = RequestTag { serial: u64::MAX, ..tag };
+        // An entry that follows a later serial number of its client is stale.
+        let is_duplicate = self.committed.range(tag..=of_client).any(|(tag, _)| before(*tag));
+        match (is_duplicate, self.world.setup().clients.duplicate_table) {
+            (true, true) => EntryFate::Suppressed,
+            (true, false) if before(tag) => EntryFate::Again,
+            _ => EntryFate::Done,
+        }
+    }
+
+    /// The entry of a request that the user proposed directly.
+    pub fn of_request(&self, request: &Request) -> CommandEntry {
+        self.entry(tag(&request.command), request.entry, request.server)
+    }
+
+    pub fn path(&self, journey: &Journey) -> CommandPath {
+        let deliveries =
+            (0..journey.legs.len()).filter_map(|number| self.delivery(journey, number)).collect();
+        let (state, outcome) = match &journey.end {
+            None => (CommandState::Waiting, words::WAITS.to_string()),
+            Some((at, JourneyEnd::Answered(answer))) => {
+                (CommandState::Done, words::answered(answer, at.since(journey.since).0))
+            }
+            Some((_, JourneyEnd::GaveUp(why))) => (CommandState::Unknown, words::gave_up(*why)),
+        };
+        CommandPath {
+            tag: journey.tag,
+            command: journey.command.clone(),
+            at: journey.since.0,
+            omitted: journey.omitted,
+            deliveries,
+            state,
+            outcome,
+            repeated: self.repeated(journey),
+        }
+    }
+
+    fn delivery(&self, journey: &Journey, number: usize) -> Option<Delivery> {
+        let leg = journey.legs.get(number)?;
+        let before = number.checked_sub(1).and_then(|before| journey.legs.get(before));
+        let reason = match before {
+            None if leg.attempt == 1 && journey.omitted == 0 => WhyAsked::First,
+            Some(before) if before.attempt == leg.attempt => WhyAsked::SentOn,
+            _ => WhyAsked::Again,
+        };
+        // A client ignores replies once it has asked the next server or has stopped waiting.
+        let over = journey.end.is_some() || number + 1 < journey.legs.len();
+        Some(Delivery {
+            server: leg.server,
+            reason,
+            fate: leg.fate,
+            reply_received: (leg.heard || over).then_some(leg.heard),
+            entry: leg.fate.entry().map(|entry| self.entry(Some(journey.tag), entry, leg.server)),
+        })
+    }
+
+    fn repeated(&self, journey: &Journey) -> Option<String> {
+        let entries = self.committed.get(&journey.tag).map_or(0, BTreeSet::len);
+        let table = self.world.setup().clients.duplicate_table;
+        (entries > 1 || journey.attempts() > 1).then(|| words::repeated(journey.attempts(), entries, table))
+    }
+}
+
+/// The client and serial number in front of a command, as in `c7#1 incr x`.
+fn tag(command: &str) -> Option<RequestTag> {
+    // Saves parsing most commands.
+    command.contains('#').then(|| command.parse().ok()).flatten().and_then(|proposal: Proposal| proposal.tag)
+}
+
+/// The log in memory, or on disk if the server is stopped.
+fn log_of(server: &Server) -> &Log {
+    server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
+}
+
+/// Whether a server knows that an entry is committed, or did.
+fn is_committed(world: &World, entry: EntryId) -> bool {
+    let knows = |server: &Server| {
+        server.raft().is_some_and(|raft| raft.commit_index() >= entry.index && raft.log().contains(entry))
+    };
+    world.servers().any(knows) || world.committed(entry).is_some()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,106 @@
+//! Tests of commands' paths, on scripted runs.
+
+use super::*;
+use raftglass_script::script::{Script, run};
+
+/// The world at the end of a script.
+fn world(script: &str) -> World {
+    let script = Script::parse(script).map_err(|errors| errors[0].to_string()).expect("a script");
+    run(&script).expect("a run")
+}
+
+const ONCE: &str = include_str!("../../../../../../tests/scripts/retried_command_counts_once.raft");
+const TWICE: &str = include_str!("../../../../../../tests/scripts/retried_command_counts_twice.raft");
+const REDIRECTED: &str = include_str!("../../../../../../tests/scripts/client_finds_the_leader.raft");
+
+fn paths(world: &World) -> Vec<CommandPath> {
+    let copies = CommandEntries::of(world);
+    world.journeys().map(|journey| copies.path(journey)).collect()
+}
+
+fn id(number: u8) -> ServerId {
+    ServerId::new(number).expect("a server")
+}
+
+/// Server, reason, and the index and fate of the entry.
+type Summary = (u8, WhyAsked, Option<(u64, EntryFate)>);
+
+fn summary(path: &CommandPath) -> Vec<Summary> {
+    let entry = |one: &Delivery| one.entry.map(|entry| (entry.id.index.0, entry.fate));
+    path.deliveries.iter().map(|one| (one.server.number(), one.reason, entry(one))).collect()
+}
+
+#[test]
+fn a_command_that_is_in_the_log_twice_was_done_once() {
+    let paths = paths(&world(ONCE));
+    let [path] = &paths[..] else { panic!("{paths:?}") };
+    let known = |number: u8, reason, index, fate| (number, reason, Some((index, fate)));
+    let of_log: Vec<_> = summary(path).into_iter().filter(|(.., entry)| entry.is_some()).collect();
+    let second = path.deliveries.last().expect("it was asked");
+    assert_eq!(of_log.first(), Some(&known(1, WhyAsked::SentOn, 2, EntryFate::Done)));
+    assert_eq!(of_log.last(), Some(&known(2, second.reason, 4, EntryFate::Suppressed)));
+    assert_eq!(path.state, CommandState::Done);
+    assert!(path.outcome.ends_with(": 1"), "{}", path.outcome);
+    assert!(path.repeated.as_ref().is_some_and(|text| text.contains("2 times in the log, executed once")));
+    let first = path.deliveries.iter().find(|one| one.entry.is_some()).expect("S1 took it");
+    assert!(matches!(first.fate, Fate::Taken { .. }), "S1 is gone and has never answered");
+    assert_eq!(first.entry.and_then(|entry| entry.holder), Some(id(1)), "its disk has it");
+    assert_eq!(second.reply_received, Some(true));
+}
+
+#[test]
+fn without_a_duplicate_table_it_was_done_twice() {
+    let paths = paths(&world(TWICE));
+    let [path] = &paths[..] else { panic!("{paths:?}") };
+    let copies: Vec<EntryFate> = path.deliveries.iter().filter_map(|one| Some(one.entry?.fate)).collect();
+    assert_eq!(copies, [EntryFate::Done, EntryFate::Again]);
+    assert!(path.repeated.as_ref().is_some_and(|text| text.contains("executed 2 times")));
+}
+
+#[test]
+fn a_server_that_does_not_lead_says_who_does() {
+    let paths = paths(&world(REDIRECTED));
+    let [_, second] = &paths[..] else { panic!("{paths:?}") };
+    assert_eq!(
+        summary(second),
+        [(1, WhyAsked::First, None), (2, WhyAsked::SentOn, Some((4, EntryFate::Done)))],
+        "S1 ↪ S2 ✓"
+    );
+    let Delivery { fate, reply_received, .. } = second.deliveries[0];
+    assert_eq!((fate, reply_received), (Fate::Redirected { leader: Some(id(2)) }, Some(true)));
+    assert_eq!(second.repeated, None);
+}
+
+#[test]
+fn what_is_on_its_way_lost_or_replaced_is_told_as_such() {
+    let begin = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
+    let fresh = paths(&world(&format!("{begin}ask c1 \"incr x\"")));
+    assert_eq!((fresh[0].deliveries[0].fate, fresh[0].deliveries[0].reply_received), (Fate::Asked, None));
+    assert_eq!(fresh[0].state, CommandState::Waiting);
+
+    let crashed = paths(&world(&format!("{begin}crash S1\ncrash S2\ncrash S3\nask c1 \"incr x\"\nwait 12s")));
+    let path = &crashed[0];
+    assert!(path.deliveries.iter().all(|one| (one.fate, one.reply_received) == (Fate::Lost, Some(false))));
+    assert_eq!((path.state, path.deliveries.len()), (CommandState::Unknown, 20));
+    assert!(path.deliveries[1..].iter().all(|one| one.reason == WhyAsked::Again));
+
+    // S1 alone has it, and another entry is committed there.
+    let cut = format!("{begin}partition S1 | S2 S3\nask c1 \"incr x\"\nwait until S1 durable 2\n");
+    let waiting = world(&cut);
+    let entry =
+        |world: &World| paths(world)[0].deliveries.iter().find_map(|one| one.entry).expect("S1 took it");
+    assert_eq!((entry(&waiting).fate, entry(&waiting).holder), (EntryFate::Waits, Some(id(1))));
+    let replaced = world(&format!("{cut}elect S2\nwait until S2 commit 2\nheal-all\nwait 1s"));
+    assert_eq!(entry(&replaced).fate, EntryFate::Gone);
+}
+
+#[test]
+fn a_number_that_was_typed_by_hand_counts_as_well() {
+    let begin = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
+    let line = "propose S1 \"c7#1 incr x\"\nwait 100ms\n";
+    let world = world(&format!("{begin}{line}{line}propose S1 \"incr x\"\nwait 100ms"));
+    let copies = CommandEntries::of(&world);
+    let fates: Vec<EntryFate> =
+        world.requests().iter().map(|request| copies.of_request(request).fate).collect();
+    assert_eq!(fates, [EntryFate::Done, EntryFate::Suppressed, EntryFate::Done]);
+}

@@ -1,0 +1,44 @@
+//! The space-time diagram: time runs from left to right, each server has a lane, each message is an arrow.
+//!
+//! Only the visible time range and a margin are kept in memory. Earlier parts are replayed when they are needed.
+//!
+//! | to read | look into |
+//! |---|---|
+//! | the model: lanes, arrows, marks | `chart.rs` |
+//! | how it is built from events, and replayed | `chart_builder.rs`, `chart_cache.rs` |
+//! | zoom, pan, follow | `viewport.rs` |
+//! | which items are drawn, and their coordinates | `visible_items.rs`, `drawing_area.rs` |
+//! | hit testing, keyboard order | `hit_test.rs` |
+//! | the zoomed-out overview | `overview.rs`, `draw_overview.rs` |
+//! | one interface for chart and overview | `diagram_view.rs` |
+//! | tooltips, and sentences for screen readers | `tooltips.rs` |
+//! | SVG, the exported file, the legend | `draw.rs`, `export.rs` |
+
+mod chart;
+mod chart_builder;
+mod chart_cache;
+mod diagram_view;
+mod draw;
+mod draw_overview;
+mod drawing_area;
+mod export;
+mod hit_test;
+mod overview;
+#[cfg(test)]
+mod tests;
+mod tooltips;
+mod viewport;
+mod visible_items;
+
+pub use chart::{Arrow, Chart, End, Lane, Mark, MarkKind, State, Stretch};
+pub use chart_builder::ChartBuilder;
+pub use chart_cache::ChartCache;
+pub use diagram_view::{DiagramItem, DiagramView, Drawing};
+pub use draw::{content, content_with, outline};
+pub use drawing_area::DrawingArea;
+pub use export::{Origin, export, legend_rows};
+pub use hit_test::{HitTargets, Item, Key, all, beside};
+pub use overview::{Column, LanePiece, Overview, OverviewMark};
+pub use tooltips::{summary, tooltip};
+pub use viewport::Viewport;
+pub use visible_items::{MergedItem, VisibleItems};

@@ -1,0 +1,230 @@
+//! The diagram's model for a time range: lanes, arrows for messages, marks for other events.
+
+use raftglass_raft::{Index, ServerId};
+use raftglass_sim::{Gist, Happening, HappeningKind, LossReason, MessageId, Micros, Trip, Violation};
+use std::collections::VecDeque;
+
+pub use crate::timeline::{State, Stretch};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Lane {
+    pub server: ServerId,
+    /// The server's states and terms, oldest first; never empty.
+    pub stretches: VecDeque<Stretch>,
+}
+
+impl Lane {
+    /// The stretch at a moment; the first one for an earlier moment.
+    #[must_use]
+    pub fn at(&self, moment: Micros) -> Option<&Stretch> {
+        let after = self.stretches.partition_point(|stretch| stretch.from <= moment);
+        self.stretches.get(after.saturating_sub(1))
+    }
+}
+
+/// How a message ends.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum End {
+    Flying,
+    Held { since: Micros },
+    Received { at: Micros },
+    Lost { at: Micros, why: LossReason },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Arrow {
+    pub trip: Trip,
+    pub sent: Micros,
+    /// The event that sent it; `None` if that was before the chart starts.
+    pub event: Option<u64>,
+    /// The planned time of arrival.
+    pub arrives: Micros,
+    pub end: End,
+    /// Whether it is a heartbeat or the reply to one, which can be hidden.
+    pub routine: bool,
+}
+
+impl Arrow {
+    #[must_use]
+    pub fn new(trip: Trip, sent: Micros, event: Option<u64>) -> Arrow {
+        let routine = trip.gist == Gist::Heartbeat;
+        Arrow { trip, sent, event, arrives: trip.arrives, end: End::Flying, routine }
+    }
+
+    /// The planned latency.
+    #[must_use]
+    pub fn planned(&self) -> Micros {
+        self.arrives.since(self.sent)
+    }
+
+    #[must_use]
+    pub fn is_lost(&self) -> bool {
+        matches!(self.end, End::Lost { .. })
+    }
+
+    /// The time at which the arrow ends; `now` for a message in flight.
+    #[must_use]
+    pub fn over(&self, now: Micros) -> Micros {
+        match self.end {
+            End::Flying | End::Held { .. } => now,
+            End::Received { at } | End::Lost { at, .. } => at,
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum MarkKind {
+    /// A safety property was violated.
+    Violation,
+    Crash,
+    /// A server restarted from its disk.
+    Restart,
+    Elected,
+    /// An election timeout elapsed.
+    TimedOut,
+    Granted,
+    Refused,
+    /// A leader or candidate stepped down, because of a newer term or for lack of a majority.
+    Deposed,
+    /// A server was cut off, or its disk changed.
+    CutOff,
+    Connected,
+    /// An action on the whole cluster.
+    Done,
+    /// A client's command was appended to the log.
+    Proposed,
+    Commit,
+    Durable,
+    /// A leader's heartbeat timer fired.
+    Beat,
+}
+
+impl MarkKind {
+    /// The most important first.
+    pub const ALL: [MarkKind; 15] = [
+        MarkKind::Violation,
+        MarkKind::Crash,
+        MarkKind::Restart,
+        MarkKind::Elected,
+        MarkKind::TimedOut,
+        MarkKind::Granted,
+        MarkKind::Refused,
+        MarkKind::Deposed,
+        MarkKind::CutOff,
+        MarkKind::Connected,
+        MarkKind::Done,
+        MarkKind::Proposed,
+        MarkKind::Commit,
+        MarkKind::Durable,
+        MarkKind::Beat,
+    ];
+}
+
+/// An icon on a lane.
+#[derive(Clone, Debug)]
+pub struct Mark {
+    /// The number of its happening; for a violation that the checker found, one that no happening has.
+    pub number: u64,
+    pub at: Micros,
+    /// The event in which, or right after which, it happened.
+    pub event: u64,
+    /// `None` for the whole cluster.
+    pub server: Option<ServerId>,
+    pub sign: MarkKind,
+    /// The new commit index, for a commit.
+    pub index: Option<Index>,
+    pub subject: MarkSubject,
+}
+
+impl Mark {
+    pub(super) fn new(happening: &Happening, server: Option<ServerId>, sign: MarkKind) -> Mark {
+        let Happening { number, event, at, ref what } = *happening;
+        Mark { number, at, event, server, sign, index: None, subject: MarkSubject::Happening(what.clone()) }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub enum MarkSubject {
+    Happening(HappeningKind),
+    Violation(Violation),
+}
+
+/// Lanes, arrows and marks of a time range. Its size is bounded: the oldest items are dropped.
+#[derive(Clone, Debug)]
+pub struct Chart {
+    /// S1 first.
+    pub lanes: Vec<Lane>,
+    /// In the order of sending.
+    pub(super) arrows: VecDeque<Arrow>,
+    /// Oldest first.
+    pub(super) marks: VecDeque<Mark>,
+    pub(super) violations: Vec<Mark>,
+    /// The chart is complete from `from` to `to`.
+    pub from: Micros,
+    pub to: Micros,
+    /// The longest latency of a message.
+    pub(super) longest: Micros,
+}
+
+impl Chart {
+    /// The maximum number of arrows.
+    pub const ARROWS: usize = 16_000;
+    /// The maximum number of marks, and of stretches in a lane.
+    pub const MARKS: usize = 16_000;
+
+    /// A server's state and term at a moment.
+    pub(super) fn stretch(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
+        self.lanes.get(server.position())?.at(at)
+    }
+
+    /// The arrows that overlap a time range, in the order of sending.
+    pub fn arrows(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Arrow> {
+        // A message sent before this has ended by `from`.
+        let earliest = Micros(from.0.saturating_sub(self.longest.0));
+        let first = self.arrows.partition_point(|arrow| arrow.sent < earliest);
+        let last = self.arrows.partition_point(|arrow| arrow.sent <= to);
+        self.arrows.range(first..last.max(first)).filter(move |arrow| arrow.over(self.to) >= from)
+    }
+
+    /// The marks of a time range, oldest first; violations come last.
+    pub fn marks(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Mark> {
+        let first = self.marks.partition_point(|mark| mark.at < from);
+        let last = self.marks.partition_point(|mark| mark.at <= to);
+        let violations = self.violations.iter().filter(move |mark| (from..=to).contains(&mark.at));
+        self.marks.range(first..last.max(first)).chain(violations)
+    }
+
+    #[must_use]
+    pub fn arrow(&self, id: MessageId) -> Option<&Arrow> {
+        self.arrows.get(self.arrows.binary_search_by_key(&id, |arrow| arrow.trip.id).ok()?)
+    }
+
+    pub(super) fn arrow_mut(&mut self, id: MessageId) -> Option<&mut Arrow> {
+        let position = self.arrows.binary_search_by_key(&id, |arrow| arrow.trip.id).ok()?;
+        self.arrows.get_mut(position)
+    }
+
+    /// Whether it has reached a size limit.
+    #[must_use]
+    pub fn is_full(&self) -> bool {
+        self.arrows.len() >= Chart::ARROWS || self.marks.len() >= Chart::MARKS
+    }
+
+    /// Drops the oldest items beyond the size limits.
+    pub(super) fn trim(&mut self) {
+        let mut dropped = None;
+        while self.arrows.len() > Chart::ARROWS {
+            dropped = self.arrows.pop_front().map(|arrow| arrow.sent).max(dropped);
+        }
+        while self.marks.len() > Chart::MARKS {
+            dropped = self.marks.pop_front().map(|mark| mark.at).max(dropped);
+        }
+        let Some(dropped) = dropped else { return };
+        self.from = self.from.max(dropped);
+        for lane in &mut self.lanes {
+            while lane.stretches.get(1).is_some_and(|next| next.from <= self.from) {
+                lane.stretches.pop_front();
+            }
+        }
+    }
+}

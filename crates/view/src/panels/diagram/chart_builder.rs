@@ -1,0 +1,229 @@
+//! Builds a chart (lanes, arrows, marks) from the simulator's happenings.
+
+use super::chart::{Arrow, Chart, End, Lane, Mark, MarkKind, MarkSubject, State, Stretch};
+use crate::timeline::{HeartbeatDetector, standing, turned};
+use raftglass_raft::{Decision, ServerId, Term, Timer};
+use raftglass_sim::{Action, Happening, HappeningKind, InFlight, Journal, Micros, Server, Trip, World};
+use std::collections::VecDeque;
+
+/// Marks of violations are numbered beyond all happenings: two at one moment need keys of their own.
+const FIRST_VIOLATION: u64 = 1 << 63;
+
+#[derive(Clone, Debug)]
+pub struct ChartBuilder {
+    chart: Chart,
+    /// The number of the last happening in the chart.
+    last_number: u64,
+    beats: HeartbeatDetector,
+}
+
+impl ChartBuilder {
+    /// Starts from a world's current state: its servers, and the messages in flight.
+    #[must_use]
+    pub fn new(world: &World) -> ChartBuilder {
+        let lane = |server: &Server| {
+            let (state, term) = standing(server);
+            let stretch = Stretch { from: world.now(), state, term };
+            Lane { server: server.id(), stretches: VecDeque::from([stretch]) }
+        };
+        let flying = |flight: &InFlight| {
+            let end = flight.held.map_or(End::Flying, |since| End::Held { since });
+            Arrow { end, ..Arrow::new(flight.trip(), flight.sent, None) }
+        };
+        // A new world is read from its first happening.
+        let begins = world.events() == 0 && world.record().actions().is_empty();
+        let arrows: VecDeque<Arrow> =
+            if begins { VecDeque::new() } else { world.in_flight().map(flying).collect() };
+        let mut builder = ChartBuilder::of(world.servers().map(lane).collect(), world.now());
+        builder.chart.longest = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
+        builder.chart.arrows = arrows;
+        builder.last_number = if begins { 0 } else { world.happened() };
+        builder
+    }
+
+    /// Starts at `now` with these lanes and no messages.
+    #[must_use]
+    pub fn of(lanes: Vec<Lane>, now: Micros) -> ChartBuilder {
+        let chart = Chart {
+            lanes,
+            arrows: VecDeque::new(),
+            marks: VecDeque::new(),
+            violations: Vec::new(),
+            from: now,
+            to: now,
+            longest: Micros::ZERO,
+        };
+        ChartBuilder { chart, last_number: 0, beats: HeartbeatDetector::default() }
+    }
+
+    /// Marks a happening as a server's violation of Raft.
+    pub fn accuse(&mut self, server: ServerId, happening: &Happening) {
+        self.chart.violations.push(Mark::new(happening, Some(server), MarkKind::Violation));
+    }
+
+    #[must_use]
+    pub fn chart(&self) -> &Chart {
+        &self.chart
+    }
+
+    #[must_use]
+    pub fn last_number(&self) -> u64 {
+        self.last_number
+    }
+
+    /// Adds the happenings up to `until` that the journal has in memory; `true` if the chart has changed. `head` is the
+    /// latest world of the branch.
+    pub fn catch_up(&mut self, journal: &Journal, head: &World, until: Micros) -> bool {
+        let before = (self.last_number, self.chart.to);
+        let mut known = self.last_number >= journal.last();
+        for happening in journal.since(self.last_number) {
+            if happening.at > until {
+                known = true;
+                break;
+            }
+            self.fold(happening);
+            known = happening.number >= journal.last();
+        }
+        if known {
+            self.chart.to = self.chart.to.max(until.min(head.now()));
+        }
+        self.chart.trim();
+        self.add_violations(head) || before != (self.last_number, self.chart.to)
+    }
+
+    /// Adds the next happening.
+    pub fn fold(&mut self, happening: &Happening) {
+        let routine = self.beats.hear(happening);
+        let turned = turned(&happening.what);
+        let at = happening.at;
+        let before = turned.and_then(|(server, state, term)| self.set_state(server, at, state, term));
+        match &happening.what {
+            HappeningKind::Sent(trip) => self.start_arrow(happening, trip, routine),
+            HappeningKind::Delivered(trip) => self.end_arrow(at, trip, End::Received { at }),
+            HappeningKind::Lost { trip, why } => self.end_arrow(at, trip, End::Lost { at, why: *why }),
+            HappeningKind::Decided { server, decision } => {
+                self.mark_decision(happening, *server, decision, before)
+            }
+            _ => self.mark_other(happening),
+        }
+        self.last_number = happening.number;
+        self.chart.to = self.chart.to.max(happening.at);
+    }
+
+    fn add_violations(&mut self, world: &World) -> bool {
+        let known = self.chart.violations.len();
+        let found = world.violations().get(known..).unwrap_or_default();
+        self.chart.violations.extend(found.iter().zip(known as u64..).map(|(violation, place)| Mark {
+            number: FIRST_VIOLATION + place,
+            at: violation.at,
+            event: violation.event,
+            server: Some(violation.server),
+            sign: MarkKind::Violation,
+            index: None,
+            subject: MarkSubject::Violation(*violation),
+        }));
+        !found.is_empty()
+    }
+
+    /// Applies Hold and Release to a message's arrow.
+    fn hold(&mut self, action: &Action, at: Micros) {
+        match action {
+            Action::Hold { message } => {
+                if let Some(arrow) = self.chart.arrow_mut(*message) {
+                    arrow.end = End::Held { since: at };
+                }
+            }
+            Action::Release { message } => {
+                if let Some(arrow) = self.chart.arrow_mut(*message)
+                    && let End::Held { since } = arrow.end
+                {
+                    (arrow.end, arrow.arrives) = (End::Flying, arrow.arrives.plus(at.since(since)));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn start_arrow(&mut self, happening: &Happening, trip: &Trip, routine: bool) {
+        let mut arrow = Arrow::new(*trip, happening.at, Some(happening.event));
+        arrow.routine |= routine;
+        self.chart.longest = self.chart.longest.max(arrow.planned());
+        self.chart.arrows.push_back(arrow);
+    }
+
+    fn end_arrow(&mut self, at: Micros, trip: &Trip, end: End) {
+        let Some(arrow) = self.chart.arrow_mut(trip.id) else { return };
+        (arrow.end, arrow.arrives) = (end, trip.arrives);
+        let duration = at.since(arrow.sent);
+        self.chart.longest = self.chart.longest.max(duration);
+    }
+
+    fn mark_decision(
+        &mut self,
+        happening: &Happening,
+        server: ServerId,
+        decision: &Decision,
+        before: Option<State>,
+    ) {
+        let was_follower = before == Some(State::Follower);
+        let led_or_ran = matches!(before, Some(State::Leader | State::Candidate));
+        let (sign, index) = match decision {
+            Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. } => (MarkKind::TimedOut, None),
+            Decision::GrantVote { .. } | Decision::GrantPreVote { .. } => (MarkKind::Granted, None),
+            Decision::RefuseVote { .. } => (MarkKind::Refused, None),
+            Decision::BecomeLeader { .. } => (MarkKind::Elected, None),
+            Decision::AdoptTerm { .. } if led_or_ran => (MarkKind::Deposed, None),
+            Decision::AcceptLeader { .. } | Decision::LoseQuorum { .. } if !was_follower => {
+                (MarkKind::Deposed, None)
+            }
+            Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => (MarkKind::Commit, Some(*to)),
+            _ => return,
+        };
+        self.chart.marks.push_back(Mark { index, ..Mark::new(happening, Some(server), sign) });
+    }
+
+    fn mark_other(&mut self, happening: &Happening) {
+        if let HappeningKind::Done(action) = &happening.what {
+            self.hold(action, happening.at);
+        }
+        let (server, sign) = match &happening.what {
+            HappeningKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), MarkKind::Beat),
+            HappeningKind::Durable { server, .. } => (Some(*server), MarkKind::Durable),
+            HappeningKind::Proposed { server, .. } => (Some(*server), MarkKind::Proposed),
+            HappeningKind::Crashed { server }
+            | HappeningKind::DiskFull { server }
+            | HappeningKind::DiskFailed { server }
+            | HappeningKind::RefusedToStart { server } => (Some(*server), MarkKind::Crash),
+            HappeningKind::Started { server, incarnation, .. } if *incarnation != 1 => {
+                (Some(*server), MarkKind::Restart)
+            }
+            HappeningKind::Disconnected { server } | HappeningKind::DiskChanged { server } => {
+                (Some(*server), MarkKind::CutOff)
+            }
+            HappeningKind::Connected { server } => (Some(*server), MarkKind::Connected),
+            HappeningKind::Done(_) | HappeningKind::Reloaded => (None, MarkKind::Done),
+            _ => return,
+        };
+        self.chart.marks.push_back(Mark::new(happening, server, sign));
+    }
+
+    /// Records a server's state from `at` on, and its term if that is given. Returns the state before.
+    fn set_state(&mut self, server: ServerId, at: Micros, state: State, term: Option<Term>) -> Option<State> {
+        let lane = self.chart.lanes.get_mut(server.position())?;
+        let last = lane.stretches.back_mut()?;
+        let before = *last;
+        let now = Stretch { from: at, state, term: term.unwrap_or(before.term) };
+        if (now.state, now.term) == (before.state, before.term) {
+            return Some(before.state);
+        }
+        if before.from == at {
+            *last = now;
+        } else {
+            lane.stretches.push_back(now);
+            if lane.stretches.len() > Chart::MARKS {
+                lane.stretches.pop_front();
+            }
+        }
+        Some(before.state)
+    }
+}

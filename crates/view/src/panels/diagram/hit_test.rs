@@ -1,0 +1,121 @@
+//! Hit testing: the item under the pointer, and the order of items for the arrow keys.
+
+use super::chart::{Arrow, Chart, Mark};
+use super::drawing_area::{DrawingArea, MessageLine};
+use super::overview::OverviewMark;
+use super::visible_items::VisibleItems;
+use crate::timeline::Window;
+use raftglass_sim::{MessageId, Micros};
+
+/// Identifies an item and sorts by time: its start time, whether it is a message, its number.
+pub type Key = (Micros, bool, u64);
+
+#[derive(Clone, Copy, Debug)]
+pub enum Item<'a> {
+    Arrow(&'a Arrow),
+    Mark(&'a Mark),
+}
+
+impl Item<'_> {
+    #[must_use]
+    pub fn at(&self) -> Micros {
+        match self {
+            Item::Arrow(arrow) => arrow.sent,
+            Item::Mark(mark) => mark.at,
+        }
+    }
+
+    #[must_use]
+    pub fn key(&self) -> Key {
+        match self {
+            Item::Arrow(arrow) => (arrow.sent, true, arrow.trip.id.0),
+            Item::Mark(mark) => (mark.at, false, mark.number),
+        }
+    }
+
+    /// Whether any part of the item is in `window`. A message in flight ends at `now`.
+    #[must_use]
+    pub fn is_within(&self, window: Window, now: Micros) -> bool {
+        let end = match self {
+            Item::Arrow(arrow) => arrow.over(now),
+            Item::Mark(mark) => mark.at,
+        };
+        self.at() <= window.to && end >= window.from
+    }
+}
+
+impl Chart {
+    #[must_use]
+    pub fn item(&self, key: Key) -> Option<Item<'_>> {
+        match key {
+            (_, true, id) => self.arrow(MessageId(id)).map(Item::Arrow),
+            (at, false, number) => self.marks(at, at).find(|mark| mark.number == number).map(Item::Mark),
+        }
+    }
+}
+
+/// The hit radius of a mark and of an arrow, in CSS pixels.
+const MARK_RADIUS: f64 = 10.0;
+const ARROW_RADIUS: f64 = 7.0;
+
+/// The positions of all drawn items. Computed with the drawing, so that a pointer move is cheap.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct HitTargets {
+    marks: Vec<((f64, f64), Key)>,
+    arrows: Vec<(MessageLine, Key)>,
+}
+
+impl HitTargets {
+    #[must_use]
+    pub fn new(chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> HitTargets {
+        let mark = |mark: &Mark| (area.sign(mark.sign, mark.at, mark.server), Item::Mark(mark).key());
+        let arrow = |arrow: &Arrow| (area.line(arrow, chart), Item::Arrow(arrow).key());
+        HitTargets {
+            marks: visible.marks.iter().map(|drawn| mark(drawn.what)).collect(),
+            arrows: visible.arrows.iter().map(|drawn| arrow(drawn.what)).collect(),
+        }
+    }
+
+    #[must_use]
+    pub fn of_overview(area: &DrawingArea, marks: &[OverviewMark]) -> HitTargets {
+        let merged = |merged: &OverviewMark| {
+            (area.sign(merged.sign, merged.mark.place.at, merged.server), merged.key())
+        };
+        HitTargets { marks: marks.iter().map(merged).collect(), arrows: Vec::new() }
+    }
+
+    /// The nearest mark at a point, or else the nearest arrow.
+    #[must_use]
+    pub fn under(&self, (x, y): (f64, f64)) -> Option<Key> {
+        let marks = self.marks.iter().map(|((at, level), key)| ((at - x).hypot(level - y), *key));
+        let arrows = self.arrows.iter().map(|(line, key)| (line.distance((x, y)), *key));
+        nearest(marks, MARK_RADIUS).or_else(|| nearest(arrows, ARROW_RADIUS))
+    }
+}
+
+fn nearest(all: impl Iterator<Item = (f64, Key)>, within: f64) -> Option<Key> {
+    let near = all.filter(|(distance, _)| *distance <= within);
+    near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, key)| key)
+}
+
+/// All drawn items, sorted by time.
+#[must_use]
+pub fn all<'a>(visible: &VisibleItems<'a>) -> Vec<Item<'a>> {
+    let arrows = visible.arrows.iter().map(|drawn| Item::Arrow(drawn.what));
+    let mut items: Vec<Item<'a>> =
+        arrows.chain(visible.marks.iter().map(|drawn| Item::Mark(drawn.what))).collect();
+    items.sort_by_key(Item::key);
+    items
+}
+
+/// The item after or before `key`; without a key, the last item.
+#[must_use]
+pub fn beside<'a>(visible: &VisibleItems<'a>, key: Option<Key>, onward: bool) -> Option<Item<'a>> {
+    let items = all(visible);
+    let Some(key) = key else { return items.last().copied() };
+    if onward {
+        items.into_iter().find(|item| item.key() > key)
+    } else {
+        items.into_iter().rev().find(|item| item.key() < key)
+    }
+}

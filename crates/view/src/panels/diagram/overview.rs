@@ -1,0 +1,203 @@
+//! The zoomed-out overview, for time ranges that are too long for arrows: roles, message histograms and marks. Its cost
+//! depends on the drawing's width, not on the run's length.
+
+use super::chart::{MarkKind, State, Stretch};
+use super::drawing_area::DrawingArea;
+use super::hit_test::Key;
+use crate::timeline::{Counts, Kind, Mark, MarkTarget, Track};
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::Micros;
+
+/// A whole run, as the timeline has summarized it.
+#[derive(Clone, Copy, Debug)]
+pub struct Overview<'a> {
+    pub track: &'a Track,
+    pub servers: usize,
+    /// The time of the run's head.
+    pub now: Micros,
+}
+
+/// A drawn mark that represents `count` similar ones.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct OverviewMark {
+    /// The first of them.
+    pub mark: Mark,
+    pub sign: MarkKind,
+    /// `None` for the whole cluster.
+    pub server: Option<ServerId>,
+    pub count: u32,
+}
+
+impl OverviewMark {
+    #[must_use]
+    pub fn key(&self) -> Key {
+        let lane = self.server.map_or(0, |server| server.position() as u64 + 1);
+        (self.mark.place.at, false, (self.mark.kind as u64) << 8 | lane)
+    }
+}
+
+/// A piece of a lane, from one x to another.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct LanePiece {
+    /// Of several states within a pixel, the most important.
+    pub stretch: Stretch,
+    pub from: f64,
+    pub to: f64,
+}
+
+/// A column of a server's message histogram, from one x to another.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Column {
+    pub from: f64,
+    pub to: f64,
+    /// The mean per cell of the track.
+    pub messages: f64,
+    /// The lost ones among `messages`.
+    pub lost: f64,
+}
+
+/// The narrowest column, in CSS pixels.
+const NARROWEST: f64 = 2.0;
+/// The minimum distance of two marks of one kind on a lane, and of two commits, in CSS pixels.
+const MARK_GAP: f64 = 12.0;
+const COMMIT_GAP: f64 = 3.0;
+
+impl Overview<'_> {
+    pub fn servers(&self) -> impl Iterator<Item = ServerId> + use<> {
+        (1..=self.servers).filter_map(|number| ServerId::new(u8::try_from(number).ok()?))
+    }
+
+    /// The end of the summarized part: before `now` while the record is still replayed.
+    #[must_use]
+    pub fn known(&self) -> Micros {
+        if self.track.is_behind() { self.track.until().min(self.now) } else { self.now }
+    }
+
+    #[must_use]
+    pub fn at(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
+        self.track.role_history().at(server, at)
+    }
+
+    /// The end of a server's stretch at `at`, or of the summarized part.
+    #[must_use]
+    pub fn until(&self, server: ServerId, at: Micros) -> Micros {
+        let all = self.track.role_history().of(server);
+        let next = all.get(all.partition_point(|stretch| stretch.from <= at));
+        next.map_or(self.known(), |next| next.from)
+    }
+
+    /// A server's lane: no more pieces than there are pixels.
+    #[must_use]
+    pub fn pieces(&self, server: ServerId, area: &DrawingArea) -> Vec<LanePiece> {
+        let all = self.track.role_history().of(server);
+        let first = all.partition_point(|stretch| stretch.from <= area.window.from).saturating_sub(1);
+        let ends = all.iter().skip(first + 1).map(|next| next.from).chain([self.known()]);
+        let mut pieces: Vec<LanePiece> = Vec::new();
+        let mut left = 0.0;
+        let mut small: Option<Stretch> = None;
+        for (stretch, end) in all.iter().skip(first).zip(ends) {
+            if stretch.from > area.window.to {
+                break;
+            }
+            let to = area.x(end).min(area.width);
+            if to - left < 1.0 {
+                small = small.into_iter().chain([*stretch]).max_by_key(|it| importance(it.state));
+                continue;
+            }
+            if let Some(stretch) = small.take() {
+                pieces.push(LanePiece { stretch, from: left, to: left + 1.0 });
+                left += 1.0;
+            }
+            pieces.push(LanePiece { stretch: *stretch, from: left.max(area.x(stretch.from).min(to)), to });
+            left = to;
+        }
+        pieces
+    }
+
+    /// A server's message histogram: no more columns than there are pixels.
+    #[must_use]
+    pub fn columns(&self, server: ServerId, area: &DrawingArea, folds: bool) -> Vec<Column> {
+        let traffic = self.track.traffic();
+        let mut columns: Vec<(Column, f64)> = Vec::new();
+        for (at, counts) in traffic.of(server, area.window.from, area.window.to) {
+            let (from, to) = (area.x(at).max(0.0), area.x(at.plus(traffic.length())).min(area.width));
+            let Counts { routine, others, lost } = counts;
+            let messages = f64::from(if folds { others } else { routine.saturating_add(others) });
+            let lost = f64::from(lost).min(messages);
+            match columns.last_mut().filter(|(last, _)| to - last.from <= NARROWEST) {
+                Some((last, cells)) => {
+                    (last.to, last.messages, last.lost) = (to, last.messages + messages, last.lost + lost);
+                    *cells += 1.0;
+                }
+                None => columns.push((Column { from, to, messages, lost }, 1.0)),
+            }
+        }
+        let mean = |(column, cells): (Column, f64)| Column {
+            messages: column.messages / cells,
+            lost: column.lost / cells,
+            ..column
+        };
+        columns.into_iter().map(mean).collect()
+    }
+
+    /// The marks, oldest first. Similar ones that would overlap are merged.
+    #[must_use]
+    pub fn marks(&self, area: &DrawingArea) -> Vec<OverviewMark> {
+        let mut marks: Vec<OverviewMark> = Vec::new();
+        for (kind, sign) in SIGNS {
+            let all = self.track.marks(kind);
+            let first = all.partition_point(|mark| mark.place.at < area.window.from);
+            // The x and index of each lane's last mark. Slot 0 is for the whole cluster.
+            let mut last: Vec<Option<(f64, usize)>> = vec![None; self.servers + 1];
+            for mark in all.iter().skip(first).take_while(|mark| mark.place.at <= area.window.to) {
+                let (x, server) = (area.x(mark.place.at), self.lane(mark));
+                let Some(before) = last.get_mut(server.map_or(0, |server| server.position() + 1)) else {
+                    continue;
+                };
+                let gap = if kind == Kind::Commit { COMMIT_GAP } else { MARK_GAP };
+                match before.filter(|(at, _)| x - at < gap).and_then(|(_, number)| marks.get_mut(number)) {
+                    Some(merged) => merged.count = merged.count.saturating_add(mark.count),
+                    None => {
+                        *before = Some((x, marks.len()));
+                        marks.push(OverviewMark { mark: *mark, sign, server, count: mark.count });
+                    }
+                }
+            }
+        }
+        marks.sort_by_key(OverviewMark::key);
+        marks
+    }
+
+    /// The lane of a mark: a commit is the leader's.
+    fn lane(&self, mark: &Mark) -> Option<ServerId> {
+        match mark.about {
+            MarkTarget::Server(server) | MarkTarget::Leader(server, _) => Some(server),
+            MarkTarget::Index(_) => self.track.role_history().leader(mark.place.at),
+            MarkTarget::Action(_) | MarkTarget::Nothing => None,
+        }
+    }
+
+    #[must_use]
+    pub fn term(&self, server: Option<ServerId>, at: Micros) -> Term {
+        server.and_then(|server| self.at(server, at)).map_or(Term::ZERO, |stretch| stretch.term)
+    }
+}
+
+/// The kinds of marks in the overview, the most important last.
+const SIGNS: [(Kind, MarkKind); 6] = [
+    (Kind::Commit, MarkKind::Commit),
+    (Kind::Action, MarkKind::Done),
+    (Kind::Restart, MarkKind::Restart),
+    (Kind::Election, MarkKind::Elected),
+    (Kind::Crash, MarkKind::Crash),
+    (Kind::Violation, MarkKind::Violation),
+];
+
+fn importance(state: State) -> u8 {
+    match state {
+        State::Follower => 0,
+        State::Stopped => 1,
+        State::Candidate => 2,
+        State::Leader => 3,
+    }
+}

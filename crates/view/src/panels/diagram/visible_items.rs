@@ -1,0 +1,89 @@
+//! Selects the items to draw: arrows or marks that would overlap are merged into one.
+
+use super::chart::{Arrow, Chart, Mark, MarkKind};
+use super::drawing_area::DrawingArea;
+use raftglass_sim::Micros;
+
+/// A drawn item that represents `count` similar ones.
+#[derive(Clone, Copy, Debug)]
+pub struct MergedItem<'a, T> {
+    /// The first of them.
+    pub what: &'a T,
+    pub count: u32,
+}
+
+#[derive(Clone, Debug)]
+pub struct VisibleItems<'a> {
+    /// In the order of sending.
+    pub arrows: Vec<MergedItem<'a, Arrow>>,
+    /// Oldest first.
+    pub marks: Vec<MergedItem<'a, Mark>>,
+}
+
+/// Above this number of arrows, neighbours with the same kind, sender and receiver are merged.
+const MAX_ARROWS: usize = 400;
+
+impl<'a> VisibleItems<'a> {
+    /// The items of a time range. `folds` hides heartbeats.
+    #[must_use]
+    pub fn new(
+        chart: &'a Chart,
+        area: &DrawingArea,
+        (from, to): (Micros, Micros),
+        folds: bool,
+    ) -> VisibleItems<'a> {
+        let arrows: Vec<&Arrow> = chart.arrows(from, to).filter(|arrow| !(folds && arrow.routine)).collect();
+        let group =
+            |arrow: &Arrow| (arrow.trip.from, arrow.trip.to, arrow.trip.kind, arrow.routine, arrow.is_lost());
+        let merge = |gap: f64| merged(arrows.iter().copied(), group, |arrow| area.x(arrow.sent), |_| gap);
+        let (mut arrows, mut gap) = (merge(0.0), 1.0);
+        while arrows.len() > MAX_ARROWS && gap < 512.0 {
+            arrows = merge(gap);
+            gap *= 2.0;
+        }
+        let marks = chart.marks(from, to).filter(|mark| folds || mark.sign != MarkKind::Beat);
+        let group = |mark: &Mark| (mark.server, mark.sign);
+        let marks = merged(marks, group, |mark| area.x(mark.at), |mark| min_gap(mark.sign));
+        VisibleItems { arrows, marks }
+    }
+}
+
+/// The minimum distance of two marks of one kind on a lane, in CSS pixels.
+fn min_gap(sign: MarkKind) -> f64 {
+    match sign {
+        MarkKind::Commit => 3.0,
+        MarkKind::Beat => 4.0,
+        MarkKind::Durable => 8.0,
+        _ => 12.0,
+    }
+}
+
+/// Merges each item into the previous one of its group if that is nearer than `min_gap`.
+fn merged<'a, T, Group: PartialEq>(
+    all: impl Iterator<Item = &'a T>,
+    group_of: impl Fn(&T) -> Group,
+    x: impl Fn(&T) -> f64,
+    min_gap: impl Fn(&T) -> f64,
+) -> Vec<MergedItem<'a, T>> {
+    let mut drawn: Vec<MergedItem<'a, T>> = Vec::new();
+    // For each of the few groups: its last item's x, and its index in `drawn`.
+    let mut last: Vec<(Group, f64, usize)> = Vec::new();
+    for what in all {
+        let (group, at) = (group_of(what), x(what));
+        let found = last.iter_mut().find(|(other, ..)| *other == group);
+        if let Some((_, before, number)) = &found
+            && at - before < min_gap(what)
+        {
+            if let Some(first) = drawn.get_mut(*number) {
+                first.count += 1;
+            }
+            continue;
+        }
+        match found {
+            Some(found) => *found = (group, at, drawn.len()),
+            None => last.push((group, at, drawn.len())),
+        }
+        drawn.push(MergedItem { what, count: 1 });
+    }
+    drawn
+}

@@ -1,0 +1,17 @@
+//! The event list, with filter and search. It holds a window of the run's events, which grows as the user scrolls.
+//!
+//! | to read | look into |
+//! |---|---|
+//! | the categories of events | `kinds.rs` |
+//! | filter and search | `filter.rs` |
+//! | the window of loaded events | `window.rs` |
+
+mod filter;
+mod kinds;
+mod window;
+
+pub use crate::kit::rows::{Rows, VisibleRows};
+pub use crate::kit::why;
+pub use filter::Filter;
+pub use kinds::{Kind, Kinds, about, classified};
+pub use window::{EventLine, EventWindow, Occurrence, Side};

@@ -1,0 +1,71 @@
+//! The filter of the event list.
+
+use super::kinds::{Kinds, about};
+use super::window::{EventLine, Occurrence};
+use raftglass_raft::ServerId;
+use raftglass_sim::HappeningKind;
+use raftglass_text::{self as text, Sentence};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Filter {
+    pub kinds: Kinds,
+    /// Only events that involve this server.
+    pub server: Option<ServerId>,
+    /// The search text: a line must contain all of its words, in any case.
+    pub words: String,
+    pub decisions: bool,
+}
+
+impl Default for Filter {
+    fn default() -> Filter {
+        Filter { kinds: Kinds::USUAL, server: None, words: String::new(), decisions: false }
+    }
+}
+
+impl Filter {
+    /// The decisions of one server or of all, without those about heartbeats.
+    #[must_use]
+    pub fn decisions_of(server: Option<ServerId>) -> Filter {
+        Filter { server, decisions: true, ..Filter::default() }
+    }
+
+    #[must_use]
+    pub fn admits(&self, line: &EventLine) -> bool {
+        self.kinds.has(line.kind)
+            && (!self.decisions || self.is_decision(line))
+            && self.server.is_none_or(|server| involves(line, server))
+            && (self.words.is_empty() || self.matches_search(line))
+    }
+
+    fn is_decision(&self, line: &EventLine) -> bool {
+        let Occurrence::Happened(
+            HappeningKind::Decided { server, .. } | HappeningKind::VoteRefused { candidate: server, .. },
+        ) = &line.occurrence
+        else {
+            return false;
+        };
+        self.server.is_none_or(|wanted| wanted == *server)
+    }
+
+    fn matches_search(&self, line: &EventLine) -> bool {
+        let Sentence { sentence, section, .. } = line.sentence();
+        let all = format!("{sentence} {section} {}", text::events::kind(line.kind)).to_lowercase();
+        self.words.to_lowercase().split_whitespace().all(|word| all.contains(word))
+    }
+}
+
+fn involves(line: &EventLine, server: ServerId) -> bool {
+    match &line.occurrence {
+        Occurrence::Happened(what @ (HappeningKind::Done(_) | HappeningKind::Client { .. })) => {
+            // The sentence names the servers.
+            let (sentence, name) = (text::happening(what).sentence, server.to_string());
+            sentence.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
+        }
+        Occurrence::Happened(HappeningKind::Reloaded) => true,
+        Occurrence::Happened(what) => {
+            let (actor, others) = about(what);
+            actor == Some(server) || others.contains(server)
+        }
+        Occurrence::Broken(violation) => violation.server == server || violation.others.contains(server),
+    }
+}

@@ -1,0 +1,107 @@
+use super::super::kinds::{Kind, Kinds};
+use super::*;
+use crate::kit::troubled::{setup, troubled};
+use raftglass_raft::ServerId;
+use raftglass_sim::{History, Progress, Source, World};
+
+/// Twenty seconds of trouble, with all that happened.
+struct Run {
+    world: World,
+    history: History,
+    journal: Journal,
+    all: Vec<(Kind, u64)>,
+}
+
+impl Run {
+    fn new() -> Run {
+        let mut history = History::new(&World::new(setup()).expect("a world"));
+        let mut all: Vec<(Kind, u64)> = Vec::new();
+        let mut last_number = 0;
+        let world = troubled(80, |world| {
+            history.note(world);
+            let fresh: Vec<&Happening> = world.since(last_number).collect();
+            all.extend(classified(&fresh).map(|(kind, happening)| (kind, happening.number)));
+            last_number = world.happened();
+        });
+        history.set_head(&world);
+        let mut journal = Journal::default();
+        journal.follow(Source { history: Some(&history), branch: history.root(), head: &world });
+        Run { world, history, journal, all }
+    }
+
+    /// Grows the window at an end, with replay if needed; `false` if the run ends there.
+    fn grow(&mut self, window: &mut EventWindow, side: Side, steps: u64) -> bool {
+        let more = window.has_more(side, &self.journal);
+        while more && !window.grow(side, &self.journal) {
+            let (history, missing) = (&self.history, window.missing(side, &self.journal));
+            let source = Source { history: Some(history), branch: history.root(), head: &self.world };
+            assert_ne!(self.journal.read(source, missing, steps), Progress::Lost);
+        }
+        more
+    }
+
+    /// The numbers that a filter for kinds admits, as the list has to have them.
+    fn expected(&self, kinds: Kinds, window: &EventWindow) -> Vec<u64> {
+        let listed = self.all.iter().filter(|(kind, number)| kinds.has(*kind) && window.covers(*number));
+        listed.map(|(_, number)| *number).collect()
+    }
+}
+
+fn numbers(window: &EventWindow) -> Vec<u64> {
+    window.lines().iter().map(|line| line.number).collect()
+}
+
+#[test]
+fn all_of_the_run_can_be_read_backwards_from_its_end() {
+    let mut run = Run::new();
+    let mut window = EventWindow::at(&run.journal, run.journal.last(), Filter::default());
+    let mut read: Vec<u64> = numbers(&window);
+    while run.grow(&mut window, Side::Older, 500) {
+        assert!(window.lines().len() <= EventWindow::MAX_LINES);
+        read.extend(numbers(&window));
+    }
+    read.sort_unstable();
+    read.dedup();
+    let listed = run.all.iter().filter(|(kind, _)| Kinds::USUAL.has(*kind));
+    assert_eq!(read, listed.map(|(_, number)| *number).collect::<Vec<_>>());
+    assert_eq!(numbers(&window), run.expected(Kinds::USUAL, &window));
+    assert_eq!(window.from().number, 1);
+}
+
+#[test]
+fn and_forwards_again() {
+    let mut run = Run::new();
+    let kinds = Kinds::USUAL.toggled(Kind::Heartbeats);
+    let mut window = EventWindow::at(&run.journal, 0, Filter { kinds, ..Filter::default() });
+    while run.grow(&mut window, Side::Newer, 500) {
+        assert_eq!(numbers(&window), run.expected(kinds, &window));
+    }
+    assert_eq!(window.to().number, run.journal.last());
+    assert!(window.from().number > 1, "what is too much is forgotten at the other end");
+    assert_eq!(window.lines().len(), EventWindow::MAX_LINES);
+}
+
+#[test]
+fn what_is_rare_is_found_however_far_back_it_is() {
+    let mut run = Run::new();
+    let filter = Filter { words: "crashes".to_string(), server: ServerId::new(2), ..Filter::default() };
+    let mut window = EventWindow::at(&run.journal, run.journal.last(), filter);
+    while run.grow(&mut window, Side::Older, 2_000) {}
+    let found: Vec<String> = window.lines().iter().map(|line| line.sentence().sentence).collect();
+    assert!(!found.is_empty());
+    assert!(found.iter().all(|sentence| sentence.starts_with("S2 crashes")), "{found:?}");
+}
+
+#[test]
+fn decisions_are_a_servers_own() {
+    let mut run = Run::new();
+    let server = ServerId::new(3).expect("S3");
+    let mut window = EventWindow::at(&run.journal, run.journal.last(), Filter::decisions_of(Some(server)));
+    while window.lines().len() < 50 && run.grow(&mut window, Side::Older, 2_000) {}
+    assert!(window.lines().len() > 20);
+    let own = |line: &Rc<EventLine>| {
+        let Occurrence::Happened(what) = &line.occurrence else { return false };
+        matches!(what, HappeningKind::Decided { server: own, .. } | HappeningKind::VoteRefused { candidate: own, .. } if *own == server)
+    };
+    assert!(window.lines().iter().all(own));
+}

@@ -1,0 +1,3 @@
+//! The panel of safety properties (invariants) and their violations.
+
+pub mod promises;

@@ -1,0 +1,209 @@
+//! Network partitions: the groups of servers in a world, and those that a drawn line or a dragged server makes.
+
+mod boundary;
+mod line;
+mod stroke;
+
+pub use boundary::boundaries;
+pub use line::other_side;
+pub use stroke::Stroke;
+
+use crate::kit::geometry::Point;
+use raftglass_raft::{ServerId, ServerSet};
+use raftglass_sim::{Action, World};
+
+/// Groups of servers that reach only each other. A network without a partition is one group.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Groups {
+    /// In order of their first servers; none is empty, and no server is in two.
+    groups: Vec<ServerSet>,
+}
+
+impl Groups {
+    #[must_use]
+    pub fn whole(members: ServerSet) -> Groups {
+        Groups { groups: vec![members] }
+    }
+
+    /// The world's connected components: no message passes between them in either direction. Links within a group
+    /// may be cut, too.
+    #[must_use]
+    pub fn of(world: &World) -> Groups {
+        let (members, disconnected) = (world.members(), world.disconnected());
+        let reaches = |from: ServerId, to: ServerId| {
+            !world.cut(from, to) && !disconnected.contains(from) && !disconnected.contains(to)
+        };
+        let linked = |one: ServerId, other: ServerId| reaches(one, other) || reaches(other, one);
+        let mut groups: Vec<ServerSet> = Vec::new();
+        for server in members.iter() {
+            let (joined, others): (Vec<_>, Vec<_>) =
+                groups.into_iter().partition(|group| group.iter().any(|member| linked(member, server)));
+            let group = joined.into_iter().flat_map(ServerSet::iter).chain([server]).collect();
+            groups = others;
+            groups.push(group);
+        }
+        groups.into_iter().collect()
+    }
+
+    #[must_use]
+    pub fn is_whole(&self) -> bool {
+        self.groups.len() < 2
+    }
+
+    pub fn iter(&self) -> impl ExactSizeIterator<Item = ServerSet> {
+        self.groups.iter().copied()
+    }
+
+    #[must_use]
+    pub fn as_slice(&self) -> &[ServerSet] {
+        &self.groups
+    }
+
+    #[must_use]
+    pub fn index_of(&self, server: ServerId) -> usize {
+        self.groups.iter().position(|group| group.contains(server)).unwrap_or_default()
+    }
+
+    /// The groups to draw boundaries between. A server that is cut off from all others needs no boundary, so it joins the
+    /// next server on the ring.
+    #[must_use]
+    pub fn drawn(&self, cut_off: ServerSet) -> Groups {
+        let members: ServerSet = self.iter().flat_map(ServerSet::iter).collect();
+        let host = |server: ServerId| {
+            let mut around = members.iter().chain(members.iter()).skip_while(|other| *other != server);
+            around.find(|other| !cut_off.contains(*other))
+        };
+        let with_guests = |group: ServerSet| -> ServerSet {
+            let is_there = |server: &ServerId| host(*server).is_some_and(|other| group.contains(other));
+            members.iter().filter(is_there).collect()
+        };
+        self.iter().map(with_guests).collect()
+    }
+
+    /// Splits every group into its members of `side` and the rest.
+    #[must_use]
+    pub fn split(&self, side: ServerSet) -> Groups {
+        let part = |group: ServerSet, within: bool| -> ServerSet {
+            group.iter().filter(|server| side.contains(*server) == within).collect()
+        };
+        self.iter().flat_map(|group| [part(group, false), part(group, true)]).collect()
+    }
+
+    /// Moves a server into the group of `to`, or into a group of its own.
+    #[must_use]
+    pub fn moved(&self, server: ServerId, to: Option<ServerId>) -> Groups {
+        let change = |mut group: ServerSet| {
+            group.remove(server);
+            if to.is_some_and(|other| other != server && group.contains(other)) {
+                group.insert(server);
+            }
+            group
+        };
+        let alone = to.is_none_or(|other| other == server).then(|| ServerSet::from_iter([server]));
+        self.iter().map(change).chain(alone).collect()
+    }
+
+    /// The actions that partition a world into these groups. Disconnected servers that share a group are reconnected
+    /// first.
+    #[must_use]
+    pub fn actions(&self, world: &World) -> Vec<Action> {
+        let together = self.iter().filter(|group| group.len() > 1).flat_map(ServerSet::iter);
+        let disconnected = world.disconnected();
+        let connected = together.filter(|server| disconnected.contains(*server));
+        let partition = Action::Partition { groups: self.groups.clone() };
+        connected.map(|server| Action::Connect { server }).chain([partition]).collect()
+    }
+}
+
+fn distance(one: &Point, other: &Point) -> f64 {
+    (one.x - other.x).hypot(one.y - other.y)
+}
+
+pub fn midpoint(one: &Point, other: &Point) -> Point {
+    Point { x: (one.x + other.x) / 2.0, y: (one.y + other.y) / 2.0 }
+}
+
+impl FromIterator<ServerSet> for Groups {
+    fn from_iter<I: IntoIterator<Item = ServerSet>>(groups: I) -> Groups {
+        let mut groups: Vec<ServerSet> = groups.into_iter().filter(|group| !group.is_empty()).collect();
+        groups.sort_by_key(|group| group.iter().next());
+        groups.dedup();
+        Groups { groups }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kit::views::cut_off;
+    use raftglass_sim::Setup;
+
+    fn id(number: u8) -> ServerId {
+        ServerId::new(number).expect("a server's number")
+    }
+
+    fn set(numbers: &[u8]) -> ServerSet {
+        numbers.iter().map(|number| id(*number)).collect()
+    }
+
+    fn world() -> World {
+        World::new(Setup::new(1, 5)).expect("a usual setup")
+    }
+
+    #[test]
+    fn a_line_parts_what_earlier_lines_have_left_together() {
+        let once = Groups::whole(set(&[1, 2, 3, 4, 5])).split(set(&[3, 4, 5]));
+        assert_eq!(once, Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]));
+        let twice = once.split(set(&[2, 3]));
+        assert_eq!(twice, Groups::from_iter([set(&[1]), set(&[2]), set(&[3]), set(&[4, 5])]));
+        assert_eq!(twice.index_of(id(5)), 3);
+    }
+
+    #[test]
+    fn a_dragged_server_leaves_its_group_for_another_or_for_none() {
+        let groups = Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]);
+        assert_eq!(groups.moved(id(3), Some(id(1))), Groups::from_iter([set(&[1, 2, 3]), set(&[4, 5])]));
+        assert_eq!(groups.moved(id(2), Some(id(1))), groups);
+        assert_eq!(groups.moved(id(1), None), Groups::from_iter([set(&[1]), set(&[2]), set(&[3, 4, 5])]));
+        assert!(Groups::from_iter([set(&[1]), set(&[2])]).moved(id(1), Some(id(2))).is_whole());
+    }
+
+    #[test]
+    fn a_world_tells_its_groups_which_a_single_way_makes_one() {
+        let mut world = world();
+        assert_eq!(Groups::of(&world), Groups::whole(world.members()));
+        let groups = Groups::from_iter([set(&[1, 4]), set(&[2, 3, 5])]);
+        for action in groups.actions(&world) {
+            world.act(action).expect("a partition");
+        }
+        assert_eq!(Groups::of(&world), groups);
+        world.act(Action::Cut { from: id(2), to: id(3) }).expect("it is whole");
+        world.act(Action::Cut { from: id(3), to: id(2) }).expect("it is whole");
+        assert_eq!(Groups::of(&world), groups, "S5 hears both");
+        world.act(Action::Heal { from: id(1), to: id(5) }).expect("it is cut");
+        assert!(Groups::of(&world).is_whole());
+    }
+
+    #[test]
+    fn lines_are_drawn_between_groups_and_not_around_single_servers() {
+        let parted = Groups::from_iter([set(&[1, 2]), set(&[3, 5]), set(&[4])]);
+        assert_eq!(parted.drawn(set(&[4])), Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]));
+        assert_eq!(parted.drawn(ServerSet::EMPTY), parted);
+        let each = Groups::from_iter([set(&[1]), set(&[2]), set(&[3])]);
+        assert!(each.drawn(set(&[1, 2, 3])).is_whole() && each.drawn(set(&[2, 3])).is_whole());
+    }
+
+    #[test]
+    fn a_disconnected_server_is_a_group_and_can_be_taken_back_into_another() {
+        let mut world = world();
+        world.act(Action::Disconnect { server: id(2) }).expect("it is connected");
+        let groups = Groups::of(&world);
+        assert_eq!(groups, Groups::from_iter([set(&[2]), set(&[1, 3, 4, 5])]));
+        assert!(groups.drawn(cut_off(&world)).is_whole(), "no line is needed to show it");
+        for action in groups.moved(id(2), Some(id(3))).moved(id(5), None).actions(&world) {
+            world.act(action).expect("possible");
+        }
+        assert_eq!(Groups::of(&world), Groups::from_iter([set(&[1, 2, 3, 4]), set(&[5])]));
+        assert_eq!(cut_off(&world), set(&[5]), "a partition can cut off one server, too");
+    }
+}

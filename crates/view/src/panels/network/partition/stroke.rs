@@ -1,0 +1,115 @@
+//! The drag gesture that partitions the network: it draws a line, or drags a server to another group.
+
+use super::{Groups, distance, other_side};
+use crate::kit::geometry::{Point, Ring};
+use raftglass_raft::ServerId;
+use std::rc::Rc;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Stroke {
+    ring: Rc<Ring>,
+    /// The server that is dragged.
+    pub server: Option<ServerId>,
+    /// The pointer's positions, the newest last.
+    pub line: Vec<Point>,
+}
+
+/// Shorter moves are ignored, in CSS pixels.
+const MIN_STEP: f64 = 4.0;
+const MAX_POINTS: usize = 2_000;
+
+impl Stroke {
+    /// Drags the server at this point if `drags` allows it, and otherwise draws a line.
+    #[must_use]
+    pub fn new(ring: Rc<Ring>, at: Point, drags: bool) -> Stroke {
+        let place = ring.servers.iter().position(|server| drags && distance(server, &at) <= ring.radius);
+        // A ring has at most nine places.
+        let server = place.and_then(|place| ServerId::new(place as u8 + 1));
+        Stroke { ring, server, line: vec![at] }
+    }
+
+    pub fn move_to(&mut self, to: Point) {
+        if self.line.last().is_none_or(|last| distance(last, &to) >= MIN_STEP) && self.line.len() < MAX_POINTS
+        {
+            self.line.push(to);
+        }
+    }
+
+    /// The groups after the stroke; `None` if it changes nothing.
+    #[must_use]
+    pub fn groups(&self, before: &Groups) -> Option<Groups> {
+        let after = match self.server {
+            Some(server) => before.moved(server, self.drop_target(server)?),
+            None => before.split(other_side(&self.ring, &self.line)?),
+        };
+        (after != *before).then_some(after)
+    }
+
+    /// Whether the line has servers on both sides, or the dragged server has left its place.
+    #[must_use]
+    pub fn divides(&self) -> bool {
+        match self.server {
+            Some(server) => self.drop_target(server).is_some(),
+            None => other_side(&self.ring, &self.line).is_some(),
+        }
+    }
+
+    /// The server nearest to the pointer; `Some(None)` if that is the dragged server's own place, and `None`
+    /// while the pointer is still inside its disc.
+    fn drop_target(&self, server: ServerId) -> Option<Option<ServerId>> {
+        let (home, at) = (self.ring.servers.get(server.position())?, self.line.last()?);
+        if distance(home, at) < self.ring.radius {
+            return None;
+        }
+        let others = (1..).filter_map(ServerId::new).zip(&self.ring.servers);
+        let nearest = others.min_by(|(_, one), (_, other)| distance(one, at).total_cmp(&distance(other, at)));
+        Some(nearest.map(|(other, _)| other).filter(|other| *other != server))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_raft::ServerSet;
+
+    fn id(number: u8) -> ServerId {
+        ServerId::new(number).expect("a server's number")
+    }
+
+    fn ring() -> Rc<Ring> {
+        Rc::new(Ring::new(5, 600.0, 400.0))
+    }
+
+    fn at(server: u8) -> Point {
+        ring().servers[id(server).position()]
+    }
+
+    #[test]
+    fn a_server_is_dragged_into_the_group_of_the_nearest_or_out_of_all() {
+        let before = Groups::whole(ServerSet::up_to(5)).split([id(1), id(2)].into_iter().collect());
+        let mut stroke = Stroke::new(ring(), at(3), true);
+        assert_eq!(stroke.server, Some(id(3)));
+        assert_eq!(stroke.groups(&before), None, "it has not moved");
+        assert!(!stroke.divides());
+        stroke.move_to(at(2));
+        assert_eq!(stroke.groups(&before), Some(before.moved(id(3), Some(id(2)))));
+        stroke.move_to(at(4));
+        assert_eq!(stroke.groups(&before), None, "they are together already");
+        assert!(stroke.divides());
+        let out = Point { x: at(3).x + 60.0, y: at(3).y + 40.0 };
+        stroke.move_to(out);
+        assert_eq!(stroke.groups(&before), Some(before.moved(id(3), None)));
+    }
+
+    #[test]
+    fn a_line_is_drawn_where_no_server_is_or_none_may_be_dragged() {
+        let whole = Groups::whole(ServerSet::up_to(5));
+        let mut stroke = Stroke::new(ring(), at(3), false);
+        assert_eq!(stroke.server, None);
+        stroke.move_to(at(3));
+        assert_eq!(stroke.line.len(), 1, "it stays where it is");
+        let mut beside = Stroke::new(ring(), Point { x: 10.0, y: 120.0 }, true);
+        beside.move_to(Point { x: 590.0, y: 120.0 });
+        assert_eq!(beside.groups(&whole), Some(whole.moved(id(1), None)));
+    }
+}

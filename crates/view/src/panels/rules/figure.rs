@@ -1,0 +1,133 @@
+//! *Write Figure 2*: the line that was chosen for each rule, and which of them break a run.
+
+use raftglass_sim::Setup;
+use raftglass_text::promises::rules_off;
+use raftglass_text::rules::RULES;
+
+/// Figure 2 as the user has filled it in. Rules are indexed as in [`RULES`].
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Figure {
+    /// What was chosen for each rule, as [`Rule::line`](raftglass_text::rules::Rule::line) counts; `None` for a gap.
+    lines: [Option<usize>; RULES.len()],
+    /// The rules whose lines break the run that was found last.
+    causes: Vec<usize>,
+}
+
+impl Figure {
+    pub const EMPTY: Figure = Figure { lines: [None; RULES.len()], causes: Vec::new() };
+    pub const PAPER: Figure = Figure { lines: [Some(0); RULES.len()], causes: Vec::new() };
+
+    /// The lines that this cluster's servers follow.
+    #[must_use]
+    pub fn of(setup: &Setup) -> Figure {
+        let mut figure = Figure::PAPER;
+        for setting in rules_off(setup) {
+            let (name, value) = setting.split_once('=').unwrap_or((&setting, ""));
+            let mut rules = RULES.iter().zip(&mut figure.lines);
+            if let Some((rule, line)) = rules.find(|(rule, _)| rule.setting == name) {
+                *line = rule.wrong.iter().position(|wrong| wrong.value == value).map(|wrong| wrong + 1);
+            }
+        }
+        figure
+    }
+
+    /// Whether each rule of a cluster follows these lines or the paper.
+    #[must_use]
+    pub fn fits(&self, setup: &Setup) -> bool {
+        let wrong = self.settings();
+        rules_off(setup).iter().all(|setting| wrong.contains(setting))
+    }
+
+    #[must_use]
+    pub fn line(&self, index: usize) -> Option<usize> {
+        self.lines.get(index).copied().flatten()
+    }
+
+    pub fn choose(&mut self, index: usize, choice: usize) {
+        if let Some(line) = self.lines.get_mut(index) {
+            *line = Some(choice);
+            self.causes.clear();
+        }
+    }
+
+    /// The next gap after this rule, wrapping around.
+    #[must_use]
+    pub fn gap_after(&self, index: usize) -> Option<usize> {
+        (index + 1..RULES.len()).chain(0..=index).find(|index| self.line(*index).is_none())
+    }
+
+    #[must_use]
+    pub fn gaps(&self) -> usize {
+        self.lines.iter().filter(|line| line.is_none()).count()
+    }
+
+    /// The script settings for servers that follow these lines. A gap follows the paper.
+    #[must_use]
+    pub fn settings(&self) -> Vec<String> {
+        let lines = RULES.iter().zip(self.lines);
+        let wrong = lines.filter_map(|(rule, line)| Some((rule, rule.wrong.get(line?.checked_sub(1)?)?)));
+        wrong.map(|(rule, wrong)| format!("{}={}", rule.setting, wrong.value)).collect()
+    }
+
+    /// Blames the wrong lines of the run that a search found: it keeps only those that it needs.
+    pub fn broken_by(&mut self, found: &Setup) {
+        let needed = Figure::of(found);
+        self.causes = (0..RULES.len()).filter(|index| needed.line(*index) != Some(0)).collect();
+    }
+
+    /// `Some` if this rule's line helps to break the run that was found; `true` if it is the only such line.
+    #[must_use]
+    pub fn breaks(&self, index: usize) -> Option<bool> {
+        self.causes.contains(&index).then_some(self.causes.len() == 1)
+    }
+}
+
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
+mod tests {
+    use super::*;
+    use raftglass_script::script::Script;
+
+    fn cluster(settings: &[String]) -> Setup {
+        Script::parse(&format!("raftglass {}", settings.join(" "))).expect("settings").setup()
+    }
+
+    #[test]
+    fn each_line_is_a_setting_of_a_cluster_and_back() {
+        assert_eq!(Figure::PAPER.settings(), [""; 0]);
+        for (index, rule) in RULES.iter().enumerate() {
+            for choice in 1..=rule.wrong.len() {
+                let mut figure = Figure::PAPER;
+                figure.choose(index, choice);
+                let setup = cluster(&figure.settings());
+                assert!(setup.rules.modified(), "{}", rule.line(choice));
+                assert_eq!(Figure::of(&setup), figure);
+            }
+            assert_eq!(rule.wrong.last().map(|wrong| wrong.value), Some(rule.off), "{}", rule.setting);
+        }
+    }
+
+    #[test]
+    fn gaps_are_filled_in_turn_and_go_as_the_paper_says_until_then() {
+        let mut figure = Figure::EMPTY;
+        assert_eq!((figure.gaps(), figure.settings().len()), (13, 0));
+        figure.choose(12, 1);
+        assert_eq!((figure.gaps(), figure.gap_after(12)), (12, Some(0)));
+        (0..12).for_each(|index| figure.choose(index, 0));
+        assert_eq!((figure.gaps(), figure.gap_after(3)), (0, None));
+        assert_eq!(figure.settings(), ["commit-only-current-term=off"]);
+    }
+
+    #[test]
+    fn a_run_that_was_found_leads_back_to_its_lines_until_one_is_changed() {
+        let mut figure = Figure::PAPER;
+        figure.choose(4, 1);
+        figure.choose(6, 1);
+        figure.broken_by(&cluster(&["up-to-date=length-only".to_owned()]));
+        assert_eq!((figure.breaks(6), figure.breaks(4)), (Some(true), None));
+        figure.broken_by(&cluster(&figure.settings()));
+        assert_eq!((figure.breaks(6), figure.breaks(4)), (Some(false), Some(false)));
+        figure.choose(6, 0);
+        assert_eq!(figure.breaks(4), None);
+    }
+}

@@ -1,0 +1,11 @@
+//! The script panel: its editor, the record of the run, and the lines of a script as it plays.
+
+pub mod editing;
+
+/// The geometry of the listing of a record or a script.
+pub mod listing {
+    pub use crate::kit::rows::Rows as Lines;
+
+    /// The height of a line in CSS pixels.
+    pub const LINE: f64 = 20.0;
+}

@@ -1,0 +1,92 @@
+//! Replays a part of a run, and records the page's view models for each frame.
+
+use super::clip::{Clip, FPS, Refusal};
+use crate::kit::glyph::Glyph;
+use crate::kit::views::{self, LogView, ServerView};
+use crate::stage::moving;
+use crate::stage::narration::Narrator;
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::{InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
+use raftglass_text::{self as text, Sentence};
+
+pub struct Recording {
+    pub frames: Vec<Frame>,
+    /// The messages, in the order in which they were sent.
+    pub flights: Vec<Flight>,
+    /// The frame for `prefers-reduced-motion`: the one in which the most important sentence appears.
+    pub still: usize,
+}
+
+/// Everything but the messages.
+pub struct Frame {
+    pub servers: Vec<ServerView>,
+    /// The remaining time of each server's timer, in parts of [`moving::WHOLE`].
+    pub timers: Vec<u64>,
+    pub logs: Vec<LogView>,
+    pub leader: Option<(ServerId, Term)>,
+    /// The narrator's sentence; `None` before the first.
+    pub sentence: Option<Sentence>,
+}
+
+pub struct Flight {
+    id: MessageId,
+    pub glyph: Glyph,
+    /// The positions of sender and receiver on the ring.
+    pub ends: (usize, usize),
+    pub weight: Option<String>,
+    /// The first frame in which it is visible.
+    pub first: usize,
+    /// For each frame from `first` on: its progress from 0 to 1, and its opacity in tenths.
+    pub steps: Vec<(f64, u8)>,
+}
+
+impl Recording {
+    pub fn new(mut world: World, record: &Record, cut: &Clip) -> Result<Recording, Refusal> {
+        let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
+        let (mut narrator, mut best, mut before) = (Narrator::default(), None, None);
+        for (number, moment) in cut.frames()?.into_iter().enumerate() {
+            record.lead(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
+            let known = narrator.current().map(|current| current.number);
+            narrator.listen(1_000.0 / FPS as f64, true, world.notable());
+            let current = narrator.current();
+            if let Some(current) = current.filter(|current| known != Some(current.number)) {
+                // Prefer a sentence that appears at once: after a delay the cluster may look different.
+                let prompt = before.is_none_or(|before| before < current.at);
+                let score: (Weight, bool) = (weight(&current.what), prompt);
+                if best.is_none_or(|best| score >= best) {
+                    (best, recording.still) = (Some(score), number);
+                }
+            }
+            before = Some(moment);
+            for flight in world.in_flight() {
+                recording.record_flight(flight, number, world.now());
+            }
+            let leader = views::leader(&world);
+            let leader_id = leader.map(|(leader, _)| leader);
+            recording.frames.push(Frame {
+                servers: views::on_the_ring(&world).collect(),
+                timers: world.servers().map(|server| moving::timer(&world, server.id())).collect(),
+                logs: world.servers().map(|server| LogView::new(server, &world, leader_id)).collect(),
+                leader,
+                sentence: current.map(|current| text::happening(&current.what)),
+            });
+        }
+        Ok(recording)
+    }
+
+    fn record_flight(&mut self, flight: &InFlight, frame: usize, now: Micros) {
+        let step = (moving::share(flight, now), moving::opacity(flight, now));
+        // The latest ones are at the end.
+        match self.flights.iter_mut().rev().find(|known| known.id == flight.id) {
+            Some(known) => known.steps.push(step),
+            None => self.flights.push(Flight {
+                id: flight.id,
+                glyph: Glyph::of(&flight.message),
+                ends: (flight.message.from.position(), flight.message.to.position()),
+                weight: moving::weight(&flight.message),
+                first: frame,
+                steps: vec![step],
+            }),
+        }
+    }
+}

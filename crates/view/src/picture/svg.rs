@@ -1,0 +1,384 @@
+//! Lays out the moving picture and writes its SVG: the sentence, the ring, the logs, and a progress bar.
+
+use super::Picture;
+use super::animation::{Animations, Layer, bends};
+use super::clip::{Clip, FPS};
+use super::recording::{Flight, Frame, Recording};
+use crate::kit::geometry::Ring;
+use crate::kit::glyph::Glyph;
+use crate::kit::names::Names;
+use crate::kit::shape::{Shape, escaped, lines_of};
+use crate::kit::views::{LogView, term_colour};
+use crate::panels::logs::cell::{self, Cell};
+use crate::panels::logs::window::{COLUMN, Extent, Window};
+use crate::stage::lines;
+use crate::stage::moving::WHOLE;
+use crate::stage::server_shape::{SHADES, ServerShape};
+use raftglass_raft::{Index, Term};
+use raftglass_text::{self as text, Sentence, picture as words};
+use std::fmt::Write as _;
+
+const STYLE: &str = include_str!("picture.css");
+
+/// The picture's width in CSS pixels, and the room at its sides.
+const WIDTH: i32 = 640;
+const SIDE: i32 = 20;
+/// The heights of its parts.
+const SENTENCE: i32 = 60;
+const STAGE: i32 = 290;
+/// With more than five servers.
+const LARGE_STAGE: i32 = 340;
+const INDEXES: i32 = 22;
+const ROW: i32 = 24;
+const CELL: Cell = Cell { column: COLUMN, height: 21, letter: cell::LETTER };
+const TIME: i32 = 34;
+/// The width of the servers' names beside their logs.
+const NAMES: i32 = 36;
+/// The width of a line of the sentence, in halves of a square letter.
+const LINE: usize = 152;
+/// The pause at the end, in frames: time to read the last sentence.
+const PAUSE: usize = 100;
+
+pub fn draw(recording: &Recording, cut: &Clip) -> Picture {
+    let servers = recording.frames.first().map_or(0, |frame| frame.servers.len());
+    let last = recording.frames.len().saturating_sub(1);
+    let stage = if servers > 5 { LARGE_STAGE } else { STAGE };
+    let logs = INDEXES + ROW * i32::try_from(servers).unwrap_or_default();
+    let mut writer = SvgWriter {
+        recording,
+        last,
+        ring: Ring::new(servers, f64::from(WIDTH), f64::from(stage)),
+        animations: Animations::new(last, PAUSE, recording.still),
+    };
+    let parts = [
+        writer.sentence(),
+        // A message comes out from under its sender, and goes in under its receiver.
+        format!(
+            "<g transform=\"translate(0 {SENTENCE})\">{}{}{}</g>",
+            writer.lines(),
+            writer.flights(),
+            writer.servers()
+        ),
+        format!("<g transform=\"translate({SIDE} {})\">{}</g>", SENTENCE + stage, writer.logs(logs)),
+        format!(
+            "<g transform=\"translate({SIDE} {})\">{}</g>",
+            SENTENCE + stage + logs,
+            writer.progress_bar(cut)
+        ),
+    ];
+    let height = SENTENCE + stage + logs + TIME;
+    let millis = (last + PAUSE) as u64 * 1_000 / FPS;
+    let title = cut.title.clone().unwrap_or_else(|| words::title(servers, cut.from, cut.to));
+    let svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{height}\" viewBox=\"0 0 {WIDTH} {height}\" \
+         role=\"img\" lang=\"{}\"><title>{}</title><desc>{}</desc><style>{STYLE}{}</style>{}{}{}</svg>\n",
+        text::language().tag(),
+        escaped(&title),
+        escaped(&description(recording)),
+        writer.animations.rules(millis),
+        definitions(recording),
+        background(height, stage),
+        parts.concat()
+    );
+    Picture { svg, title, millis }
+}
+
+/// All sentences in order, for the `<desc>`.
+fn description(recording: &Recording) -> String {
+    let mut sentences: Vec<&str> =
+        recording.frames.iter().filter_map(|frame| Some(&*frame.sentence.as_ref()?.sentence)).collect();
+    sentences.dedup();
+    sentences.join(" ")
+}
+
+fn background(height: i32, stage: i32) -> String {
+    let (width, below) = (WIDTH - 1, SENTENCE + stage);
+    format!(
+        "<rect class=\"sheet\" x=\".5\" y=\".5\" width=\"{width}\" height=\"{}\" rx=\"10\"/>\
+         <rect fill=\"url(#stage)\" x=\"1\" y=\"{SENTENCE}\" width=\"{}\" height=\"{stage}\"/>\
+         <path class=\"row-line\" d=\"M1 {SENTENCE}.5H{width}M1 {below}.5H{width}\"/>",
+        height - 1,
+        width - 1
+    )
+}
+
+/// The `<defs>`: gradients, and the glyphs of the messages that occur.
+fn definitions(recording: &Recording) -> String {
+    let mut definitions = String::from(
+        "<defs><radialGradient id=\"stage\" cy=\".45\" r=\".75\"><stop class=\"stage-middle\"/>\
+         <stop offset=\"1\" class=\"stage-edge\"/></radialGradient>",
+    );
+    definitions.push_str(SHADES);
+    for (number, glyph) in Glyph::ALL.into_iter().enumerate() {
+        if recording.flights.iter().any(|flight| flight.glyph == glyph) {
+            let _ = write!(
+                definitions,
+                "<g id=\"g{number}\" class=\"{class}\"><path class=\"outline\" d=\"{}\"/><path class=\"mark\" d=\"{}\"/></g>\
+                 <g id=\"w{number}\" class=\"{class}\"><path class=\"wake\" d=\"{}\"/></g>",
+                glyph.outline(),
+                glyph.mark(),
+                glyph.wake(),
+                class = glyph.class()
+            );
+        }
+    }
+    definitions.push_str("</defs>");
+    definitions
+}
+
+struct SvgWriter<'a> {
+    recording: &'a Recording,
+    last: usize,
+    ring: Ring,
+    animations: Animations,
+}
+
+impl SvgWriter<'_> {
+    /// Builds a layer: `show` gets each frame, and a function that takes a class and a piece of SVG.
+    fn layer(&mut self, show: impl Fn(&Frame, &mut dyn FnMut(&str, String))) -> String {
+        let mut layer = Layer::default();
+        for (number, frame) in self.recording.frames.iter().enumerate() {
+            show(frame, &mut |class, svg| layer.show(number, class, svg));
+        }
+        self.animations.layer(&layer)
+    }
+
+    fn sentence(&mut self) -> String {
+        self.layer(|frame, show| {
+            let nothing_yet = || Sentence::new("", text::NOTHING_YET.to_string());
+            show("told", sentence(&frame.sentence.clone().unwrap_or_else(nothing_yet)));
+        })
+    }
+
+    fn lines(&mut self) -> String {
+        let ring = self.ring.clone();
+        self.layer(|frame, show| {
+            let (links, following) =
+                (lines::links(&ring, &frame.servers), lines::following(&ring, &frame.servers));
+            links.iter().chain(&following).for_each(|line| show("", line.to_string()));
+        })
+    }
+
+    fn servers(&mut self) -> String {
+        let (ring, names, mut svg) = (self.ring.clone(), Names::default(), String::new());
+        let radius = ring.radius.round() as i32;
+        for (server, (at, caption)) in ring.servers.iter().zip(&ring.captions).enumerate() {
+            let layer = |writer: &mut SvgWriter, pieces: &dyn Fn(&ServerShape) -> Vec<String>| {
+                writer.layer(|frame, show| {
+                    let Some(view) = frame.servers.get(server) else { return };
+                    let shape = ServerShape { view, radius, caption: *caption, names: &names };
+                    pieces(&shape).into_iter().for_each(|piece| show(&shape.class(), piece));
+                })
+            };
+            let _ = write!(svg, "<g transform=\"translate({:.0} {:.0})\">", at.x, at.y);
+            svg += &layer(self, &|shape| vec![shape.disc().iter().map(Shape::to_string).collect()]);
+            let arc = self.timer(server);
+            svg += &layer(self, &|shape| {
+                vec![format!(
+                    "<circle class=\"timer m\" r=\"{}\" pathLength=\"{WHOLE}\" stroke-dasharray=\"{WHOLE}\" \
+                     transform=\"rotate(-90)\"{arc}/>",
+                    shape.ring()
+                )]
+            });
+            svg += &layer(self, &|shape| shape.words().iter().map(Shape::to_string).collect());
+            svg.push_str("</g>");
+        }
+        svg
+    }
+
+    /// The attributes of the arc of a server's timer.
+    fn timer(&mut self, server: usize) -> String {
+        let left = |frame: &Frame| frame.timers.get(server).copied().unwrap_or_default();
+        let gone: Vec<f64> = self.recording.frames.iter().map(|frame| (WHOLE - left(frame)) as f64).collect();
+        let still = gone.get(self.recording.still).copied().unwrap_or_default();
+        let style = self.animations.curve(&gone, 4.0, |value| format!("stroke-dashoffset:{value}"));
+        format!(" stroke-dashoffset=\"{still}\"{style}")
+    }
+
+    fn flights(&mut self) -> String {
+        let recording = self.recording;
+        recording.flights.iter().filter_map(|flight| self.flight(flight)).collect()
+    }
+
+    fn flight(&mut self, flight: &Flight) -> Option<String> {
+        let (from, to) = flight.ends;
+        let end = flight.first + flight.steps.len();
+        let mut shares: Vec<f64> = flight.steps.iter().map(|(share, _)| *share).collect();
+        if end <= self.last {
+            // Extrapolate to the first frame in which it is gone.
+            let step = match shares[..] {
+                [.., before, last] => last - before,
+                _ => 0.0,
+            };
+            shares.push((shares.last()? + step).min(1.0));
+        }
+        let place = |frame: usize| {
+            let at = self.ring.on_the_way(from, to, *shares.get(frame)?)?;
+            Some((at.x, at.y))
+        };
+        let opacities: Vec<f64> = flight.steps.iter().map(|(_, opacity)| f64::from(*opacity)).collect();
+        let fades = opacities.iter().any(|opacity| *opacity < 10.0);
+        let opacity = |frame: usize| match opacities.get(frame).or(opacities.last()) {
+            Some(opacity) if fades => format!(";opacity:{}", tenths(opacity / 10.0)),
+            _ => String::new(),
+        };
+        let mut corners = bends(&shares, 0.002);
+        if fades {
+            corners.extend(bends(&opacities, 0.9));
+            corners.sort_unstable();
+            corners.dedup();
+        }
+        let mut keyframes = String::new();
+        if flight.first > 0 {
+            let before = self.animations.percent_plus(flight.first, -1);
+            let _ = write!(keyframes, "0%,{before}{{visibility:hidden}}");
+        }
+        let (first, last) = (corners.first().copied(), corners.last().copied());
+        for corner in corners {
+            let visible = if [first, last].contains(&Some(corner)) { "visibility:visible;" } else { "" };
+            let (x, y) = place(corner)?;
+            // A message in flight at the end stays in place during the pause.
+            let rest = if flight.first + corner >= self.last { ",100%" } else { "" };
+            let _ = write!(
+                keyframes,
+                "{}{rest}{{{visible}transform:translate({}px,{}px){}}}",
+                self.animations.percent((flight.first + corner).min(self.last)),
+                tenths(x),
+                tenths(y),
+                opacity(corner)
+            );
+        }
+        if end <= self.last {
+            let _ = write!(keyframes, "{},100%{{visibility:hidden}}", self.animations.percent_plus(end, 1));
+        }
+        let still =
+            self.recording.still.checked_sub(flight.first).filter(|frame| *frame < flight.steps.len());
+        let (class, at) = match still.and_then(place) {
+            Some((x, y)) => ("m", format!(" transform=\"translate({} {})\"", tenths(x), tenths(y))),
+            None => ("m h", String::new()),
+        };
+        let number = Glyph::ALL.iter().position(|glyph| *glyph == flight.glyph)?;
+        let turn = self.ring.direction(from, to)?.to_degrees().round();
+        let count =
+            flight.weight.as_ref().map(|count| Shape::words("count", 13, -7, count.clone()).to_string());
+        Some(format!(
+            "<g class=\"{class}\"{at}{}><use href=\"#w{number}\" transform=\"rotate({turn})\"/><use href=\"#g{number}\"/>{}</g>",
+            self.animations.animation(keyframes),
+            count.unwrap_or_default()
+        ))
+    }
+
+    fn logs(&mut self, height: i32) -> String {
+        let width = WIDTH - 2 * SIDE - NAMES;
+        let window_of = |frame: &Frame| window(&frame.logs, width);
+        let mut svg = String::new();
+        let servers = self.recording.frames.first().map_or(&[][..], |frame| &frame.logs[..]);
+        for (row, log) in servers.iter().enumerate() {
+            let y = INDEXES + ROW * row as i32 + 15;
+            let _ = write!(svg, "<text class=\"log-owner\" y=\"{y}\">{}</text>", log.id);
+        }
+        let offsets: Vec<f64> = self.recording.frames.iter().map(|frame| -shift(&window_of(frame))).collect();
+        let shifted = if offsets.iter().any(|x| *x < 0.0) {
+            let still = tenths(offsets.get(self.recording.still).copied().unwrap_or_default());
+            let style =
+                self.animations.curve(&offsets, 0.1, |x| format!("transform:translate({}px,0)", tenths(x)));
+            format!(" class=\"m\" transform=\"translate({still} 0)\"{style}")
+        } else {
+            String::new()
+        };
+        let cells = self.layer(|frame, show| {
+            let visible = window_of(frame);
+            for index in (visible.first..visible.first + visible.columns).map(Index) {
+                let x = (index.0 as f64 - 1.0) * COLUMN;
+                let middle = x + (COLUMN - f64::from(cell::GAP)) / 2.0;
+                show("log-indexes", format!("<text x=\"{middle:.0}\" y=\"15\">{index}</text>"));
+                for (row, log) in frame.logs.iter().enumerate() {
+                    let Some(entry) = log.log.get(index) else { continue };
+                    let shapes = cell::shapes(entry, log.conflicts(index), CELL);
+                    let y = INDEXES + ROW * row as i32;
+                    let inside: String = shapes.iter().map(Shape::to_string).collect();
+                    let cell = format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>");
+                    show(&cell::class(log, index, entry), cell);
+                }
+            }
+        });
+        let _ = write!(
+            svg,
+            "<rect class=\"lanes\" x=\"{NAMES}\" y=\"{}\" width=\"{width}\" height=\"{}\" rx=\"4\"/>\
+             <svg x=\"{NAMES}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>",
+            INDEXES - 1,
+            height - INDEXES
+        );
+        svg
+    }
+
+    /// The progress bar, coloured by the leader's term.
+    fn progress_bar(&mut self, cut: &Clip) -> String {
+        let width = WIDTH - 2 * SIDE;
+        let x = |frame: usize| frame as i32 * width / (self.last.max(1) as i32);
+        let mut svg = format!("<path class=\"time\" d=\"M0 12H{width}\"/>");
+        let led = |frame: &Frame| frame.leader.map(|(_, term)| term);
+        let terms: Vec<Option<Term>> = self.recording.frames.iter().map(led).collect();
+        let mut from = 0;
+        for stretch in terms.chunk_by(|one, other| one == other) {
+            if let Some(Some(term)) = stretch.first() {
+                let (start, end) = (x(from), x((from + stretch.len()).min(self.last)));
+                let _ =
+                    write!(svg, "<path class=\"led term-{}\" d=\"M{start} 12H{end}\"/>", term_colour(*term));
+            }
+            from += stretch.len();
+        }
+        let end = self.animations.percent(self.last);
+        let keyframes = format!("0%{{transform:none}}{end},100%{{transform:translate({width}px,0)}}");
+        let style = self.animations.animation(keyframes);
+        let still = x(self.recording.still);
+        let _ = write!(
+            svg,
+            "<g class=\"m\" transform=\"translate({still} 0)\"{style}><circle class=\"now\" cy=\"12\" r=\"5\"/></g>\
+             <text class=\"moment\" y=\"28\">{}</text><text class=\"moment end\" x=\"{width}\" y=\"28\">{}</text>",
+            text::seconds(cut.from.0),
+            text::seconds(cut.to.0)
+        );
+        svg
+    }
+}
+
+/// The visible columns of the logs: those with the newest entries.
+fn window(logs: &[LogView], width: i32) -> Window {
+    let last_index = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
+    let extent = Extent { view: f64::from(width), last_index, column: COLUMN };
+    extent.window(extent.end())
+}
+
+/// How far the logs are scrolled for a window, in pixels.
+fn shift(window: &Window) -> f64 {
+    (window.first as f64 - 1.0) * COLUMN + window.cut
+}
+
+/// The sentence in one line or two, and the section of the paper.
+fn sentence(text: &Sentence) -> String {
+    let lines = lines_of(&format!("{} {}", text.sentence, text.section), LINE);
+    let first = if lines.len() > 1 { 26 } else { 36 };
+    let mut svg = String::new();
+    for (number, line) in lines.iter().enumerate() {
+        let y = first + 20 * number as i32;
+        let (line, section) = match line.strip_suffix(text.section) {
+            Some(line) if !text.section.is_empty() => {
+                (line, format!("<tspan class=\"cited\">{}</tspan>", text.section))
+            }
+            _ => (&**line, String::new()),
+        };
+        let _ = write!(svg, "<text x=\"{SIDE}\" y=\"{y}\">{}{section}</text>", escaped(line));
+    }
+    svg
+}
+
+/// A number with one decimal place at most.
+fn tenths(number: f64) -> String {
+    let tenths = (number * 10.0).round() as i64;
+    let sign = if tenths < 0 { "-" } else { "" };
+    match (tenths.abs() / 10, tenths.abs() % 10) {
+        (whole, 0) => format!("{sign}{whole}"),
+        (whole, part) => format!("{sign}{whole}.{part}"),
+    }
+}

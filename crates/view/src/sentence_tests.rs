@@ -1,0 +1,226 @@
+//! What is said of a run is so: each test plays a situation by a script, and reads what is told of it.
+
+use crate::kit::leadership::Leadership;
+use crate::kit::views::{ServerView, hears, is_split_vote, latest_term};
+use crate::kit::why::Card;
+use crate::stage::narration::{Narrator, RecentEvents};
+use raftglass_raft::{Decision, ServerId};
+use raftglass_script::script::{self, Script};
+use raftglass_sim::{Action, ActionError, HappeningKind, Micros, World};
+use raftglass_text as text;
+
+fn played(lines: &str) -> World {
+    let script = Script::parse(lines).expect("a script");
+    script::run(&script).expect("it can be played")
+}
+
+/// All that the world remembers, in sentences.
+fn said(world: &World) -> Vec<String> {
+    world.recent().iter().map(|happening| text::happening(&happening.what).sentence).collect()
+}
+
+fn id(number: u8) -> ServerId {
+    ServerId::new(number).expect("a server")
+}
+
+fn views(world: &World) -> Vec<ServerView> {
+    world.servers().map(|server| ServerView::new(server, world.members(), true)).collect()
+}
+
+/// Two candidates of one term, of which S1 asks S3 first.
+const SPLIT: &str = "raftglass servers=3 seed=1 latency=10..10ms disk=0..0ms
+timeout S1
+wait 1ms
+timeout S2
+wait until S1 leader
+wait 5ms";
+
+#[test]
+fn a_vote_that_was_refused_is_told_as_that() {
+    let world = played(SPLIT);
+    let all = said(&world);
+    for voter in ["S1", "S3"] {
+        let refusal = format!("S2 does not get {voter}'s vote: it still has 1 of the 2 votes it needs.");
+        assert!(all.contains(&refusal), "{all:#?}");
+    }
+    let cards = world.recent().iter().filter_map(|happening| Card::of(&happening.what));
+    let refused: Vec<Card> = cards.filter(|card| card.rule == text::why_no_vote()).collect();
+    assert_eq!(refused.len(), all.iter().filter(|said| said.contains("does not get")).count());
+    let counted = &refused[0].compared[0];
+    assert_eq!((&*counted.one, counted.sign, &*counted.other), ("1", "<", "2"));
+}
+
+#[test]
+fn a_promise_that_was_refused_is_told_as_that() {
+    let world = played(
+        "raftglass servers=3 seed=1 pre-vote=on
+elect S2
+wait until all commit 1
+crash S1
+propose S2 \"set x 5\"
+wait until S3 durable 2
+wait 50ms
+crash S2
+crash S3
+restart S1
+restart S3
+timeout S1
+wait 50ms",
+    );
+    let all = said(&world);
+    let refusal = "S1 does not get S3's pre-vote: it still has 1 of the 2 it needs to start an election.";
+    assert!(all.iter().any(|said| said == refusal), "{all:#?}");
+}
+
+#[test]
+fn an_election_that_is_won_says_how_many_votes_it_needed() {
+    let world = played(SPLIT);
+    let won = world.recent().iter().find_map(|happening| match &happening.what {
+        HappeningKind::Decided { server, decision: decision @ Decision::BecomeLeader { .. } } => {
+            Some(Card::new(*server, decision))
+        }
+        _ => None,
+    });
+    let votes = &won.expect("S1 has won").compared[0];
+    assert_eq!((&*votes.one, votes.sign, &*votes.other, votes.decides), ("2", "≥", "2", true));
+}
+
+#[test]
+fn a_follower_that_lags_behind_says_how_far_it_can_follow() {
+    let world = played(
+        "raftglass servers=3 seed=1 entries-per-message=1
+elect S1
+wait until all commit 1
+crash S3
+propose S1 \"set x 1\"
+propose S1 \"set x 2\"
+wait until S2 commit 3
+restart S3
+wait until S3 commit 3",
+    );
+    let all = said(&world);
+    let follows = world.recent().iter().filter_map(|happening| match happening.what {
+        HappeningKind::Decided { server, decision: Decision::FollowCommit { to, leader_commit, .. } } => {
+            Some((server, to, leader_commit))
+        }
+        _ => None,
+    });
+    let mut behind = 0;
+    for (server, to, committed) in follows {
+        let sentence = if to == committed {
+            format!(
+                "{server} learns from its leader that entry {to} is committed, and sets commitIndex to {to}."
+            )
+        } else {
+            behind += 1;
+            format!(
+                "{server} sets commitIndex to {to}, not to the leader's {committed}: their logs are known to match only \
+                 up to index {to}."
+            )
+        };
+        assert!(all.contains(&sentence), "{sentence}: {all:#?}");
+    }
+    assert!(behind > 0, "{all:#?}");
+}
+
+#[test]
+fn what_matters_is_told_however_long_ago_it_was() {
+    let mut world = played("raftglass servers=5 seed=5\nelect S1\nwait 500ms\ncrash S1\nelect S2\nwait 1s");
+    for seconds in [2, 20, 60] {
+        world.advance_to(Micros::from_millis(seconds * 1_000));
+        assert!(world.recent().iter().all(|happening| !happening.is_notable()), "heartbeats alone");
+        let mut narrator = Narrator::default();
+        narrator.listen(0.0, false, world.notable());
+        let event =
+            narrator.current().map(|event| text::happening(&event.what).sentence).expect("an election");
+        assert!(event.starts_with("S2 is leader of term 2"), "{event}");
+        let numbers: Vec<u64> = RecentEvents::of(&world).map(|happening| happening.number).collect();
+        assert_eq!(numbers.len(), RecentEvents::LINES);
+        assert!(numbers.is_sorted_by(|one, other| one > other));
+    }
+    // What is older than the last thing is not told instead of it, however much it mattered.
+    world.act(Action::Propose { server: id(2), command: "set x 5".into() }).expect("it leads");
+    world.advance_to(Micros::from_millis(61_000));
+    let mut narrator = Narrator::default();
+    narrator.listen(0.0, false, world.notable());
+    let event = narrator.current().map(|event| text::happening(&event.what).sentence).expect("a commit");
+    assert!(event.starts_with("S2 commits entry 3"), "{event}");
+}
+
+#[test]
+fn an_election_is_told_and_not_the_leader_before_it() {
+    let world = played("raftglass servers=5 seed=5\nelect S1\nwait 150ms\ntimeout S3\nwait 3ms");
+    let mut narrator = Narrator::default();
+    narrator.listen(0.0, false, world.notable());
+    let event = narrator.current().map(|event| text::happening(&event.what).sentence).expect("an election");
+    assert!(event.starts_with("S3's election timer ran out. It becomes a candidate in term 2"), "{event}");
+}
+
+#[test]
+fn a_leader_that_hands_over_says_that_and_not_that_it_has_too_much_to_do() {
+    let mut world =
+        played("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\ncrash S2\ntransfer S1 S2");
+    let refused = world.act(Action::Propose { server: id(1), command: "set a 1".into() });
+    assert_eq!(refused, Err(ActionError::HandingOver { server: id(1), to: id(2) }));
+    let mut busy = played(
+        "raftglass servers=3 seed=1 max-uncommitted=1\nelect S1\nwait until all commit 1\ncrash S2\ncrash S3\npropose S1 \"a\"",
+    );
+    let refused = busy.act(Action::Propose { server: id(1), command: "set a 1".into() });
+    assert_eq!(refused, Err(ActionError::Busy { server: id(1) }));
+}
+
+#[test]
+fn there_is_an_election_only_while_there_is_a_candidate() {
+    let mut world = played("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\ncrash S1");
+    let election = |world: &World| {
+        let term = latest_term(world);
+        views(world).iter().any(|view| view.is_candidate_in(term))
+    };
+    assert!(!election(&world), "the others have not noticed yet");
+    while !election(&world) {
+        world.step().expect("a timer runs out");
+    }
+    let campaigns = |what: &HappeningKind| {
+        matches!(what, HappeningKind::Decided { decision: Decision::Campaign { .. }, .. })
+    };
+    let now = world.recent().iter().filter(|happening| happening.event == world.events());
+    assert!(now.into_iter().any(|happening| campaigns(&happening.what)));
+}
+
+#[test]
+fn a_vote_is_split_once_nobody_can_win_it_any_more() {
+    let script = include_str!("../../../tests/scripts/split_vote.raft");
+    let (split, won) = script.split_once("elect S5").expect("the second election");
+    let is_split = |world: &World| is_split_vote(&views(world), latest_term(world));
+    assert!(is_split(&played(split)));
+    assert!(!is_split(&played(&format!("{split}elect S5{won}"))));
+    assert!(!is_split(&played("raftglass seed=1\ntimeout S1\ntimeout S2")), "all others can still vote");
+}
+
+#[test]
+fn the_title_says_who_leads_or_why_nobody_can() {
+    let named = |lines: &str| {
+        let start = "raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\n";
+        Leadership::of(&views(&played(&format!("{start}{lines}")))).name()
+    };
+    assert_eq!(named(""), "S1 leads term 1");
+    assert_eq!(named("crash S1"), "No leader");
+    assert_eq!(named("crash S1\ncrash S2"), "No majority: 1 of 3 servers are running");
+    assert_eq!(named("partition S1 | S2 S3\nelect S2"), "Two leaders: S2 in term 2, S1 still in term 1");
+    assert_eq!(named("partition S1 | S2 S3\ntimeout S2"), "Election in term 2");
+}
+
+#[test]
+fn nobody_hears_from_across_a_cut_or_from_a_server_that_is_stopped() {
+    let heard = |lines: &str| {
+        let world =
+            played(&format!("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\n{lines}"));
+        [id(2), id(3)].map(|server| hears(&world, server, id(1)))
+    };
+    assert_eq!(heard(""), [true, true]);
+    assert_eq!(heard("cut S1 S3"), [true, false]);
+    assert_eq!(heard("cut S3 S1"), [true, true]);
+    assert_eq!(heard("partition S1 S2 | S3"), [true, false]);
+    assert_eq!(heard("disconnect S1"), [false, false]);
+    assert_eq!(heard("crash S1"), [false, false]);
+}

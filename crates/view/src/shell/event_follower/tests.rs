@@ -1,0 +1,163 @@
+use super::*;
+use crate::kit::troubled::{setup, troubled};
+use raftglass_raft::ServerId;
+use raftglass_sim::{Action, Micros, Place, Setup};
+
+fn record(events: &mut Vec<String>) -> impl FnMut(FollowedEvent<'_>) {
+    move |event| match event {
+        FollowedEvent::Happened(happening) => {
+            events.push(format!("{} {} {:?}", happening.number, happening.at.0, happening.what));
+        }
+        FollowedEvent::Broken(violation) => events.push(format!("{violation:?}")),
+    }
+}
+
+/// Listens with an empty journal.
+fn listen(
+    follower: &mut EventFollower,
+    history: Option<&History>,
+    branch: BranchId,
+    head: &World,
+    report: &mut dyn FnMut(FollowedEvent<'_>),
+) {
+    follower.listen(&mut Journal::default(), Source { history, branch, head }, report);
+}
+
+/// Records the events of a troubled run directly from its world.
+fn followed_closely(quarters: u32) -> (Vec<String>, World) {
+    let mut events = Vec::new();
+    let mut number = 0;
+    let world = troubled(quarters, |world| {
+        let news = world.since(number).cloned().collect::<Vec<_>>();
+        for happening in &news {
+            record(&mut events)(FollowedEvent::Happened(happening));
+        }
+        number = world.happened();
+    });
+    (events, world)
+}
+
+#[test]
+fn whoever_listens_now_and_then_hears_what_one_hears_who_always_listens() {
+    let (all, world) = followed_closely(40);
+    assert!(all.len() > 5_000, "{} events", all.len());
+    for every in [1, 7, 100, 2_000, 1_000_000] {
+        let mut events = Vec::new();
+        let mut follower = EventFollower::from_the_beginning();
+        let mut history: Option<History> = None;
+        let mut seen = 0;
+        let mut gaps = 0;
+        let mut heard = 0;
+        let end = troubled(40, |world| {
+            let history = history.get_or_insert_with(|| History::new(world));
+            history.note(world);
+            seen += 1;
+            if seen % every == 0 {
+                gaps += u32::from(world.since(heard).len() as u64 != world.happened() - heard);
+                heard = world.happened();
+                listen(&mut follower, Some(history), BranchId(1), world, &mut record(&mut events));
+            }
+        });
+        listen(&mut follower, history.as_ref(), BranchId(1), &end, &mut record(&mut events));
+        assert_eq!(events, all, "listening after every {every}th change");
+        assert!(gaps > 0 || every < 100 || every == 1_000_000, "the world has forgotten nothing");
+    }
+    // Without a history the way is gone from the beginning.
+    let mut events = Vec::new();
+    listen(&mut EventFollower::from_the_beginning(), None, BranchId(1), &world, &mut record(&mut events));
+    assert_eq!(events, all);
+}
+
+#[test]
+fn what_was_before_is_no_news_to_one_who_comes_later() {
+    let (_, world) = followed_closely(8);
+    let mut events = Vec::new();
+    let mut follower = EventFollower::from_now_on(&world);
+    listen(&mut follower, None, BranchId(1), &world, &mut record(&mut events));
+    assert_eq!(events, [""; 0]);
+    let mut on = world.clone();
+    on.advance_to(world.now().plus(Micros::from_millis(100)));
+    listen(&mut follower, None, BranchId(1), &on, &mut record(&mut events));
+    assert_eq!(events.len() as u64, on.happened() - world.happened());
+}
+
+#[test]
+fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_what_is_new() {
+    let mut world = World::new(setup()).expect("a world");
+    let mut history = History::new(&world);
+    let mut follower = EventFollower::from_the_beginning();
+    let mut events = Vec::new();
+    world.advance_to(Micros::from_millis(3_000));
+    history.note(&world);
+    history.set_head(&world);
+    listen(&mut follower, Some(&history), BranchId(1), &world, &mut record(&mut events));
+    let first = events.len();
+
+    // Back to the middle, and a crash there: it is heard, and the second before it is not heard again.
+    let seek = |history: &History, branch, until| {
+        let mut replay = history.seek(branch, until).expect("a branch");
+        while !replay.advance(1_000).expect("it replays") {}
+        replay.into_world()
+    };
+    let mut other = seek(&history, BranchId(1), ReplayEnd::Time(Micros::from_millis(1_500)));
+    let before = other.happened();
+    let server = ServerId::new(1).expect("S1");
+    other.act(Action::Crash { server }).expect("S1 runs");
+    let branch = history.fork(&other);
+    events.clear();
+    listen(&mut follower, Some(&history), branch, &other, &mut record(&mut events));
+    assert_eq!(events.len() as u64, other.happened() - before);
+    assert!(events[0].contains("Crashed") || events[0].contains("Done"), "{events:?}");
+
+    // It goes on far enough for the world to forget.
+    other.advance_to(Micros::from_millis(4_000));
+    history.note(&other);
+    history.set_head(&other);
+    events.clear();
+    listen(&mut follower, Some(&history), branch, &other, &mut record(&mut events));
+    let numbers: Vec<u64> = events
+        .iter()
+        .map(|line| line.split(' ').next().and_then(|n| n.parse().ok()).expect("a number"))
+        .collect();
+    assert!(numbers.windows(2).all(|pair| pair[1] == pair[0] + 1) && numbers.len() > 256);
+    assert_eq!(numbers.last(), Some(&other.happened()));
+
+    // The first branch goes on again.
+    assert!(history.activate(BranchId(1)));
+    let mut again = seek(&history, BranchId(1), ReplayEnd::Place(Place::of(&world)));
+    events.clear();
+    listen(&mut follower, Some(&history), BranchId(1), &again, &mut record(&mut events));
+    assert_eq!(events, [""; 0], "of {first}");
+    again.step();
+    listen(&mut follower, Some(&history), BranchId(1), &again, &mut record(&mut events));
+    assert!(!events.is_empty());
+}
+
+#[test]
+fn a_broken_promise_is_heard_once_at_its_place() {
+    // A server that answers before its vote is on its disk votes twice in a term.
+    let mut setup = Setup::new(7, 3);
+    setup.rules.persist_vote_before_answer = false;
+    let mut world = World::new(setup).expect("a world");
+    let mut follower = EventFollower::from_the_beginning();
+    let mut events = Vec::new();
+    for round in 0..40_u8 {
+        world.advance_to(world.now().plus(Micros::from_millis(40)));
+        let server = ServerId::new(round % 3 + 1).expect("a server");
+        // Not possible where the one before has left nobody to act on.
+        let _ = world.act(Action::Timeout { server });
+        world.advance_to(world.now().plus(Micros::from_millis(10)));
+        let _ = world.act(Action::Reload { server });
+        listen(&mut follower, None, BranchId(1), &world, &mut |event| {
+            events.push(match event {
+                FollowedEvent::Broken(violation) => (violation.event, Some(violation.invariant)),
+                FollowedEvent::Happened(happening) => (happening.event, None),
+            });
+        });
+    }
+    assert!(events.is_sorted_by_key(|(event, _)| *event), "not in order");
+    let broken: Vec<_> = events.iter().filter_map(|(_, broken)| *broken).collect();
+    let expected: Vec<_> = world.violations().iter().map(|violation| violation.invariant).collect();
+    assert!(!broken.is_empty(), "nothing was broken");
+    assert_eq!(broken, expected);
+}

@@ -1,0 +1,142 @@
+use super::*;
+use raftglass_sim::{Setup, World};
+
+fn around() -> Surroundings {
+    Surroundings::of(&World::new(Setup::new(1, 3)).expect("a world"))
+}
+
+fn palette() -> Palette {
+    let names = ["Play", "Pause", "Share this run", "Show the network", "New run"];
+    let named = |name: &str| CommandName::new(name.to_owned());
+    let lesson = CommandName {
+        about: "Why a leader does not count copies of an old entry.".to_owned(),
+        ..named("Figure 8")
+    };
+    let history = vec!["crash S1".to_owned(), "elect S2".to_owned()];
+    let names: Vec<CommandName> = names.map(named).into_iter().chain([lesson]).collect();
+    Palette::new(&names, history, &around())
+}
+
+fn typed(line: &str) -> Palette {
+    let mut palette = palette();
+    palette.typed(line.to_owned(), line.len(), &around());
+    palette
+}
+
+#[test]
+fn a_line_is_completed_word_by_word_and_run_when_it_is_whole() {
+    let mut palette = typed("cra");
+    assert_eq!(palette.enter(&around()), KeyResult::Changed);
+    assert_eq!(palette.line(), ("crash ", 6));
+    assert_eq!(palette.active(), Some(0));
+    palette.down(&around());
+    assert_eq!(palette.enter(&around()), KeyResult::Changed);
+    assert_eq!(palette.line().0, "crash S2 ");
+    assert!(palette.is_whole() && palette.active().is_none());
+    assert_eq!(palette.enter(&around()), KeyResult::Run("crash S2".to_owned()));
+    assert_eq!(palette.history().last().map(String::as_str), Some("crash S2"));
+}
+
+#[test]
+fn a_whole_line_is_run_although_more_would_fit() {
+    let mut palette = typed("elect S1 ");
+    assert_eq!(palette.rows().len(), 1);
+    assert_eq!(palette.enter(&around()), KeyResult::Run("elect S1".to_owned()));
+    let mut palette = typed("elect S1 ");
+    palette.tab(&around());
+    assert_eq!(palette.line().0, "elect S1 within ");
+    assert!(!palette.is_whole());
+}
+
+#[test]
+fn commands_of_the_page_are_found_by_what_they_begin_with_their_words_and_their_letters() {
+    for (query, name) in
+        [("play", 0), ("shar", 2), ("network", 3), ("nwrn", 4), ("pause", 1), ("old copies", 5)]
+    {
+        let mut palette = typed(query);
+        assert_eq!(palette.enter(&around()), KeyResult::Page(name), "{query}");
+    }
+    // `pause S1` is a line, too.
+    assert!(typed("pause").rows().len() > 1);
+    assert!(matches!(typed("pause S").rows()[0], Row::Offer(_)));
+}
+
+#[test]
+fn a_question_leads_to_what_has_to_do_with_it() {
+    let mut palette = typed("what did this leader count");
+    assert!(palette.is_no_line());
+    assert_eq!(palette.enter(&around()), KeyResult::Page(5));
+    assert_eq!(typed("why does a leader count").rows(), [Row::Page(5)]);
+    assert!(typed("what is a paxos").rows().is_empty());
+    assert!(!typed("crush S1").is_no_line());
+    assert_eq!(typed("leaders copies").rows(), [Row::Page(5)]);
+    assert_eq!(
+        typed("which copies").rows().first(),
+        Some(&Row::Page(5)),
+        "before the line that copies a message"
+    );
+}
+
+#[test]
+fn other_words_lead_to_commands_and_lines() {
+    let names = [("New run", "reset start over"), ("Theme", "重置 颜色")];
+    let named =
+        |(name, synonyms): (&str, _)| CommandName { name: name.to_owned(), about: String::new(), synonyms };
+    let mut palette = Palette::new(&names.map(named), Vec::new(), &around());
+    let mut enter = |line: &str| {
+        palette.typed(line.to_owned(), line.len(), &around());
+        let done = palette.enter(&around());
+        (done, palette.line().0.to_owned())
+    };
+    assert_eq!(enter("reset").0, KeyResult::Page(0));
+    assert_eq!(enter("重置").0, KeyResult::Page(1));
+    assert_eq!(enter("kill"), (KeyResult::Changed, "crash ".to_owned()));
+    assert_eq!(enter("unplug"), (KeyResult::Changed, "disconnect ".to_owned()));
+    assert_eq!(enter("kill S1"), (KeyResult::Changed, "crash S1".to_owned()));
+}
+
+#[test]
+fn a_mistake_is_told_where_nothing_fits() {
+    let palette = typed("crush S1");
+    assert!(palette.rows().is_empty());
+    assert_eq!(palette.error().map(|error| error.error.column), Some(1));
+    assert_eq!(typed("crash").error(), None);
+}
+
+#[test]
+fn above_an_empty_line_is_the_history() {
+    let mut palette = palette();
+    assert_eq!(palette.up(&around()), KeyResult::Changed);
+    assert_eq!(palette.line().0, "elect S2");
+    palette.up(&around());
+    assert_eq!(palette.line().0, "crash S1");
+    assert_eq!(palette.up(&around()), KeyResult::Nothing);
+    palette.down(&around());
+    palette.down(&around());
+    assert_eq!(palette.line().0, "");
+}
+
+#[test]
+fn a_clients_command_is_a_whole_line_too() {
+    let mut palette = typed("set x 5");
+    assert_eq!((palette.error(), palette.is_whole()), (None, true));
+    assert_eq!(palette.enter(&around()), KeyResult::Run("set x 5".to_owned()));
+    assert!(typed("network").has_found() && !typed("figure 9").has_found());
+}
+
+#[test]
+fn what_is_taken_goes_where_the_cursor_is() {
+    let mut palette = palette();
+    palette.typed("cra S2".to_owned(), 3, &around());
+    let row = palette.rows().iter().position(|row| matches!(row, Row::Offer(_))).expect("an offer");
+    palette.take(row, &around());
+    assert_eq!(palette.line(), ("crash S2", 6));
+}
+
+#[test]
+fn places_are_counted_as_the_browser_does() {
+    assert_eq!(byte_at("aé🙂b", 0), 0);
+    assert_eq!(byte_at("aé🙂b", 2), 3);
+    assert_eq!(byte_at("aé🙂b", 4), 7);
+    assert_eq!(byte_at("ab", 9), 2);
+}

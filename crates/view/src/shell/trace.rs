@@ -1,0 +1,141 @@
+//! View models for the trace of another Raft. This file has the tables and the lesson that explain a fault.
+//!
+//! | to read | look into |
+//! |---|---|
+//! | the servers at one event, and the event list | `moment.rs` |
+//! | the timeline of a test, and the message diagram | `test_timeline.rs`, `happenings.rs` |
+//! | the same run on the page's own cluster | `retry.rs`, `actions.rs` |
+
+mod actions;
+mod happenings;
+mod moment;
+mod retry;
+mod test_timeline;
+
+pub use moment::{Moment, is_listed, message_fields};
+pub use retry::{Divergence, ReplayScript, first_renamed, members, names_on_page};
+pub use test_timeline::{MessageDiagram, TestTimeline};
+
+use crate::kit::why::{Card, Compared};
+use raftglass_raft::{Decision, VoteRefusal};
+use raftglass_text::lessons::Lesson;
+use raftglass_text::{self as text, traces as words};
+use raftglass_trace::{Fault, Trace};
+
+/// A table of compared values.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Comparison {
+    /// The headings of the two columns.
+    pub sides: (String, String),
+    pub lines: Vec<Compared>,
+}
+
+/// The tables that show a fault: the reply beside the right one, and the values that decide. Servers have the trace's names.
+#[must_use]
+pub fn comparisons(trace: &Trace, fault: &Fault) -> Vec<Comparison> {
+    let (server, why) = match fault {
+        Fault::Answer { server, why, .. } | Fault::NotCommitted { server, why, .. } => (*server, why),
+        Fault::NotElected { votes, majority, .. } => {
+            let votes = line(&text::why_name::VOTES, votes.len(), *majority);
+            return vec![Comparison { sides: text::why_sides_of_a_count(), lines: vec![votes] }];
+        }
+        _ => return Vec::new(),
+    };
+    let reason = why.as_ref().map(|why| Card::new(server, why));
+    let reason = reason.map(|card| Comparison { sides: card.sides, lines: card.compared });
+    let all = answer(fault).into_iter().chain(reason.filter(|reason| !reason.lines.is_empty()));
+    all.map(|comparison| comparison.renamed(trace)).collect()
+}
+
+/// The server's reply beside the one that Figure 2 requires.
+fn answer(fault: &Fault) -> Option<Comparison> {
+    let Fault::Answer { server, vote, said, right, .. } = fault else { return None };
+    let agreed = if *vote { "voteGranted" } else { "success" };
+    let sides = (words::said_by(*server), words::FIGURE_2_SAYS.to_string());
+    let lines = vec![line("term", said.term, right.term), line(agreed, said.agreed, right.agreed)];
+    Some(Comparison { sides, lines })
+}
+
+/// A row that is highlighted if its values differ.
+fn line<T: PartialOrd + ToString>(name: &str, one: T, other: T) -> Compared {
+    let sign = if one == other { "=" } else { "≠" };
+    Compared {
+        name: name.to_owned(),
+        one: one.to_string(),
+        sign,
+        other: other.to_string(),
+        decides: one != other,
+    }
+}
+
+impl Comparison {
+    fn renamed(self, trace: &Trace) -> Comparison {
+        let renamed = |line: Compared| Compared {
+            name: trace.rename(&line.name),
+            one: trace.rename(&line.one),
+            other: trace.rename(&line.other),
+            ..line
+        };
+        Comparison {
+            sides: (trace.rename(&self.sides.0), trace.rename(&self.sides.1)),
+            lines: self.lines.into_iter().map(renamed).collect(),
+        }
+    }
+}
+
+/// The lesson that shows the consequences of a fault.
+#[must_use]
+pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
+    Lesson::named(match fault {
+        Fault::Answer { said, right, why, .. } if said.term == right.term => match why.as_ref()? {
+            Decision::RefuseVote { because: VoteRefusal::NewerLog { .. }, .. }
+            | Decision::GrantVote { .. } => "election-restriction",
+            Decision::RefuseVote { .. } => "forgotten-vote",
+            Decision::RefuseEntries { .. } => "heartbeat",
+            _ => return None,
+        },
+        Fault::NotSaved { entry: Some(_), .. } => "saved-too-late",
+        Fault::NotSaved { .. } | Fault::SecondVote { .. } => "forgotten-vote",
+        Fault::NotElected { .. } => "old-reply",
+        Fault::NotCommitted { why: Some(_), .. } => "figure-8",
+        Fault::AppliedEarly { .. } => "commit-index",
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Server 1 votes for 0 and then for 2 in the same term.
+    const TWO_VOTES: &str = r#"{"t":5,"us":2,"at":1,"rpc":"RequestVote","args":{"Term":1,"CandidateId":0,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}}
+{"t":9,"us":2,"at":1,"rpc":"RequestVote","args":{"Term":1,"CandidateId":2,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}}"#;
+
+    #[test]
+    fn a_wrong_answer_stands_beside_the_right_one_and_its_reason() {
+        let trace = Trace::read(TWO_VOTES.as_bytes()).expect("a trace");
+        let judgement = trace.tests[0].judge();
+        let (_, fault) = judgement.fault().expect("a fault");
+        let shown: Vec<String> = comparisons(&trace, fault)
+            .iter()
+            .flat_map(|table| {
+                let (one, other) = &table.sides;
+                let lines = table.lines.iter();
+                [format!("{one} | {other}")].into_iter().chain(
+                    lines.map(|line| format!("{} {} {} {}", line.name, line.one, line.sign, line.other)),
+                )
+            })
+            .collect();
+        assert_eq!(
+            shown,
+            [
+                "S1 said | Figure 2 says",
+                "term 1 = 1",
+                "voteGranted true ≠ false",
+                "S2 | own",
+                "term 1 = 1",
+                "votedFor S2 ≠ S0",
+            ]
+        );
+    }
+}

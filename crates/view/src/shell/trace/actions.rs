@@ -1,0 +1,118 @@
+//! Converts what clients, testers and timers did in a trace to actions for the page's own cluster.
+
+use super::happenings::{Converter, Step, page_id, steps};
+use raftglass_raft::{Body, Decision, Index, Message, Payload, ServerId, ServerSet, Term};
+use raftglass_sim::{Action, Happening, HappeningKind as Happens, Micros};
+use raftglass_trace::{Event, Request, Test};
+use std::collections::BTreeMap;
+
+/// How long a link is cut to lose a vote request or its reply, in microseconds.
+const ELECTION: u64 = 10_000;
+/// Commands are truncated to this many characters.
+const MAX_COMMAND: usize = 60;
+
+/// Whether new leaders append a no-op.
+#[must_use]
+pub fn has_noops(test: &Test) -> bool {
+    test.calls().any(|(_, call)| match &call.request {
+        Request::Message(Message { body: Body::AppendEntries { entries, .. }, .. }) => {
+            entries.iter().any(|entry| entry.payload == Payload::Noop)
+        }
+        _ => false,
+    })
+}
+
+/// The actions of a test with their times in the trace, in order.
+#[must_use]
+pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
+    let elections = elections(test, members);
+    let mut converter = Converter::new(members);
+    let mut proposed: BTreeMap<(ServerId, Term), Index> = BTreeMap::new();
+    let mut actions = Vec::new();
+    for (time, event, step) in steps(test, 0..test.events.len()) {
+        for Happening { what, .. } in converter.convert(test, event, step, Micros(time)) {
+            if let Happens::Decided { server, decision: Decision::Campaign { term, .. } } = what {
+                let election = elections.get(&(server, term)).copied().unwrap_or_default();
+                for (from, to) in election.lossy_links(server, members) {
+                    actions.push((time, Action::Cut { from, to }));
+                    actions.push((time.saturating_add(ELECTION), Action::Heal { from, to }));
+                }
+            }
+            actions.extend(action(&what).map(|action| (time, action)));
+        }
+        if step == Step::RequestSent
+            && let Some(call) = test.events.get(event).and_then(Event::call)
+            && let Request::Message(message) = &call.request
+            && let Some(server) = page_id(members, message.from)
+        {
+            let last = proposed.entry((server, message.term)).or_default();
+            let commands = commands(message, last).into_iter();
+            actions.extend(commands.map(|command| (time, Action::Propose { server, command })));
+        }
+    }
+    actions.sort_by_key(|(time, _)| *time);
+    actions
+}
+
+/// The voters that got a candidate's request, and those whose reply came back.
+#[derive(Clone, Copy, Default)]
+struct Election {
+    reached: ServerSet,
+    replied: ServerSet,
+}
+
+impl Election {
+    /// The links that lost a request or a reply, as sender and receiver.
+    fn lossy_links(self, candidate: ServerId, members: &[ServerId]) -> Vec<(ServerId, ServerId)> {
+        let voters = members.iter().filter_map(|member| page_id(members, *member));
+        let lost = voters.filter(|voter| *voter != candidate && !self.replied.contains(*voter));
+        lost.map(|voter| if self.reached.contains(voter) { (voter, candidate) } else { (candidate, voter) })
+            .collect()
+    }
+}
+
+/// The elections of a test, by candidate and term.
+fn elections(test: &Test, members: &[ServerId]) -> BTreeMap<(ServerId, Term), Election> {
+    let replies = test.replies_heard();
+    let mut elections = BTreeMap::<_, Election>::new();
+    for (number, event) in test.events.iter().enumerate() {
+        if let Some(call) = event.call().filter(|call| call.handled().is_some())
+            && let Request::Message(Message { from, to, term, body: Body::RequestVote { .. } }) = call.request
+            && let Some((candidate, voter)) = page_id(members, from).zip(page_id(members, to))
+        {
+            let election = elections.entry((candidate, term)).or_default();
+            election.reached.insert(voter);
+            if replies.contains_key(&number) {
+                election.replied.insert(voter);
+            }
+        }
+    }
+    elections
+}
+
+fn action(what: &Happens) -> Option<Action> {
+    Some(match *what {
+        Happens::Decided { server, decision: Decision::Campaign { .. } } => Action::Timeout { server },
+        Happens::Crashed { server } => Action::Crash { server },
+        Happens::Started { server, incarnation: 2.., .. } => Action::Restart { server },
+        Happens::Disconnected { server } => Action::Disconnect { server },
+        Happens::Connected { server } => Action::Connect { server },
+        _ => return None,
+    })
+}
+
+/// The commands of its own term that a leader sends beyond `last`, which is advanced: clients have proposed them.
+fn commands(message: &Message, last: &mut Index) -> Vec<String> {
+    let Body::AppendEntries { prev_log, entries, .. } = &message.body else { return Vec::new() };
+    let mut commands = Vec::new();
+    for (entry, place) in entries.iter().zip(1..) {
+        let index = prev_log.index.plus(place);
+        if entry.term == message.term && index > *last {
+            *last = index;
+            if let Payload::Command(command) = &entry.payload {
+                commands.push(String::from_utf8_lossy(command).chars().take(MAX_COMMAND).collect());
+            }
+        }
+    }
+    commands
+}

@@ -1,0 +1,278 @@
+//! Replays a test of a trace on the page's own cluster, with the same crashes, disconnections, commands and election
+//! timeouts, and finds where the two runs diverge.
+
+use super::actions::{actions, has_noops};
+use super::happenings::{Step, page_id, steps};
+use raftglass_raft::{Raft, Role, ServerId, ServerSet};
+use raftglass_script::script::{Script, print_action};
+use raftglass_sim::{Action, Micros, Server, Setup, World};
+use raftglass_text::traces as words;
+use raftglass_trace::{Condition, Event, Fault, Judgement, ServerState, Test, Trace};
+use std::collections::VecDeque;
+use std::fmt::Write as _;
+
+/// The interval at which the two runs are compared, in microseconds like all times here.
+const INTERVAL: u64 = 100_000;
+/// A difference counts when this many comparisons in a row find it: messages may be in flight.
+const REPEATS: usize = 3;
+/// The longest time that is compared.
+const LONGEST: u64 = 120_000_000;
+/// The time that the page's cluster gets for its own reply to the faulty event.
+const REPLY_TIME: u64 = 20_000;
+/// How long after a candidate that cannot win a server that can times out.
+const TIMEOUT: u64 = 50_000;
+
+/// A script that replays a test up to the first divergence.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReplayScript {
+    pub script: String,
+    /// The time at which the script ends.
+    pub until: Micros,
+    pub divergence: Divergence,
+}
+
+/// Where the trace and its replay first differ.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Divergence {
+    Nowhere,
+    /// At the first wrong event of the trace.
+    Wrong,
+    /// Before that, by chance.
+    Chance,
+}
+
+impl ReplayScript {
+    /// Whether the page can simulate the test's cluster.
+    #[must_use]
+    pub fn is_possible(test: &Test) -> bool {
+        // The page's own servers begin with nothing on their disks.
+        test.told.is_empty() && (1..=usize::from(Setup::MAX_SERVERS)).contains(&test.members().len())
+    }
+
+    /// `None` for more servers than the page can have.
+    #[must_use]
+    pub fn new(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<ReplayScript> {
+        let members = members(trace, test);
+        let mut replay = Replay::new(trace, test, &members)?;
+        let names = &names_on_page(trace, test);
+        let wrong =
+            judgement.fault().and_then(|(event, fault)| Some((end_time(test.events.get(event)?), fault)));
+        let ends = wrong.map_or(replay.ends, |(time, _)| time).min(replay.begins.saturating_add(LONGEST));
+        if let Some((until, difference)) = replay.compare_until(test, ends) {
+            replay.end_with_note(until, &names.rename(&difference));
+            return Some(ReplayScript { script: replay.script, until, divergence: Divergence::Chance });
+        }
+        let Some((time, fault)) = wrong else {
+            replay.end_with_note(replay.waited, &words::ALIKE);
+            return Some(ReplayScript {
+                script: replay.script,
+                until: replay.waited,
+                divergence: Divergence::Nowhere,
+            });
+        };
+        let time = if let Fault::NobodyLeads { quiet, .. } = fault {
+            replay.start_election(*quiet, time)?
+        } else {
+            time
+        };
+        replay.act_until(time.saturating_add(1));
+        replay.actions.retain(|(_, action)| matches!(action, Action::Heal { .. }));
+        replay.act_until(time.saturating_add(REPLY_TIME));
+        let until = Micros(time.saturating_sub(replay.begins).saturating_add(REPLY_TIME));
+        let note = words::fault(names, fault).sentence;
+        let note = words::right_here(names, fault)
+            .map_or_else(|| words::wrong_here(&note), |right| words::right_and_wrong(&right, &note));
+        replay.end_with_note(until, &note);
+        Some(ReplayScript { script: replay.script, until, divergence: Divergence::Wrong })
+    }
+}
+
+/// The servers of a test in the order of their ids on the page, which count from 1: S0 comes last.
+#[must_use]
+pub fn members(trace: &Trace, test: &Test) -> Vec<ServerId> {
+    let mut members: Vec<ServerId> = test.members().iter().collect();
+    if members.first().is_some_and(|first| trace.name_of(*first) == "S0") {
+        members.rotate_left(1);
+    }
+    members
+}
+
+/// A trace without tests that only renames servers to their ids on the page.
+#[must_use]
+pub fn names_on_page(trace: &Trace, test: &Test) -> Trace {
+    let members = members(trace, test);
+    let names = members.iter().filter_map(|member| Some((*member, page_id(&members, *member)?.to_string())));
+    Trace::with_names(names.collect())
+}
+
+/// The first server whose name in the trace is not its id on the page, with both.
+#[must_use]
+pub fn first_renamed(trace: &Trace, test: &Test) -> Option<(ServerId, String)> {
+    let members = members(trace, test);
+    let names =
+        members.iter().filter_map(|member| Some((page_id(&members, *member)?, trace.name_of(*member))));
+    names.into_iter().find(|(here, name)| here.to_string() != *name)
+}
+
+/// The page's own cluster, and the script of what was done to it.
+struct Replay<'a> {
+    members: &'a [ServerId],
+    world: World,
+    script: String,
+    /// The sum of the script's `wait` lines.
+    waited: Micros,
+    /// The remaining actions, with the trace's times.
+    actions: VecDeque<(u64, Action)>,
+    begins: u64,
+    ends: u64,
+}
+
+impl<'a> Replay<'a> {
+    fn new(trace: &Trace, test: &Test, members: &'a [ServerId]) -> Option<Replay<'a>> {
+        let actions = VecDeque::from(actions(test, members));
+        let noop = if has_noops(test) { "on" } else { "off" };
+        let other = first_renamed(trace, test);
+        let about = words::retried(other.as_ref().map(|(here, name)| (*here, &**name)));
+        let setup = format!(
+            "raftglass servers={} noop={noop} election-timeout=60..60s heartbeat=100ms latency=1..2ms disk=0..0ms",
+            members.len()
+        );
+        let mut world = Script::parse(&setup).ok()?.world().ok()?;
+        world.disregard_invariants();
+        Some(Replay {
+            script: format!("{setup}\n// {about}\n"),
+            waited: Micros::ZERO,
+            begins: actions.front().map_or(0, |(time, _)| *time),
+            ends: actions.back().map_or(0, |(time, _)| time.saturating_add(INTERVAL * (REPEATS as u64 + 1))),
+            members,
+            world,
+            actions,
+        })
+    }
+
+    /// Times out a server that can win, as Figure 2 requires, soon after the next candidate that cannot. Returns that time.
+    fn start_election(&mut self, server: ServerId, after: u64) -> Option<u64> {
+        let asks =
+            |(time, action): &&(u64, Action)| *time > after && matches!(action, Action::Timeout { .. });
+        let (next, _) = self.actions.iter().find(asks)?;
+        let time = next.saturating_add(TIMEOUT);
+        self.act_until(time);
+        self.actions.push_front((time, Action::Timeout { server: page_id(self.members, server)? }));
+        Some(time)
+    }
+
+    fn act_until(&mut self, until: u64) {
+        while let Some((time, action)) = self.actions.pop_front() {
+            if time >= until {
+                return self.actions.push_front((time, action));
+            }
+            let at = self.wait_for_leader(&action, Micros(time - self.begins), Micros(until - self.begins));
+            if self.world.act(action.clone()).is_ok() {
+                self.write(at, &print_action(&action));
+            }
+        }
+    }
+
+    /// Advances to the time of an action. A command waits for the end of an election, which may take a little longer here.
+    fn wait_for_leader(&mut self, action: &Action, at: Micros, until: Micros) -> Micros {
+        let mut at = Micros(at.0 / 1_000 * 1_000).max(self.world.now());
+        self.world.advance_to(at);
+        while let Action::Propose { server, .. } = action
+            && let Some(Role::Candidate(_)) =
+                self.world.server(*server).and_then(Server::raft).map(Raft::role)
+            && at.plus(Micros(1_000)) < until
+        {
+            at = at.plus(Micros(1_000));
+            self.world.advance_to(at);
+        }
+        at
+    }
+
+    /// Replays until `ends`. At the first lasting difference, cuts the script off where that began and returns its time and
+    /// its description.
+    fn compare_until(&mut self, test: &Test, ends: u64) -> Option<(Micros, String)> {
+        let intervals = ends.saturating_sub(self.begins) / INTERVAL;
+        let times: Vec<u64> =
+            (1..=intervals).map(|number| self.begins.saturating_add(number * INTERVAL)).collect();
+        let senders = senders(test, self.members, self.begins, times.len());
+        let (mut difference, mut repeats, mut start) = (None, 0, (Micros::ZERO, 0, Micros::ZERO));
+        for ((time, states), senders) in times.iter().zip(test.states_at(&times)).zip(senders) {
+            self.act_until(*time);
+            let at = Micros(time - self.begins);
+            self.world.advance_to(at);
+            let found = states.iter().find_map(|state| self.difference(state, senders));
+            if found != difference {
+                (difference, repeats, start) = (found, 0, (at, self.script.len(), self.waited));
+            }
+            repeats += 1;
+            if let Some(difference) = difference.take_if(|_| repeats == REPEATS) {
+                let (at, length, waited) = start;
+                self.script.truncate(length);
+                self.waited = waited;
+                return Some((at, difference));
+            }
+        }
+        None
+    }
+
+    /// Describes how a server of the trace differs from its twin on the page, if it is one of `senders`.
+    fn difference(&self, state: &ServerState, senders: ServerSet) -> Option<String> {
+        let server = state.server;
+        let raft =
+            self.world.server(page_id(self.members, server).filter(|id| senders.contains(*id))?)?.raft()?;
+        if matches!(state.condition, Condition::Unknown | Condition::Stopped) {
+            return None;
+        }
+        if state.term != raft.term() {
+            return Some(words::differs_in_term(server, state.term, raft.term()));
+        }
+        let other = raft.voted_for().and_then(|vote| self.members.get(vote.position()).copied());
+        if let Some((vote, other)) = state.vote.zip(other).filter(|(vote, other)| vote != other) {
+            return Some(words::differs_in_vote(server, state.term, vote, other));
+        }
+        let index = state.log.last_index().min(raft.log().last_index());
+        let terms = state.log.term_at(index).zip(raft.log().term_at(index));
+        if let Some((term, other)) = terms.filter(|(term, other)| term != other) {
+            return Some(words::differs_in_entry(server, index, term, other));
+        }
+        let committed = self.world.committed_upto();
+        (state.commit_index > committed)
+            .then(|| words::differs_in_commit(server, state.commit_index, committed))
+    }
+
+    fn write(&mut self, at: Micros, line: &str) {
+        let millis = at.since(self.waited).0 / 1_000;
+        if millis > 0 {
+            let _ = writeln!(self.script, "wait {millis}ms");
+            self.waited = self.waited.plus(Micros(millis * 1_000));
+        }
+        let _ = writeln!(self.script, "{line}");
+    }
+
+    /// Ends the script with a note.
+    fn end_with_note(&mut self, at: Micros, note: &str) {
+        self.write(at, &format!("> {note}"));
+    }
+}
+
+fn end_time(event: &Event) -> u64 {
+    event.call().and_then(|call| call.handled()).map_or(event.time, |(end, _)| end)
+}
+
+/// The servers that sent a request or a reply, for each interval. Of the others the trace has only an earlier state.
+fn senders(test: &Test, members: &[ServerId], begins: u64, intervals: usize) -> Vec<ServerSet> {
+    let mut senders = vec![ServerSet::EMPTY; intervals];
+    for (time, event, step) in steps(test, 0..test.events.len()) {
+        let parties = test.events.get(event).and_then(|event| event.call()?.parties());
+        let sender = parties.and_then(|(from, to, _)| match step {
+            Step::RequestSent => page_id(members, from),
+            Step::ReplySent => page_id(members, to),
+            _ => None,
+        });
+        let interval = usize::try_from(time.saturating_sub(begins) / INTERVAL).unwrap_or(usize::MAX);
+        if let Some((sender, interval)) = sender.zip(senders.get_mut(interval)) {
+            interval.insert(sender);
+        }
+    }
+    senders
+}

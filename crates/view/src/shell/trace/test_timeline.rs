@@ -1,0 +1,349 @@
+//! Draws a test of a trace as SVG with the page's own timeline and space-time diagram.
+
+use super::happenings::{Converter, Step, page_id, step_of, steps};
+use super::moment::is_listed;
+use crate::panels::diagram::{
+    ChartBuilder, DiagramView, DrawingArea, Item, Lane, MarkKind, Overview, VisibleItems, content_with,
+    outline,
+};
+use crate::timeline::{State, Stretch, Track, Window};
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::Micros;
+use raftglass_text::diagram::{Key, key};
+use raftglass_text::timeline::{Kind, mark_kind};
+use raftglass_text::{self as text, traces as words};
+use raftglass_trace::{EventKind, Judgement, Note, Test, Verdict};
+use std::collections::VecDeque;
+use std::fmt::Write as _;
+
+/// The height of a lane in the timeline, in CSS pixels.
+const TIMELINE_LANE: f64 = 32.0;
+/// The same in the message diagram.
+const DIAGRAM_LANE: f64 = 48.0;
+/// The distance between two steps in the diagram, in CSS pixels.
+const STEP: f64 = 14.0;
+/// The same in the diagram's artificial time, in microseconds.
+const APART: u64 = 1_000;
+/// How many steps are drawn on each side of the selected one.
+const AROUND: u64 = 60;
+/// From how many events on each side these steps are taken.
+const EVENTS: usize = 40;
+
+#[derive(Clone, Debug)]
+pub struct TestTimeline {
+    /// In the order of the lanes.
+    pub members: Vec<ServerId>,
+    /// The time of the first event in the trace, in microseconds.
+    begins: u64,
+    length: Micros,
+    track: Track,
+    /// Disconnected servers, from when to when.
+    cuts: Vec<(ServerId, Micros, Micros)>,
+    notes: Vec<Note>,
+}
+
+/// The space-time diagram of the messages around an event, which is in the middle.
+#[derive(Clone, Debug)]
+pub struct MessageDiagram {
+    /// The children of an `<svg>` element.
+    pub svg: String,
+    pub size: (i32, i32),
+    /// The event of each step, from left to right.
+    events: Vec<usize>,
+    middle: usize,
+}
+
+impl TestTimeline {
+    /// `notes` are the tester's checks and faults for this test.
+    #[must_use]
+    pub fn new(test: &Test, judgement: &Judgement, notes: Vec<Note>) -> TestTimeline {
+        let members: Vec<ServerId> = test.members().iter().collect();
+        let steps = steps(test, 0..test.events.len());
+        // Calls that are not understood have no steps.
+        let times = || steps.iter().map(|(time, ..)| *time).chain(test.events.iter().map(|event| event.time));
+        let (begins, ends) = (times().min().unwrap_or_default(), times().max().unwrap_or_default());
+        let mut timeline = TestTimeline {
+            begins,
+            length: Micros(ends.saturating_sub(begins)),
+            track: Track::default(),
+            cuts: Vec::new(),
+            notes,
+            members,
+        };
+        let mut converter = Converter::new(&timeline.members);
+        for (time, event, step) in steps {
+            let at = Micros(time - begins);
+            for happening in converter.convert(test, event, step, at) {
+                timeline.track.fold(&happening);
+            }
+            if let Some(server) = timeline.culprit(judgement, event, step) {
+                timeline.track.accuse(raftglass_sim::Place { at, events: event as u64 + 1 }, server);
+            }
+        }
+        timeline.cuts = timeline.find_cuts(test);
+        timeline
+    }
+
+    fn since(&self, time: u64) -> Micros {
+        Micros(time.saturating_sub(self.begins))
+    }
+
+    /// The lane of the server whose fault shows in this step.
+    fn culprit(&self, judgement: &Judgement, event: usize, step: Step) -> Option<ServerId> {
+        let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = judgement.verdicts.get(event)? else {
+            return None;
+        };
+        page_id(&self.members, fault.server()).filter(|_| step_of(fault.shown()) == step)
+    }
+
+    fn find_cuts(&self, test: &Test) -> Vec<(ServerId, Micros, Micros)> {
+        let mut open: Vec<Option<Micros>> = vec![None; self.members.len()];
+        let mut cuts = Vec::new();
+        for event in &test.events {
+            let (server, cut) = match event.what {
+                EventKind::Disconnect(server) => (server, true),
+                EventKind::Connect(server) => (server, false),
+                _ => continue,
+            };
+            let Some(lane) = page_id(&self.members, server) else { continue };
+            let Some(since) = open.get_mut(lane.position()) else { continue };
+            if cut {
+                since.get_or_insert(self.since(event.time));
+            } else if let Some(since) = since.take() {
+                cuts.push((lane, since, self.since(event.time)));
+            }
+        }
+        let ends = test.end.map_or(self.length, |end| self.since(end));
+        let last = open.into_iter().zip(1_u8..);
+        cuts.extend(last.filter_map(|(since, lane)| Some((ServerId::new(lane)?, since?, ends))));
+        cuts.retain(|(_, from, to)| from < to);
+        cuts
+    }
+
+    /// The whole test, with a margin after its end.
+    fn window(&self) -> Window {
+        Window { from: Micros::ZERO, to: self.length.plus(Micros(self.length.0 / 32 + 1_000)) }
+    }
+
+    /// The whole test at this width: the children of an `<svg>` element, and its height.
+    #[must_use]
+    pub fn draw(&self, width: i32) -> (String, i32) {
+        let lanes = self.members.len() + usize::from(self.has_notes());
+        let area = DrawingArea::new(self.window(), f64::from(width), height(lanes, TIMELINE_LANE), lanes);
+        let mut svg = String::new();
+        for (server, from, to) in &self.cuts {
+            let (x, y) = (area.x(*from), area.y(*server) - area.lane() / 2.0);
+            let _ = write!(
+                svg,
+                "<rect class=\"lane-cut\" x=\"{x:.1}\" y=\"{y:.1}\" width=\"{:.1}\" height=\"{:.1}\"/>",
+                area.x(*to) - x,
+                area.lane()
+            );
+        }
+        self.write_notes(&mut svg, &area);
+        let overview = Overview { track: &self.track, servers: self.members.len(), now: self.length };
+        svg += &DiagramView::Far(overview).draw(&area, false, None).svg;
+        (svg, area.height as i32)
+    }
+
+    /// Whether the tester's notes have a lane of their own, below the servers.
+    #[must_use]
+    pub fn has_notes(&self) -> bool {
+        !self.notes.is_empty()
+    }
+
+    /// The tester's lane: checks in its lower half, what it did to the servers in the upper.
+    fn write_notes(&self, svg: &mut String, area: &DrawingArea) {
+        let half = area.lane() / 2.0;
+        let top = area.bottom() - 2.0 * half;
+        for note in &self.notes {
+            let Some((from, to)) = note.time else { continue };
+            let (x, to) = (area.x(self.since(from)), area.x(self.since(to)));
+            let (class, y) = match note.check {
+                Some(true) => ("lane-check", top + half),
+                Some(false) => ("lane-check has-failed", top + half),
+                None => ("lane-check is-done", top),
+            };
+            let (width, height) = ((to - x - 1.0).max(2.0), half - 2.0);
+            let _ = write!(
+                svg,
+                "<rect class=\"{class}\" x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" rx=\"2\"/>"
+            );
+        }
+    }
+
+    /// The tester's notes that span the time of an event.
+    #[must_use]
+    pub fn notes_at(&self, test: &Test, event: usize) -> Vec<&str> {
+        let Some(event) = test.events.get(event) else { return Vec::new() };
+        let spans = |note: &&Note| note.time.is_some_and(|(from, to)| (from..=to).contains(&event.time));
+        self.notes.iter().filter(spans).map(|note| &*note.text).collect()
+    }
+
+    /// The time of an event and the end of the timeline, in milliseconds from the test's start.
+    #[must_use]
+    pub fn millis(&self, test: &Test, event: usize) -> (u64, u64) {
+        let at = test.events.get(event).map_or(0, |event| self.since(event.time).0);
+        (at.min(self.length.0) / 1_000, self.window().to.0 / 1_000)
+    }
+
+    /// The listed event nearest to a time in milliseconds from the test's start.
+    #[must_use]
+    pub fn nearest(&self, test: &Test, millis: u64) -> Option<usize> {
+        let wanted = self.begins.saturating_add(millis.saturating_mul(1_000));
+        let listed = test.events.iter().enumerate().filter(|(_, event)| is_listed(event, None));
+        listed.min_by_key(|(_, event)| event.time.abs_diff(wanted)).map(|(number, _)| number)
+    }
+
+    /// The diagram around an event; `None` if the event has no step. Steps are evenly spaced, not to scale: the pause between
+    /// two heartbeats is longer than a hundred messages take.
+    #[must_use]
+    pub fn messages(&self, test: &Test, judgement: &Judgement, event: usize) -> Option<MessageDiagram> {
+        let listed = |number: &usize| test.events.get(*number).is_some_and(|event| is_listed(event, None));
+        let first = (0..event).rev().filter(listed).take(EVENTS).last().unwrap_or(event);
+        let last = (event..test.events.len()).filter(listed).take(EVENTS).last().unwrap_or(event);
+        let steps = steps(test, first..last + 1);
+        let middle = middle(&steps, event)?;
+        let at = |place: usize| Micros((place as u64 + AROUND) * APART);
+        let begins = steps.first().map_or(0, |(time, ..)| *time);
+        let mut converter = Converter::new(&self.members);
+        let mut gatherer = ChartBuilder::of(self.lanes(&mut converter, begins), Micros::ZERO);
+        for (place, (_, event, step)) in steps.iter().enumerate() {
+            let converted = converter.convert(test, *event, *step, at(place));
+            converted.iter().for_each(|happening| gatherer.fold(happening));
+            if let Some((server, last)) = self.culprit(judgement, *event, *step).zip(converted.last()) {
+                gatherer.accuse(server, last);
+            }
+        }
+        let clock = |at: Micros| {
+            let place = (at.0 / APART).checked_sub(AROUND).and_then(|place| usize::try_from(place).ok());
+            let step = place.and_then(|place| steps.get(place));
+            step.map(|(time, ..)| text::seconds(self.since(*time).0)).unwrap_or_default()
+        };
+        let half = AROUND * APART;
+        let window = Window { from: Micros(at(middle).0 - half), to: Micros(at(middle).0 + half) };
+        let lanes = self.members.len();
+        let area = DrawingArea::new(window, 2.0 * AROUND as f64 * STEP, height(lanes, DIAGRAM_LANE), lanes);
+        let chart = gatherer.chart();
+        let visible = VisibleItems::new(chart, &area, (window.from, window.to), false);
+        let mut svg = content_with(chart, &area, &visible, None, clock);
+        for mark in visible.marks.iter().map(|drawn| drawn.what) {
+            if let Some(word) = tooltip(mark.sign) {
+                let around = outline(chart, &area, &Item::Mark(mark));
+                let _ = write!(svg, "<path class=\"lane-sign\" d=\"{around}\"><title>{word}</title></path>");
+            }
+        }
+        let events = steps.into_iter().map(|(_, event, _)| event).collect();
+        Some(MessageDiagram { svg, size: (area.width as i32, area.height as i32), events, middle })
+    }
+
+    /// Starts the lanes, and `converter`, with the roles and terms that the servers had just before `time`.
+    fn lanes(&self, converter: &mut Converter<'_>, time: u64) -> Vec<Lane> {
+        let before = Micros(self.since(time).0.saturating_sub(1));
+        let unknown = Stretch { from: Micros::ZERO, state: State::Follower, term: Term::ZERO };
+        let begin = |server: ServerId| {
+            let stretch = self.track.role_history().at(server, before).copied().unwrap_or(unknown);
+            converter.set(server, stretch.state, stretch.term);
+            Lane { server, stretches: VecDeque::from([Stretch { from: Micros::ZERO, ..stretch }]) }
+        };
+        self.members.iter().filter_map(|member| page_id(&self.members, *member)).map(begin).collect()
+    }
+}
+
+/// `None` for the signs that no trace has.
+fn tooltip(sign: MarkKind) -> Option<&'static str> {
+    Some(match sign {
+        MarkKind::Violation => words::WRONG.say(),
+        MarkKind::Crash => key(Key::Crash),
+        MarkKind::Restart => mark_kind(Kind::Restart),
+        MarkKind::Elected => key(Key::Elected),
+        MarkKind::TimedOut => key(Key::Timeout),
+        MarkKind::Deposed => words::STEPS_DOWN.say(),
+        MarkKind::CutOff => text::DISCONNECTED.say(),
+        MarkKind::Connected => words::CONNECTED_AGAIN.say(),
+        MarkKind::Commit => key(Key::Commit),
+        MarkKind::Granted
+        | MarkKind::Refused
+        | MarkKind::Done
+        | MarkKind::Proposed
+        | MarkKind::Durable
+        | MarkKind::Beat => {
+            return None;
+        }
+    })
+}
+
+impl MessageDiagram {
+    /// The event this many CSS pixels to the right of the middle.
+    #[must_use]
+    pub fn event_at(&self, pixels: f64) -> Option<usize> {
+        let place = self.middle as f64 + (pixels / STEP).round();
+        let last = self.events.len().checked_sub(1)?;
+        self.events.get(place.clamp(0.0, last as f64) as usize).copied()
+    }
+}
+
+/// The step that stands for an event: its reply if it has one, else its first step.
+fn middle(steps: &[(u64, usize, Step)], event: usize) -> Option<usize> {
+    let of = |wanted: Step| steps.iter().position(|(_, number, step)| *number == event && *step == wanted);
+    of(Step::ReplySent).or_else(|| steps.iter().position(|(_, number, _)| *number == event))
+}
+
+/// The height of a picture, including its axis.
+fn height(lanes: usize, lane: f64) -> f64 {
+    lane * lanes as f64 + 8.0 + DrawingArea::AXIS
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_trace::Trace;
+
+    /// Server 0 is elected, sends a heartbeat that is lost, and is cut off; server 1 votes for 2 in the same term.
+    const LINES: &str = r#"{"t":1000,"event":"start","at":0}
+{"t":1000,"event":"start","at":1}
+{"t":1000,"event":"start","at":2}
+{"t":5000,"n":1,"way":100,"us":50,"at":1,"rpc":"RequestVote","args":{"Term":1,"CandidateId":0,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}}
+{"t":6000,"n":2,"sent":5900,"from":0,"to":"2","lost":"request","rpc":"AppendEntries","args":{"Term":1,"LeaderId":0,"PrevLogIndex":0,"PrevLogTerm":0,"Entries":null,"LeaderCommit":0}}
+{"t":7000,"event":"disconnect","at":0}
+{"t":900000,"n":3,"way":100,"us":50,"at":1,"rpc":"RequestVote","args":{"Term":1,"CandidateId":2,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}}"#;
+
+    #[test]
+    fn the_whole_test_and_the_messages_around_the_wrong_answer_are_drawn() {
+        let trace = Trace::read(LINES.as_bytes()).expect("a trace");
+        let test = &trace.tests[0];
+        let judgement = test.judge();
+        let first = judgement.first.expect("a second vote");
+        let timeline = TestTimeline::new(test, &judgement, Vec::new());
+        let (svg, _) = timeline.draw(1_000);
+        for sign in ["lane-cut", "dg-leads term-1", "dg-mark elected", "dg-mark violation"] {
+            assert!(svg.contains(sign), "{sign} is not in {svg}");
+        }
+        let messages = timeline.messages(test, &judgement, first).expect("a diagram");
+        for sign in [
+            "data-end=\"lost\"",
+            "data-from=\"S3\" data-to=\"S2\"",
+            "dg-mark violation",
+            "<title>wrong</title>",
+            "dg-mark cut-off",
+            "<title>disconnected</title>",
+        ] {
+            assert!(messages.svg.contains(sign), "{sign} is not in {}", messages.svg);
+        }
+        assert_eq!((messages.event_at(0.0), messages.event_at(-9_999.0)), (Some(first), Some(0)));
+        assert_eq!((timeline.nearest(test, 0), timeline.nearest(test, 6)), (Some(0), Some(5)));
+    }
+
+    #[test]
+    fn no_text_of_the_trace_or_the_tester_is_drawn() {
+        let lines = LINES.replace("\"Entries\":null", "\"Entries\":[{\"Term\":1,\"Command\":\"<img>\"}]");
+        let trace = Trace::read(lines.as_bytes()).expect("a trace");
+        let test = &trace.tests[0];
+        let judgement = test.judge();
+        let note =
+            |check| Note { line: 1, time: Some((2_000, 3_000)), server: None, text: "<img>".into(), check };
+        let timeline = TestTimeline::new(test, &judgement, vec![note(Some(false)), note(None)]);
+        let drawn = [timeline.draw(1_000).0, timeline.messages(test, &judgement, 4).expect("a diagram").svg];
+        assert!(drawn.iter().all(|svg| svg.contains("<path") && !svg.contains("img")), "{drawn:?}");
+    }
+}

@@ -1,0 +1,39 @@
+//! The lines between the servers, behind everything else.
+
+use crate::kit::geometry::{Point, Ring};
+use crate::kit::shape::Shape;
+use crate::kit::views::{ServerView, term_colour};
+
+/// The links; those of a server that is cut off from all others are dotted.
+#[must_use]
+pub fn links(ring: &Ring, servers: &[ServerView]) -> Vec<Shape> {
+    let ends: Vec<(&ServerView, &Point)> = servers.iter().zip(&ring.servers).collect();
+    let pairs =
+        ends.iter().enumerate().flat_map(|(place, one)| ends[..place].iter().map(move |other| (one, other)));
+    pairs
+        .map(|((one, here), (other, there))| {
+            let class = if !one.cut_off && !other.cut_off { "link" } else { "link cut" };
+            Shape::path(class, straight(here, there))
+        })
+        .collect()
+}
+
+/// A line from each server to the one that it follows: whom it takes for the leader of its term.
+#[must_use]
+pub fn following(ring: &Ring, servers: &[ServerView]) -> Vec<Shape> {
+    let line = |view: &ServerView| {
+        let (here, there) =
+            (ring.servers.get(view.id.position())?, ring.servers.get(view.follows?.position())?);
+        Some(Shape::path(format!("follows term-{}", term_colour(view.term)), straight(here, there)))
+    };
+    servers.iter().filter_map(line).collect()
+}
+
+fn straight(from: &Point, to: &Point) -> String {
+    format!("M{} {}L{} {}", px(from.x), px(from.y), px(to.x), px(to.y))
+}
+
+/// Rounds to whole pixels, for shapes that do not move.
+pub fn px(length: f64) -> i32 {
+    length.round() as i32
+}

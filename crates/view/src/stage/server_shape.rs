@@ -1,0 +1,174 @@
+//! The shapes of a server on the ring: disc, crown, vote dots, badges and caption.
+
+use crate::kit::geometry::{Caption, HALO, TIMER_GAP};
+use crate::kit::names::Names;
+use crate::kit::shape::Shape;
+use crate::kit::views::{RoleView, ServerView, term_colour};
+use raftglass_text as text;
+
+/// A server as it is drawn around its place on the ring. Its shape is its role: a leader's disc is filled and wears a crown, a
+/// candidate's edge is dashed, a stopped one is crossed out.
+#[derive(Clone, Copy)]
+pub struct ServerShape<'a> {
+    pub view: &'a ServerView,
+    /// The radius of its disc, in pixels.
+    pub radius: i32,
+    pub caption: Caption,
+    pub names: &'a Names,
+}
+
+const DISK: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-2-4.5V-1.5H2V-4.5M-2.5 4.5V1H2.5V4.5";
+
+/// The SVG gradients of a disc's sheen and shadow, as markup.
+pub const SHADES: &str = "<radialGradient id=\"sheen\" cx=\".35\" cy=\".25\" r=\".85\"><stop offset=\"0\" class=\"sheen-light\"/>\
+    <stop offset=\".55\" class=\"sheen-none\"/><stop offset=\"1\" class=\"sheen-dark\"/></radialGradient>\
+    <radialGradient id=\"shade\"><stop offset=\".5\" class=\"shade-near\"/><stop offset=\"1\" class=\"shade-far\"/></radialGradient>";
+
+/// The icon of a disk that loses what it reports as saved.
+pub const LIES: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-6.5 6.5 6.5-6.5";
+
+/// The icon of a disconnected server.
+pub const UNPLUGGED: &str = "M-6 0H-2.5M-2.5-3V3M2.5-3V3M2.5 0H6";
+
+impl ServerShape<'_> {
+    /// The CSS classes of its group.
+    #[must_use]
+    pub fn class(&self) -> String {
+        let view = self.view;
+        let cut = if view.cut_off { " cut" } else { "" };
+        let still = if view.paused || view.frozen { " still" } else { "" };
+        format!("server {} term-{}{cut}{still}", view.class(), term_colour(view.term))
+    }
+
+    /// The radius of the arc of its timer.
+    #[must_use]
+    pub fn ring(&self) -> i32 {
+        self.radius + TIMER_GAP as i32
+    }
+
+    /// Its disc, below the arc of its timer.
+    #[must_use]
+    pub fn disc(&self) -> Vec<Shape> {
+        let ServerShape { view, radius, .. } = *self;
+        let mut shapes = vec![Shape::Circle { class: "shade", at: (0, radius / 6), radius: radius + 16 }];
+        if view.standing == RoleView::Leader {
+            // Its colour is the term's, so each leader has a gradient of its own.
+            let id = format!("glow-{}-{}", view.id, term_colour(view.term));
+            shapes.push(Shape::Glow { id, from: radius, to: radius + HALO as i32 });
+        }
+        shapes.extend([
+            Shape::circle("focus", self.ring() + 5),
+            Shape::circle("timer-track", self.ring()),
+            Shape::circle("disc", radius),
+            Shape::circle("sheen", radius),
+        ]);
+        shapes
+    }
+
+    /// Its labels, emblem and badges.
+    #[must_use]
+    pub fn words(&self) -> Vec<Shape> {
+        let (view, ring, line) = (self.view, self.ring(), self.name_baseline());
+        let mut shapes: Vec<Shape> = self.emblem().into_iter().collect();
+        shapes.extend(self.votes());
+        shapes.push(Shape::words("server-name", 0, line, self.names.say(view.id.to_string())));
+        shapes.push(Shape::words("server-term", 0, line + 15, self.term()));
+        if view.disk_lies {
+            shapes.push(badge("lies", LIES, ring, "1.35"));
+        } else if view.writes > 0 {
+            shapes.push(badge("writing", DISK, ring, "1"));
+        }
+        if view.cut_off {
+            shapes.push(badge("unplugged", UNPLUGGED, -ring, "1.35"));
+        }
+        self.push_caption(ring, &mut shapes);
+        shapes
+    }
+
+    /// The caption's text after the role; may be empty.
+    #[must_use]
+    pub fn status(&self) -> String {
+        let view = self.view;
+        match (view.standing, view.vote) {
+            _ if view.cut_off => text::DISCONNECTED.to_string(),
+            _ if view.paused => text::PAUSED.to_string(),
+            _ if view.frozen => text::FROZEN.to_string(),
+            _ if view.disk_lies => text::DISK_LIES.to_string(),
+            (RoleView::Candidate { votes }, _) => text::votes_of(votes.len(), view.majority),
+            (RoleView::Follower, Some(vote)) => text::voted(vote),
+            _ => String::new(),
+        }
+    }
+
+    fn term(&self) -> String {
+        if self.view.standing == RoleView::Unknown {
+            return String::from("?");
+        }
+        if self.radius < 27 { text::term_in_short(self.view.term) } else { text::term_badge(self.view.term) }
+    }
+
+    /// A candidate's votes: as many dots as win the election, those that it has filled.
+    fn votes(&self) -> Vec<Shape> {
+        let RoleView::Candidate { votes } = self.view.standing else { return Vec::new() };
+        let wanted = i32::try_from(self.view.majority).unwrap_or(0);
+        let (y, apart) = (self.radius * 7 / 10, 9);
+        let dot = |number: i32| Shape::Circle {
+            class: if (number as usize) < votes.len() { "vote-dot got" } else { "vote-dot" },
+            at: (number * apart - (wanted - 1) * apart / 2, y),
+            radius: 3,
+        };
+        (0..wanted).map(dot).collect()
+    }
+
+    /// A leader's crown needs room above the name, a candidate's votes below it.
+    fn name_baseline(&self) -> i32 {
+        match self.view.standing {
+            RoleView::Leader => 3,
+            RoleView::Candidate { .. } => -4,
+            RoleView::Follower | RoleView::Stopped | RoleView::Unknown => 0,
+        }
+    }
+
+    fn emblem(&self) -> Option<Shape> {
+        match self.view.standing {
+            RoleView::Leader => Some(Shape::Path {
+                class: "crown".into(),
+                d: "M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z".into(),
+                transform: Some(format!("translate(0 {})", -self.radius - 3)),
+            }),
+            RoleView::Stopped => {
+                let arm = self.radius * 7 / 10;
+                Some(Shape::path("cross", format!("M{a} {a} {b} {b}M{a} {b} {b} {a}", a = -arm, b = arm)))
+            }
+            RoleView::Follower | RoleView::Candidate { .. } | RoleView::Unknown => None,
+        }
+    }
+
+    fn push_caption(&self, ring: i32, shapes: &mut Vec<Shape>) {
+        let (role, status) = (self.view.role(), self.names.say(self.status()));
+        let (class, x, y) = match self.caption {
+            Caption::Hidden => return,
+            Caption::Above => ("caption", 0, -ring - 11),
+            Caption::Below => ("caption", 0, ring + 20),
+            Caption::Right => ("caption right", ring + 10, 0),
+            Caption::Left => ("caption left", -ring - 10, 0),
+        };
+        if x == 0 {
+            return shapes.push(Shape::words(class, x, y, text::role_and(role, &status)));
+        }
+        let first = if status.is_empty() { 4 } else { -3 };
+        shapes.push(Shape::words(class, x, first, role.to_string()));
+        if !status.is_empty() {
+            shapes.push(Shape::words(class, x, 13, status));
+        }
+    }
+}
+
+/// A badge at the edge of a server: at the right, or at the left if `ring` is negative.
+fn badge(class: &'static str, path: &'static str, ring: i32, size: &str) -> Shape {
+    Shape::Group {
+        class,
+        transform: format!("translate({} {}) scale({size})", ring * 7 / 10, -ring.abs() * 7 / 10),
+        shapes: vec![Shape::circle("", 9), Shape::path("", path)],
+    }
+}

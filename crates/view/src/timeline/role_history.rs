@@ -1,0 +1,228 @@
+//! The history of each server's role and term, in bounded memory.
+
+use raftglass_raft::{Decision, Role, ServerId, Term};
+use raftglass_sim::{Happening, HappeningKind, Micros, Server, World};
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum State {
+    Follower,
+    Candidate,
+    Leader,
+    Stopped,
+}
+
+/// A period with one role and term; it lasts until the next one begins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Stretch {
+    pub from: Micros,
+    pub state: State,
+    /// Its current term; of one that does not run, the one that it had.
+    pub term: Term,
+}
+
+/// The role change that a happening causes: the server, its new state, and its new term if that changes.
+#[must_use]
+pub fn turned(what: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
+    match what {
+        HappeningKind::Decided { server, decision } => match decision {
+            Decision::Campaign { term, .. } => Some((*server, State::Candidate, Some(*term))),
+            Decision::BecomeLeader { term, .. } => Some((*server, State::Leader, Some(*term))),
+            Decision::AdoptTerm { to, .. } => Some((*server, State::Follower, Some(*to))),
+            Decision::AcceptLeader { .. } | Decision::LoseQuorum { .. } => {
+                Some((*server, State::Follower, None))
+            }
+            _ => None,
+        },
+        HappeningKind::Crashed { server }
+        | HappeningKind::DiskFull { server }
+        | HappeningKind::DiskFailed { server }
+        | HappeningKind::RefusedToStart { server } => Some((*server, State::Stopped, None)),
+        // It has its term from its disk.
+        HappeningKind::Started { server, term, .. } => Some((*server, State::Follower, Some(*term))),
+        _ => None,
+    }
+}
+
+#[must_use]
+pub fn standing(server: &Server) -> (State, Term) {
+    match server.raft() {
+        None => (State::Stopped, server.disk().durable().term()),
+        Some(raft) => {
+            let state = match raft.role() {
+                Role::Follower(_) => State::Follower,
+                Role::Candidate(_) => State::Candidate,
+                Role::Leader(_) => State::Leader,
+            };
+            (state, raft.term())
+        }
+    }
+}
+
+/// The role history of each server, S1 first.
+#[derive(Clone, Debug, Default)]
+pub struct RoleHistory {
+    servers: Vec<Stretches>,
+}
+
+impl RoleHistory {
+    pub fn hear(&mut self, happening: &Happening) {
+        let Some((server, state, term)) = turned(&happening.what) else { return };
+        self.of_mut(server).turn(happening.at, state, term);
+    }
+
+    /// Takes the current roles from a world whose history is unknown.
+    pub fn settle(&mut self, world: &World) {
+        for server in world.servers() {
+            let (state, term) = standing(server);
+            let stretches = self.of_mut(server.id());
+            match stretches.all.last_mut() {
+                Some(last) if last.state == state => {
+                    last.term = if state == State::Stopped { last.term } else { term }
+                }
+                _ => stretches.turn(world.now(), state, Some(term)),
+            }
+        }
+    }
+
+    fn of_mut(&mut self, server: ServerId) -> &mut Stretches {
+        let place = server.position();
+        if self.servers.len() <= place {
+            self.servers.resize_with(place + 1, Stretches::default);
+        }
+        &mut self.servers[place]
+    }
+
+    /// A server's stretches, the oldest first; the first begins with the run.
+    #[must_use]
+    pub fn of(&self, server: ServerId) -> &[Stretch] {
+        self.servers.get(server.position()).map_or(&[], |stretches| &stretches.all)
+    }
+
+    #[must_use]
+    pub fn at(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
+        let all = self.of(server);
+        all.get(all.partition_point(|stretch| stretch.from <= at).saturating_sub(1))
+    }
+
+    /// Who led at a moment: of several, the one with the latest term.
+    #[must_use]
+    pub fn leader(&self, at: Micros) -> Option<ServerId> {
+        let ids = (1..=self.servers.len()).filter_map(|number| ServerId::new(u8::try_from(number).ok()?));
+        let leads =
+            ids.filter_map(|id| Some((self.at(id, at).filter(|it| it.state == State::Leader)?.term, id)));
+        leads.max_by_key(|(term, _)| *term).map(|(_, id)| id)
+    }
+
+    /// The history until a moment, for a branch that leaves there.
+    #[must_use]
+    pub fn up_to(&self, at: Micros) -> RoleHistory {
+        let before = |stretches: &Stretches| Stretches {
+            all: stretches.all.iter().take_while(|stretch| stretch.from <= at).copied().collect(),
+            bucket: stretches.bucket,
+        };
+        RoleHistory { servers: self.servers.iter().map(before).collect() }
+    }
+}
+
+/// There are at most [`Stretches::MOST`]: at that limit the time buckets double, and only the last stretch of each is kept.
+#[derive(Clone, Debug)]
+struct Stretches {
+    all: Vec<Stretch>,
+    /// The length of a bucket in microseconds.
+    bucket: u64,
+}
+
+impl Default for Stretches {
+    fn default() -> Stretches {
+        let first = Stretch { from: Micros::ZERO, state: State::Follower, term: Term::ZERO };
+        Stretches { all: vec![first], bucket: 1 }
+    }
+}
+
+impl Stretches {
+    /// More than a drawing has pixels.
+    const MOST: usize = 4_096;
+
+    fn turn(&mut self, at: Micros, state: State, term: Option<Term>) {
+        let before = self.all.last().map_or((State::Follower, Term::ZERO), |last| (last.state, last.term));
+        let next = Stretch { from: at, state, term: term.unwrap_or(before.1) };
+        if (next.state, next.term) == before {
+            return;
+        }
+        if self.all.len() >= Stretches::MOST {
+            self.bucket = self.bucket.saturating_mul(2).max(at.0 / Stretches::MOST as u64 * 2);
+            std::mem::take(&mut self.all).into_iter().for_each(|stretch| self.put(stretch));
+        }
+        self.put(next);
+    }
+
+    fn put(&mut self, next: Stretch) {
+        let of = |stretch: &Stretch| stretch.from.0 / self.bucket;
+        match self.all.last_mut().filter(|last| of(last) == of(&next)) {
+            Some(last) => *last = Stretch { from: last.from, ..next },
+            None => self.all.push(next),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kit::troubled::troubled;
+
+    fn at(millis: u64) -> Micros {
+        Micros::from_millis(millis)
+    }
+
+    #[test]
+    fn at_each_moment_they_are_what_the_servers_are() {
+        let (mut role_history, mut last_number) = (RoleHistory::default(), 0);
+        let world = troubled(40, |world| {
+            world.since(last_number).for_each(|happening| role_history.hear(happening));
+            last_number = world.happened();
+            for server in world.servers() {
+                let last = role_history.at(server.id(), world.now()).map(|it| (it.state, it.term));
+                let stopped = server.running().is_none();
+                assert!(
+                    last == Some(standing(server))
+                        || stopped && last.is_some_and(|it| it.0 == State::Stopped)
+                );
+            }
+        });
+        assert!(world.members().iter().all(|server| role_history.of(server).len() > 5));
+    }
+
+    #[test]
+    fn there_are_never_too_many_and_the_last_is_right() {
+        let mut stretches = Stretches::default();
+        for number in 1..=20_000 {
+            let state = if number % 2 == 0 { State::Follower } else { State::Candidate };
+            stretches.turn(at(number * 3), state, Some(Term(number)));
+            assert!(stretches.all.len() <= Stretches::MOST);
+            assert_eq!(stretches.all.last().map(|last| (last.state, last.term)), Some((state, Term(number))));
+        }
+        assert!(stretches.all.is_sorted_by_key(|stretch| (stretch.from, stretch.term)));
+        assert!(stretches.all.len() > Stretches::MOST / 8);
+        // What is as it was is nothing new.
+        let before = stretches.all.len();
+        stretches.turn(at(70_000), State::Follower, None);
+        assert_eq!(stretches.all.len(), before);
+    }
+
+    #[test]
+    fn a_branch_has_what_was_before_it_and_the_latest_leader_counts() {
+        let mut role_history = RoleHistory::default();
+        let id = |number| ServerId::new(number).expect("a server");
+        role_history.of_mut(id(1)).turn(at(10), State::Leader, Some(Term(1)));
+        role_history.of_mut(id(3)).turn(at(20), State::Leader, Some(Term(2)));
+        role_history.of_mut(id(1)).turn(at(30), State::Follower, Some(Term(2)));
+        let leaders: Vec<_> =
+            [5, 15, 25, 35].into_iter().map(|millis| role_history.leader(at(millis))).collect();
+        assert_eq!(leaders, [None, Some(id(1)), Some(id(3)), Some(id(3))]);
+        let branch = role_history.up_to(at(15));
+        assert_eq!(
+            (branch.of(id(1)).len(), branch.of(id(3)).len(), branch.leader(at(99))),
+            (2, 1, Some(id(1)))
+        );
+    }
+}

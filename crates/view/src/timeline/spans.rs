@@ -1,0 +1,111 @@
+//! The spans of terms: how long each was the latest, and whether it had a leader.
+
+use raftglass_raft::Term;
+use raftglass_sim::Place;
+
+/// Lasts until the next one begins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Span {
+    pub place: Place,
+    /// The latest term of any server.
+    pub term: Term,
+    /// Whether a leader of that term runs.
+    pub led: bool,
+}
+
+/// The spans of a run, the oldest first; the first begins with the world.
+///
+/// There are at most [`Spans::MOST`]: at that limit the time buckets double, and only the last span of each bucket is kept.
+#[derive(Clone, Debug)]
+pub struct Spans {
+    spans: Vec<Span>,
+    /// The length of a bucket in microseconds.
+    bucket: u64,
+}
+
+impl Default for Spans {
+    fn default() -> Spans {
+        let first = Span { place: Place::default(), term: Term::ZERO, led: false };
+        Spans { spans: vec![first], bucket: 1 }
+    }
+}
+
+impl Spans {
+    /// More than a strip has pixels.
+    pub const MOST: usize = 2_048;
+
+    #[must_use]
+    pub fn all(&self) -> &[Span] {
+        &self.spans
+    }
+
+    #[must_use]
+    pub fn term(&self) -> Term {
+        self.spans.last().map_or(Term::ZERO, |span| span.term)
+    }
+
+    /// Starts a span, unless its term is older than the latest or nothing has changed.
+    pub fn add(&mut self, place: Place, term: Term, led: bool) {
+        let known = self.spans.last().map_or((Term::ZERO, false), |span| (span.term, span.led));
+        if term < known.0 || (term, led) == known {
+            return;
+        }
+        if self.spans.len() >= Spans::MOST {
+            self.bucket = self.bucket.saturating_mul(2).max(place.at.0 / Spans::MOST as u64 * 2);
+            let spans = std::mem::take(&mut self.spans);
+            spans.into_iter().for_each(|span| self.merge(span));
+        }
+        self.merge(Span { place, term, led });
+    }
+
+    fn merge(&mut self, span: Span) {
+        let bucket = self.bucket;
+        let of = |span: &Span| span.place.at.0 / bucket;
+        match self.spans.last_mut().filter(|last| of(last) == of(&span)) {
+            Some(last) if bucket > 1 => *last = Span { place: last.place, ..span },
+            _ => self.spans.push(span),
+        }
+    }
+
+    /// Those that begin in the first so many events, for a branch that leaves there.
+    #[must_use]
+    pub fn up_to(&self, events: u64) -> Spans {
+        let shared = self.spans.iter().take_while(|span| span.place.events <= events);
+        Spans { spans: shared.copied().collect(), bucket: self.bucket }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_sim::Micros;
+
+    fn place(number: u64) -> Place {
+        Place { at: Micros(number * 1_000), events: number }
+    }
+
+    #[test]
+    fn a_span_lasts_until_term_or_leader_changes() {
+        let mut spans = Spans::default();
+        spans.add(place(10), Term(1), false);
+        spans.add(place(12), Term(1), true);
+        spans.add(place(13), Term(1), true);
+        spans.add(place(20), Term(3), false);
+        spans.add(place(21), Term(2), true);
+        let all: Vec<_> = spans.all().iter().map(|span| (span.place.events, span.term.0, span.led)).collect();
+        assert_eq!(all, [(0, 0, false), (10, 1, false), (12, 1, true), (20, 3, false)]);
+        assert_eq!(spans.up_to(12).all().len(), 3);
+    }
+
+    #[test]
+    fn there_are_never_too_many_and_the_latest_stays_right() {
+        let mut spans = Spans::default();
+        for number in 1..=50_000 {
+            spans.add(place(number), Term(number), false);
+            assert!(spans.all().len() <= Spans::MOST);
+            assert_eq!(spans.term(), Term(number));
+        }
+        assert!(spans.all().is_sorted_by_key(|span| (span.place.at, span.term)));
+        assert_eq!(spans.all().first().map(|span| span.place), Some(Place::default()));
+    }
+}

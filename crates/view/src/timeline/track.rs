@@ -1,0 +1,284 @@
+//! Collects each branch's marks, term spans, role history and traffic from its journal.
+
+use super::marks::{Kind, Mark, MarkTarget, Marks};
+use super::role_history::RoleHistory;
+use super::spans::Spans;
+use super::traffic::Traffic;
+use crate::kit::views;
+use raftglass_raft::{Decision, ServerId, Term};
+use raftglass_sim::{BranchId, Happening, HappeningKind, Journal, Micros, Place, Record, ReplayEnd, World};
+use std::collections::BTreeMap;
+
+/// The summary of a branch that the timeline and the diagram's overview draw.
+#[derive(Clone, Debug, Default)]
+pub struct Track {
+    elections: Marks,
+    crashes: Marks,
+    restarts: Marks,
+    commits: Marks,
+    violations: Vec<Mark>,
+    actions: Marks,
+    /// `None` until it listens for the first time.
+    marked_actions: Option<usize>,
+    spans: Spans,
+    role_history: RoleHistory,
+    traffic: Traffic,
+    leader: Option<(ServerId, Term)>,
+    last_number: u64,
+    /// Everything before this many events is processed.
+    known_events: u64,
+    until: Micros,
+    /// The highest committed index so far.
+    committed: u64,
+    behind: bool,
+}
+
+impl Track {
+    /// Processes a branch's new happenings, as far as the journal has them in memory; `true` if the strip has to be redrawn.
+    pub fn listen(&mut self, journal: &Journal, head: &World) -> bool {
+        let mut changed = self.mark_violations(head) | self.mark_actions(head);
+        if self.last_number + 1 < journal.first() {
+            // The journal cannot replay them: start from the current state.
+            self.last_number = journal.last();
+            self.role_history.settle(head);
+            changed |= self.newer_term(Place::of(head), views::latest_term(head));
+        }
+        for happening in journal.since(self.last_number) {
+            changed |= self.fold(happening);
+        }
+        self.behind = self.last_number < journal.last();
+        if !self.behind {
+            (self.known_events, self.until) = (head.events() + 1, head.now());
+        }
+        changed
+    }
+
+    /// Processes the next happening; `true` if the strip has to be redrawn.
+    pub fn fold(&mut self, happening: &Happening) -> bool {
+        (self.last_number, self.known_events, self.until) = (happening.number, happening.event, happening.at);
+        self.role_history.hear(happening);
+        self.traffic.hear(happening);
+        self.mark_happening(happening)
+    }
+
+    /// The number of the last processed happening.
+    #[must_use]
+    pub fn last_number(&self) -> u64 {
+        self.last_number
+    }
+
+    /// The time up to which the track is complete.
+    #[must_use]
+    pub fn until(&self) -> Micros {
+        self.until
+    }
+
+    /// Whether happenings remain that the journal has to replay first.
+    #[must_use]
+    pub fn is_behind(&self) -> bool {
+        self.behind
+    }
+
+    fn mark_violations(&mut self, world: &World) -> bool {
+        let found = world.violations();
+        let known = self.violations.len();
+        for violation in found.get(known..).unwrap_or_default() {
+            self.accuse(Place { at: violation.at, events: violation.event }, violation.server);
+        }
+        self.violations.len() > known
+    }
+
+    /// Marks a safety violation by a server.
+    pub fn accuse(&mut self, place: Place, server: ServerId) {
+        self.violations.push(Mark::new(Kind::Violation, place, MarkTarget::Server(server)));
+    }
+
+    fn mark_actions(&mut self, world: &World) -> bool {
+        let actions = world.record().actions();
+        let known = || actions.iter().take_while(|placed| placed.after < self.known_events).count();
+        let done = self.marked_actions.unwrap_or_else(known);
+        for (number, placed) in actions.iter_from(done).enumerate() {
+            self.actions.add(Mark::new(Kind::Action, placed.place(), MarkTarget::Action(done + number)));
+        }
+        self.marked_actions = Some(actions.len());
+        actions.len() > done
+    }
+
+    fn mark_happening(&mut self, happening: &Happening) -> bool {
+        let place = Place { at: happening.at, events: happening.event };
+        match &happening.what {
+            HappeningKind::Decided { server, decision } => self.mark_decision(place, *server, decision),
+            HappeningKind::Crashed { server }
+            | HappeningKind::DiskFull { server }
+            | HappeningKind::DiskFailed { server } => {
+                self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
+                self.end_leadership(place, *server);
+                true
+            }
+            HappeningKind::RefusedToStart { server } => {
+                self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
+                true
+            }
+            HappeningKind::Started { server, incarnation: 2.., term } => {
+                self.restarts.add(Mark::new(Kind::Restart, place, MarkTarget::Server(*server)));
+                self.end_leadership(place, *server);
+                // A disk that was set up or changed from outside may hold a term that nobody has campaigned for.
+                self.newer_term(place, *term);
+                true
+            }
+            _ => false,
+        }
+    }
+
+    fn mark_decision(&mut self, place: Place, server: ServerId, decision: &Decision) -> bool {
+        match decision {
+            Decision::Campaign { term, .. } => self.newer_term(place, *term),
+            Decision::BecomeLeader { term, .. } => {
+                self.elections.add(Mark::new(Kind::Election, place, MarkTarget::Leader(server, *term)));
+                self.leader = Some((server, *term));
+                self.spans.add(place, *term, true);
+                true
+            }
+            Decision::LoseQuorum { .. } => self.end_leadership(place, server),
+            Decision::Commit { to, .. } if to.0 > self.committed => {
+                self.committed = to.0;
+                self.commits.add(Mark::new(Kind::Commit, place, MarkTarget::Index(*to)));
+                true
+            }
+            _ => false,
+        }
+    }
+
+    fn newer_term(&mut self, place: Place, term: Term) -> bool {
+        let newer = term > self.spans.term();
+        if newer {
+            self.spans.add(place, term, false);
+        }
+        newer
+    }
+
+    /// Ends this server's leadership, if it was the leader.
+    fn end_leadership(&mut self, place: Place, server: ServerId) -> bool {
+        let led = self.leader.take_if(|(leader, _)| *leader == server);
+        if let Some((_, term)) = led {
+            self.spans.add(place, term, false);
+        }
+        led.is_some()
+    }
+
+    /// The marks of a kind that are collected here; none for [`Kind::Branch`], which only the
+    /// history knows.
+    #[must_use]
+    pub fn marks(&self, kind: Kind) -> &[Mark] {
+        match kind {
+            Kind::Violation => &self.violations,
+            Kind::Crash => self.crashes.all(),
+            Kind::Election => self.elections.all(),
+            Kind::Restart => self.restarts.all(),
+            Kind::Commit => self.commits.all(),
+            Kind::Action => self.actions.all(),
+            Kind::Branch => &[],
+        }
+    }
+
+    #[must_use]
+    pub fn spans(&self) -> &Spans {
+        &self.spans
+    }
+
+    #[must_use]
+    pub fn role_history(&self) -> &RoleHistory {
+        &self.role_history
+    }
+
+    #[must_use]
+    pub fn traffic(&self) -> &Traffic {
+        &self.traffic
+    }
+
+    /// The prefix that a branch leaving at `leaves` shares, which has `last_number` happenings. The branch processes that event
+    /// itself.
+    fn branch_off(&self, leaves: Place, last_number: u64) -> Track {
+        let Some(last) = leaves.events.checked_sub(1) else { return Track::default() };
+        let spans = self.spans.up_to(last);
+        let elections = self.elections.up_to(last);
+        let commits = self.commits.up_to(last);
+        let leader = elections.all().last().and_then(|mark| match mark.about {
+            MarkTarget::Leader(leader, term) => Some((leader, term)),
+            _ => None,
+        });
+        Track {
+            leader: leader.filter(|_| spans.all().last().is_some_and(|span| span.led)),
+            committed: match commits.all().last() {
+                Some(Mark { about: MarkTarget::Index(index), .. }) => index.0,
+                _ => 0,
+            },
+            elections,
+            commits,
+            spans,
+            role_history: self.role_history.up_to(leaves.at),
+            traffic: self.traffic.up_to(leaves.at),
+            crashes: self.crashes.up_to(last),
+            restarts: self.restarts.up_to(last),
+            actions: self.actions.up_to(last),
+            marked_actions: None,
+            violations: self.violations.iter().filter(|mark| mark.place.events <= last).copied().collect(),
+            last_number,
+            known_events: leaves.events,
+            until: leaves.at,
+            behind: false,
+        }
+    }
+}
+
+impl Mark {
+    /// Where to stop a replay of this record to reach the mark; later actions of the same moment are not done yet.
+    #[must_use]
+    pub fn until(&self, record: &Record) -> ReplayEnd {
+        let Place { at, events } = self.place;
+        let here = record
+            .actions()
+            .iter()
+            .take_while(|placed| placed.after < events || (placed.after == events && placed.at <= at));
+        let actions = if let MarkTarget::Action(number) = self.about { number + 1 } else { here.count() };
+        ReplayEnd::Steps { events, actions }
+    }
+}
+
+/// The track of each branch.
+#[derive(Clone, Debug, Default)]
+pub struct Tracks {
+    by_branch: BTreeMap<BranchId, Track>,
+}
+
+impl Tracks {
+    #[must_use]
+    pub fn of(&self, branch: BranchId) -> Option<&Track> {
+        self.by_branch.get(&branch)
+    }
+
+    /// [`Track::listen`] for a branch.
+    pub fn refresh(&mut self, branch: BranchId, journal: &Journal, head: &World) -> bool {
+        self.by_branch.entry(branch).or_default().listen(journal, head)
+    }
+
+    /// The number of the happening that the journal has to replay next; `None` if the track is complete.
+    #[must_use]
+    pub fn missing(&self, branch: BranchId) -> Option<u64> {
+        self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.last_number() + 1)
+    }
+
+    /// Starts a new branch's track with the prefix that it shares with its parent: `last_number` happenings.
+    pub fn branch_off(&mut self, parent: BranchId, leaves: Place, last_number: u64, branch: BranchId) {
+        let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= leaves.events);
+        let track = shared.map(|track| track.branch_off(leaves, last_number)).unwrap_or_default();
+        self.by_branch.insert(branch, track);
+    }
+
+    pub fn keep(&mut self, known: impl Fn(BranchId) -> bool) {
+        self.by_branch.retain(|branch, _| known(*branch));
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,8 @@
+//! The integration tests of this crate, in one program, which links faster than many.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../../trace/tests/trace/lines.rs"]
+#[allow(dead_code, reason = "the tests of the trace crate use the rest")]
+mod lines;
+mod retried;

@@ -1,0 +1,50 @@
+//! The playback controls: play, pause, step, the speed slider, and the clock.
+
+use crate::page::context::Playback;
+use crate::page::message::Msg;
+use crate::page::widgets::buttons::picture_button;
+use crate::page::widgets::icons;
+use crate::page::widgets::part::{Part, on_event};
+use raftglass_text as text;
+use raftglass_view::shell::dial;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Html, InputEvent, TargetCast as _, html};
+
+/// The clock's text is written by [`motion`](crate::page::stage::motion).
+#[derive(PartialEq)]
+pub struct Controls {
+    pub playback: Playback,
+    pub on: Callback<Msg>,
+}
+
+impl Part for Controls {
+    fn view(&self) -> Html {
+        let Controls { playback, on } = self;
+        let speed = playback.speed.to_string();
+        let oninput = on_event(on, |event: InputEvent| {
+            let position = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+            Some(Msg::Speed(dial::speed_at(position)))
+        });
+        html! {
+            <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
+                { time_button("play", playback.playing, on) }
+                { picture_button("step", text::finding::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
+                { picture_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
+                <input class="dial" type="range" min="0" max={dial::LAST.to_string()} step="1"
+                    value={dial::position_of(playback.speed).to_string()}
+                    aria-label={text::SPEED} aria-valuetext={speed.clone()} {oninput} />
+                <output class="speed" aria-hidden="true">{ speed }</output>
+                <div class="clock">
+                    <span class="unseen">{ text::TIME }</span>
+                    <span data-clock="" translate="no"></span>
+                </div>
+            </div>
+        }
+    }
+}
+
+/// The play/pause button.
+pub fn time_button(class: &'static str, playing: bool, on: &Callback<Msg>) -> Html {
+    let (name, picture) = if playing { (text::PAUSE, icons::PAUSE) } else { (text::PLAY, icons::PLAY) };
+    picture_button(class, name, picture, None, on, Msg::PlayPause)
+}

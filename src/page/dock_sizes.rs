@@ -1,0 +1,33 @@
+//! Writes the docks' sizes into CSS custom properties.
+
+use raftglass_embed::{Dock, Layout};
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, HtmlElement};
+
+/// The sizes that were written last.
+#[derive(Default)]
+pub struct DockSizes(Option<[Option<u16>; Dock::ALL.len()]>);
+
+impl DockSizes {
+    /// Writes a layout's sizes if they have changed. The style sheet clamps them to the viewport.
+    pub fn apply(&mut self, page: &Element, layout: &Layout) {
+        let sizes = Dock::ALL.map(|dock| layout.size(dock));
+        if self.0.replace(sizes) != Some(sizes) {
+            Dock::ALL.into_iter().for_each(|dock| set(page, dock, layout.size(dock)));
+        }
+    }
+}
+
+/// `size` is in CSS pixels; `None` for the style sheet's default.
+pub fn set(page: &Element, dock: Dock, size: Option<u16>) {
+    let Some(page) = page.dyn_ref::<HtmlElement>() else { return };
+    let (name, sized) = match dock {
+        Dock::Side => ("--side", "side-sized"),
+        Dock::Bottom => ("--bottom", "bottom-sized"),
+    };
+    match size {
+        Some(size) => page.style().set_property(name, &format!("{size}px")).ok(),
+        None => page.style().remove_property(name).ok().map(drop),
+    };
+    page.toggle_attribute_with_force(&format!("data-{sized}"), size.is_some()).ok();
+}

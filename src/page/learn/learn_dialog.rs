@@ -1,0 +1,314 @@
+//! The Learn dialog: the lists of lessons, challenges and exam questions, with the learner's progress.
+
+mod exam_printing;
+
+use super::card::{lesson_button, practise};
+use super::{orders, page_address, progress_storage, question_orders};
+use crate::page::context::RunState;
+use crate::page::message::learning::{LearnMsg, LearnTab};
+use crate::page::message::panels::RulesMsg;
+use crate::page::message::{Dialog, Msg};
+use crate::page::widgets::buttons::{Button, close_button};
+use crate::page::widgets::cited::cited;
+use crate::page::widgets::copy_field::CopyField;
+use crate::page::widgets::part::on_click;
+use exam_printing::PrintableExam;
+use gloo_events::EventListener;
+use raftglass_embed::Panel;
+use raftglass_practice::{Kind, Learner, QuestionFilter, Series, Skill};
+use raftglass_text::challenges::{self, CHALLENGES, ChallengeCard};
+use raftglass_text::lessons::{self as words, LESSONS, Lesson, Part};
+use raftglass_text::questions::{QUESTIONS, Question, SHORT_ANSWERS};
+use raftglass_text::{self as text, Label, debugging, practice, practising, rules, study, write_raft};
+use raftglass_view::kit::bookmark::Bookmark;
+use raftglass_view::learn::progress::{Progress, ProgressLink, link_fragment};
+use wasm_bindgen::JsValue;
+use web_sys::window;
+use yew::{AttrValue, Callback, Html, html};
+
+#[derive(Default)]
+pub struct LearnDialog {
+    is_open: bool,
+    tab: LearnTab,
+    progress: Progress,
+    /// The short answer that is shown first.
+    answer: Option<&'static Question>,
+    learner: Learner,
+    /// Whether the progress link in the URL was truncated.
+    link_is_cut: bool,
+    printing: PrintableExam,
+    /// The path of the script that is being fetched.
+    loading: Option<String>,
+    _popstate: Option<EventListener>,
+}
+
+/// Reads a progress link from the URL's fragment, and removes it there.
+fn take_progress_link() -> Option<ProgressLink> {
+    let window = window()?;
+    let fragment = window.location().hash().ok()?;
+    let link = ProgressLink::read(fragment.strip_prefix('#')?)?;
+    let url = window.location().href().ok()?;
+    window.history().ok()?.replace_state_with_url(&JsValue::NULL, "", url.split('#').next()).ok()?;
+    Some(link)
+}
+
+impl LearnDialog {
+    pub fn new(run: &RunState) -> LearnDialog {
+        LearnDialog { _popstate: page_address::listen(run), ..LearnDialog::default() }
+    }
+
+    pub fn react(&mut self, run: &RunState, msg: &LearnMsg) {
+        let (on, before) = (run.on.clone(), run.session.run().cloned());
+        match *msg {
+            LearnMsg::Open(lesson, step) => {
+                self.loading = Some(lesson.path());
+                let left =
+                    progress_storage::progress().left_at(lesson).filter(|mark| mark.step == step).cloned();
+                let mark = left.unwrap_or_else(|| Bookmark::at(lesson, step));
+                on.emit(orders::lesson(mark, before, None).into());
+            }
+            LearnMsg::Answer(question) => {
+                (self.answer, self.tab) = (Some(question), LearnTab::Lessons);
+                on.emit(Msg::Dialog(Some(Dialog::Learn)));
+            }
+            LearnMsg::Rules => {
+                on.emit(Msg::Dialog(None));
+                on.emit(Msg::Show(Panel::Rules));
+                on.emit(RulesMsg::Write.into());
+            }
+            LearnMsg::Try(card) => {
+                self.loading = Some(card.path());
+                on.emit(orders::challenge(card, before).into());
+            }
+            LearnMsg::Practise(wanted) => {
+                on.emit(question_orders::ask(wanted, Series::default(), wanted.length(), before).into())
+            }
+            LearnMsg::Print(msg) => self.printing.react(msg, &on),
+            LearnMsg::Show(tab) => {
+                self.tab = tab;
+                if !self.is_open {
+                    on.emit(Msg::Dialog(Some(Dialog::Learn)));
+                }
+            }
+        }
+    }
+
+    pub fn open(&mut self, opens: bool) {
+        self.is_open = opens;
+        self.loading = None;
+        if opens {
+            if let Some(ProgressLink { progress, learner, is_cut }) = take_progress_link() {
+                self.link_is_cut = is_cut;
+                progress_storage::update_progress(|own| own.merge(&progress));
+                progress_storage::update_learner(|own| own.merge(&learner));
+            }
+            (self.progress, self.learner) = (progress_storage::progress(), progress_storage::learner());
+        } else {
+            (self.answer, self.link_is_cut) = (None, false);
+        }
+    }
+
+    /// The link that takes this progress to another browser.
+    fn link(&self) -> String {
+        let page = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+        let page = page.split(['?', '#']).next().unwrap_or_default();
+        format!("{page}?learn#{}", link_fragment(&self.progress, &self.learner))
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let (about, count) = match self.tab {
+            LearnTab::Lessons => (words::LEARN_ABOUT, words::done_of(self.progress.done(), LESSONS.len())),
+            LearnTab::Challenges => {
+                (challenges::ABOUT, words::done_of(self.progress.solved(), CHALLENGES.len()))
+            }
+            LearnTab::Practice => (practising::ABOUT, String::new()),
+        };
+        html! {
+            <>
+                <header>
+                    <h2 id="dialog-title">{ words::LEARN }</h2>
+                    <div class="views" role="group" aria-label={words::LEARN}>
+                        { self.tab_button(words::LESSONS_TITLE, LearnTab::Lessons, on) }
+                        { self.tab_button(challenges::TITLE, LearnTab::Challenges, on) }
+                        { self.tab_button(practising::TITLE, LearnTab::Practice, on) }
+                    </div>
+                    <span class="hint">{ count }</span>
+                    { close_button(on, Msg::Dialog(None)) }
+                </header>
+                if self.link_is_cut {
+                    <p role="alert"><strong>{ words::LINK_IS_CUT }</strong></p>
+                }
+                <p>{ about }</p>
+                { match self.tab {
+                    LearnTab::Lessons => short_answers(self.answer, on),
+                    LearnTab::Challenges => Html::default(),
+                    LearnTab::Practice => practice_list(&self.learner, on),
+                } }
+                if self.tab != LearnTab::Practice {
+                    { for Part::ALL.into_iter().map(|part| self.part(part, on)) }
+                    { section(write_raft::OWN_RAFT, own_raft(), on) }
+                }
+                if self.tab == LearnTab::Practice {
+                    { self.printing.view(on) }
+                }
+                if self.progress != Progress::default() || self.learner != Learner::default() {
+                    <details class="learn-along">
+                        <summary>{ words::TAKE_ALONG }</summary>
+                        <p>{ words::TAKE_ALONG_ABOUT }</p>
+                        <CopyField label={words::TAKE_ALONG} text={self.link()} rows=2 copy={text::COPY_LINK}
+                            copied={text::LINK_IS_COPIED} />
+                    </details>
+                }
+            </>
+        }
+    }
+
+    fn tab_button(&self, word: Label, tab: LearnTab, on: &Callback<Msg>) -> Html {
+        let pressed = if tab == self.tab { "true" } else { "false" };
+        html! {
+            <button type="button" aria-pressed={pressed} onclick={on_click(on, LearnMsg::Show(tab).into())}>{ word }</button>
+        }
+    }
+
+    fn part(&self, part: Part, on: &Callback<Msg>) -> Html {
+        let lessons = LESSONS.iter().filter(|lesson| lesson.part == part).map(|lesson| self.lesson(lesson));
+        let challenges = CHALLENGES.iter().filter(|card| card.part == part).map(|card| self.challenge(card));
+        let entries: Vec<Entry> = match self.tab {
+            LearnTab::Lessons => lessons.collect(),
+            _ => challenges.collect(),
+        };
+        section(part.title(), entries, on)
+    }
+
+    fn challenge(&self, card: &'static ChallengeCard) -> Entry {
+        let solved = self.progress.solved_with(card);
+        let solved_with = solved.map(|actions| format!(" · ✓ {}", challenges::solved_with(actions)));
+        Entry {
+            state: card.difficulty().to_string() + &solved_with.unwrap_or_default(),
+            done: solved.is_some(),
+            loading: self.loading == Some(card.path()),
+            ..Entry::new(card.title, "", LearnMsg::Try(card).into())
+        }
+    }
+
+    fn lesson(&self, lesson: &'static Lesson) -> Entry {
+        let open = |step| LearnMsg::Open(lesson, step).into();
+        let done = self.progress.is_done(lesson);
+        let left = self.progress.left_at(lesson);
+        Entry {
+            state: words::minutes(lesson)
+                + &if done { format!(" · ✓ {}", text::DONE) } else { String::new() },
+            done,
+            loading: self.loading == Some(lesson.path()),
+            extra_button: left.map(|mark| Button::new(words::continue_at(mark.step), open(mark.step))),
+            ..Entry::new(lesson.title, lesson.about.say(), open(0))
+        }
+    }
+}
+
+/// The entries for writing and debugging one's own Raft.
+fn own_raft() -> Vec<Entry> {
+    let rules = (rules::WRITE, rules::WRITE_ABOUT, LearnMsg::Rules.into());
+    let write = (write_raft::WRITE_RAFT, write_raft::IN_SHORT, Msg::Dialog(Some(Dialog::WriteRaft)));
+    let debug = (debugging::DEBUG, debugging::DEBUG_IN_SHORT, Msg::Dialog(Some(Dialog::Debug)));
+    [rules, write, debug].map(|(title, about, msg)| Entry::new(title, about.say(), msg)).into()
+}
+
+fn section(title: Label, entries: Vec<Entry>, on: &Callback<Msg>) -> Html {
+    html! {
+        if !entries.is_empty() {
+            <section>
+                <h3>{ title }</h3>
+                <ul class="lessons">{ for entries.into_iter().map(|entry| entry.view(on)) }</ul>
+            </section>
+        }
+    }
+}
+
+/// A list item: a lesson, a challenge, a kind of exam question, or a link to another dialog.
+struct Entry {
+    title: AttrValue,
+    about: &'static str,
+    /// How long or how hard it is, and how it went.
+    state: String,
+    done: bool,
+    /// Whether it was clicked, and its script has not arrived yet.
+    loading: bool,
+    opens: Msg,
+    /// A second button beside it.
+    extra_button: Option<Button>,
+}
+
+impl Entry {
+    fn new(title: impl Into<AttrValue>, about: &'static str, opens: Msg) -> Entry {
+        let (title, state) = (title.into(), String::new());
+        Entry { title, about, state, done: false, loading: false, opens, extra_button: None }
+    }
+
+    fn view(self, on: &Callback<Msg>) -> Html {
+        let Entry { title, about, state, done, loading, opens, extra_button } = self;
+        html! {
+            <li class={if done { "done" } else { "" }}>
+                <button type="button" class="lesson-open" onclick={on_click(on, opens)}>
+                    <b>{ title }</b>
+                    if !about.is_empty() { <span>{ about }</span> }
+                    if loading {
+                        <small><span role="status">{ text::FETCHING }</span></small>
+                    } else if !state.is_empty() {
+                        <small>{ state }</small>
+                    }
+                </button>
+                { for extra_button.map(|button| button.main().view(on)) }
+            </li>
+        }
+    }
+}
+
+/// Answers to frequent questions: collapsed unless one is `asked`, which then comes first.
+fn short_answers(asked: Option<&Question>, on: &Callback<Msg>) -> Html {
+    let others = QUESTIONS.iter().filter(|question| Some(*question) != asked);
+    html! {
+        <details class="answers" open={asked.is_some()}>
+            <summary>{ SHORT_ANSWERS }</summary>
+            <dl>{ for asked.into_iter().chain(others).map(|question| short_answer(question, on)) }</dl>
+        </details>
+    }
+}
+
+fn short_answer(question: &Question, on: &Callback<Msg>) -> Html {
+    let lesson = Lesson::named(question.lesson)
+        .map(|lesson| Button::new(lesson.title, LearnMsg::Open(lesson, 0).into()).view(on));
+    html! {
+        <>
+            <dt>{ question.asked }</dt>
+            <dd>{ question.answer }</dd>
+            <dd class="more-about">{ cited(question.section) }{ for lesson }</dd>
+        </>
+    }
+}
+
+fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
+    let any = Button::new(practising::START, LearnMsg::Practise(QuestionFilter::default()).into());
+    html! {
+        <>
+            <p class="practice-start">{ any.main().view(on) }</p>
+            <ul class="lessons">
+                { for Kind::ALL.iter().map(|kind| practice_entry(*kind, learner).view(on)) }
+                { Entry::new(study::TITLE, study::ABOUT.say(), practise(Kind::Study)).view(on) }
+            </ul>
+        </>
+    }
+}
+
+fn practice_entry(kind: Kind, learner: &Learner) -> Entry {
+    let skill = learner.skill(kind);
+    let so_far =
+        |skill: &Skill| practising::so_far(practice::level(skill.level), skill.right(), skill.last.len());
+    let lesson = (learner.weakest() == Some(kind)).then(|| practising::lesson(kind)).flatten();
+    Entry {
+        state: skill.map_or_else(|| practising::NOT_YET.to_string(), so_far),
+        done: skill.is_some_and(|skill| skill.right() == Skill::MOST),
+        extra_button: lesson.map(lesson_button),
+        ..Entry::new(practice::kind(kind), "", practise(kind))
+    }
+}

@@ -1,0 +1,72 @@
+//! The form that downloads a printable exam and its answer key.
+
+use crate::page::browser;
+use crate::page::dom::file::{Content, File};
+use crate::page::message::Msg;
+use crate::page::message::learning::{LearnMsg, PrintMsg};
+use crate::page::widgets::buttons::Button;
+use crate::page::widgets::download;
+use crate::page::widgets::part::on_event;
+use raftglass_exam::{Exam, key, sheet, sheets};
+use raftglass_practice::Seed;
+use raftglass_text::practising as words;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Html, InputEvent, TargetCast as _, html};
+
+/// Sheet and answer key share one random seed.
+pub struct PrintableExam {
+    exam: Exam,
+}
+
+impl Default for PrintableExam {
+    fn default() -> PrintableExam {
+        let seed = browser::random::seed().and_then(|number| Seed::new(number % Seed::LIMIT));
+        PrintableExam { exam: Exam::new(seed.unwrap_or_default()) }
+    }
+}
+
+impl PrintableExam {
+    pub fn react(&mut self, msg: PrintMsg, on: &Callback<Msg>) {
+        let save = |name: &str, text: String| {
+            let content = Content::Text(text.into(), "text/html");
+            if download::save(File { name: name.to_owned(), content }, on).is_none() {
+                on.emit(Msg::Notice(words::NOT_SAVED.to_string()));
+            }
+        };
+        match msg {
+            PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MOST_QUESTIONS),
+            PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MOST_VERSIONS),
+            PrintMsg::Sheet if self.exam.versions == 1 => save("exam.html", sheet(&self.exam)),
+            PrintMsg::Sheet => {
+                sheets(&self.exam).for_each(|(letter, sheet)| save(&format!("exam-{letter}.html"), sheet));
+            }
+            PrintMsg::Key => save("exam-key.html", key(&self.exam)),
+        }
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let number = |word, value: usize, most: usize, msg: fn(usize) -> PrintMsg| {
+            let types = on_event(on, move |event: InputEvent| {
+                let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+                Some(LearnMsg::Print(msg(typed)))
+            });
+            html! {
+                <label>{ word }{" "}
+                    <input type="number" min="1" max={most.to_string()} value={value.to_string()} oninput={types} />
+                </label>
+            }
+        };
+        html! {
+            <details class="learn-along practice-print">
+                <summary>{ words::PRINT }</summary>
+                <p>{ words::PRINT_ABOUT }</p>
+                <p>
+                    { number(words::QUESTIONS, self.exam.questions, Exam::MOST_QUESTIONS, PrintMsg::Questions) }
+                    { number(words::VERSIONS, self.exam.versions, Exam::MOST_VERSIONS, PrintMsg::Versions) }
+                    { Button::new(words::SAVE_SHEET, LearnMsg::Print(PrintMsg::Sheet).into()).view(on) }
+                    { Button::new(words::SAVE_KEY, LearnMsg::Print(PrintMsg::Key).into()).view(on) }
+                </p>
+            </details>
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! The card of a lesson's step or of a challenge's solution, and its view model.
+
+use super::Score;
+use super::card::{Card, EnterKey, goal, next_challenge, practise, shows_links};
+use crate::page::message::Msg;
+use crate::page::message::learning::{LearnMsg, LearnTab, TaskMsg};
+use crate::page::widgets::buttons::Button;
+use crate::page::widgets::why::reason;
+use raftglass_script::script::Failure;
+use raftglass_text::challenges::{self, ChallengeCard};
+use raftglass_text::lessons::{self, Lesson};
+use raftglass_text::{first_minute, practice, scripts as words};
+use raftglass_view::kit::why::Card as Why;
+use std::rc::Rc;
+use yew::{AttrValue, Callback, Html, html};
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Verdict {
+    /// `None` if the reader gave no answer.
+    pub correct: Option<bool>,
+    pub right: String,
+    /// Why the chosen answer is wrong.
+    pub because: Option<String>,
+    /// The decision that settled it.
+    pub why: Option<Why>,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct StepView {
+    pub title: Option<AttrValue>,
+    /// The step's number and the total; `None` for a text that is no step.
+    pub step: Option<(usize, usize)>,
+    pub has_previous: bool,
+    /// Whether the reader has gone back to it; its answers are then disabled.
+    pub revisited: bool,
+    /// Whether the reader has changed the run.
+    pub diverged: bool,
+    pub between_steps: bool,
+    pub verdict: Option<Rc<Verdict>>,
+    pub content: StepContent,
+    /// Whether the run was shared, so that the card offers to play its script from the beginning.
+    pub offers_replay: bool,
+    pub marks: Option<Score>,
+    pub lesson: Option<&'static Lesson>,
+    /// The actions of a challenge's solution, and whether each is done; otherwise empty.
+    pub solution: Vec<(String, bool)>,
+    pub next_challenge: Option<&'static ChallengeCard>,
+    /// Whether the cluster is restored at the end.
+    pub recovers: bool,
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub enum StepContent {
+    #[default]
+    Nothing,
+    Note(String),
+    /// A question, and its answers with their lines.
+    Question(String, Vec<(usize, String)>),
+    /// The answer that was given, while the run shows whether it is right.
+    Guessed(String),
+    /// The end of a lesson, with its take-home sentence or an empty one.
+    End(String),
+    /// An action could not run, or an expectation did not hold.
+    Failed(Failure),
+    Stopped,
+}
+
+impl StepView {
+    /// Whether Enter and a button continue to the next step.
+    pub fn can_continue(&self) -> bool {
+        match &self.content {
+            StepContent::Note(_) | StepContent::Guessed(_) => true,
+            StepContent::Question(_, answers) => self.revisited || answers.is_empty(),
+            _ => false,
+        }
+    }
+
+    pub fn card(&self, on: &Callback<Msg>) -> Card {
+        let solves = !self.solution.is_empty();
+        let body = html! {
+            <>
+                { self.verdict.as_ref().map(|verdict| verdict.view()).unwrap_or_default() }
+                if self.offers_replay && self.content == StepContent::Nothing {
+                    <p>{ words::MADE_BY_A_SCRIPT }</p>
+                } else {
+                    { self.content.view(self, on) }
+                }
+                if solves {
+                    <ol class="solution" aria-label={challenges::SOLUTION}>
+                        { for self.solution.iter().map(|(text, done)| goal(html! { <code>{ text }</code> }, *done)) }
+                    </ol>
+                }
+                { self.marks.as_ref().map(Score::view).unwrap_or_default() }
+                if self.diverged {
+                    <p class="hint">{ lessons::STRAYED }</p>
+                }
+            </>
+        };
+        let button = |word, msg: TaskMsg| Button::new(word, msg.into()).view(on);
+        let buttons = html! {
+            <>
+                if self.offers_replay { { button(words::FROM_THE_BEGINNING, TaskMsg::Again) } }
+                if self.diverged { { button(lessons::RETURN, TaskMsg::Return) } }
+                if self.has_previous { { button(lessons::BACK, TaskMsg::Back) } }
+                { self.next_buttons(on) }
+                if solves { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::RunBefore) } }
+            </>
+        };
+        Card {
+            class: self.between_steps.then_some("passing").into(),
+            title: self.title.clone(),
+            subtitle: self.step.map(|(step, all)| first_minute::progress(step, all)).unwrap_or_default(),
+            body,
+            buttons,
+            over: self.content == StepContent::Nothing || self.content.is_last(),
+            enter: self.can_continue().then_some(EnterKey { msg: TaskMsg::GoOn, on_answers: false }),
+        }
+    }
+
+    fn next_buttons(&self, on: &Callback<Msg>) -> Html {
+        if self.can_continue() {
+            return Button::new(words::GO_ON, TaskMsg::GoOn.into()).main().view(on);
+        }
+        if !matches!(self.content, StepContent::End(_)) || !shows_links() {
+            return Html::default();
+        }
+        let next_lesson =
+            |lesson| Button::new(lessons::next_lesson(lesson), LearnMsg::Open(lesson, 1).into()).main();
+        let next =
+            self.lesson.and_then(Lesson::next).map(next_lesson).or(self.next_challenge.map(next_challenge));
+        html! {
+            <>
+                if let Some(lesson) = self.lesson {
+                    { Button::new(lessons::ALL_LESSONS, LearnMsg::Show(LearnTab::Lessons).into()).view(on) }
+                    { Button { tooltip: practice::kind(lesson.questions).say(),
+                        ..Button::new(lessons::EXAM_QUESTIONS, practise(lesson.questions)) }.view(on) }
+                }
+                { for next.map(|next| next.view(on)) }
+            </>
+        }
+    }
+}
+
+impl Verdict {
+    fn view(&self) -> Html {
+        let verdict = match self.correct {
+            Some(true) => html! { <><b class="good">{ words::RIGHT }</b>{" "}{ &self.right }</> },
+            Some(false) => html! {
+                <>
+                    <b class="bad">{ words::WRONG }</b>
+                    if !self.right.is_empty() {
+                        {" "}{ words::right_answer(&self.right) }
+                    }
+                </>
+            },
+            None => html! { words::right_answer(&self.right) },
+        };
+        html! {
+            <>
+                <p class="verdict">{ verdict }</p>
+                if let Some(because) = &self.because {
+                    <p class="needed">{ because }</p>
+                }
+                if let Some(why) = &self.why {
+                    <details class="lesson-why">
+                        <summary>{ raftglass_text::events::WHY }</summary>
+                        <div class="why-card">{ reason(why) }</div>
+                    </details>
+                }
+            </>
+        }
+    }
+}
+
+impl StepContent {
+    pub fn is_last(&self) -> bool {
+        matches!(self, StepContent::Failed(_) | StepContent::Stopped | StepContent::End(_))
+    }
+
+    /// Whether it counts as a numbered step.
+    pub fn is_step(&self) -> bool {
+        match self {
+            StepContent::Note(_) | StepContent::Question(..) | StepContent::Guessed(_) => true,
+            StepContent::End(sentence) => !sentence.is_empty(),
+            _ => false,
+        }
+    }
+
+    fn view(&self, step: &StepView, on: &Callback<Msg>) -> Html {
+        match self {
+            StepContent::Nothing => Html::default(),
+            StepContent::Note(text) => html! { <p>{ text }</p> },
+            StepContent::Question(question, answers) => html! {
+                <>
+                    <p class="question">{ question }</p>
+                    if !answers.is_empty() {
+                        <ul aria-label={words::ANSWERS}>{ for answers.iter().map(|answer| choice(answer, step.revisited, on)) }</ul>
+                    }
+                </>
+            },
+            StepContent::Guessed(answer) => html! { <p>{ lessons::guessed(answer) }</p> },
+            StepContent::End(sentence) => html! {
+                <>
+                    if !sentence.is_empty() {
+                        <p class="take-home">{ sentence }</p>
+                    }
+                    if step.recovers {
+                        <p class="hint">{ lessons::END }</p>
+                    }
+                </>
+            },
+            StepContent::Failed(failure) => html! {
+                <div role="alert">
+                    <h2 class="bad">{ words::failed_at(failure) }</h2>
+                    <p>{ words::failure(failure) }</p>
+                </div>
+            },
+            StepContent::Stopped => html! { <p>{ words::SCRIPT_LEFT }</p> },
+        }
+    }
+}
+
+fn choice((line, text): &(usize, String), revisited: bool, on: &Callback<Msg>) -> Html {
+    html! {
+        <li key={*line}>
+            { Button { enabled: !revisited, ..Button::new(text.clone(), TaskMsg::Choose(*line).into()) }.view(on) }
+        </li>
+    }
+}

@@ -1,0 +1,34 @@
+//! Dismissible notifications at the top of the page, such as problems with the URL or the storage.
+
+use crate::page::message::Msg;
+use crate::page::widgets::buttons::{Button, picture_button};
+use crate::page::widgets::icons;
+use crate::page::widgets::part::Part;
+use raftglass_text as text;
+use std::rc::Rc;
+use yew::{AttrValue, Callback, Html, html};
+
+#[derive(PartialEq)]
+pub struct Notices {
+    pub notices: Rc<[AttrValue]>,
+    pub on: Callback<Msg>,
+}
+
+impl Part for Notices {
+    fn view(&self) -> Html {
+        let notice = |sentence: &AttrValue| {
+            html! {
+                <p class="notice" role="alert">
+                    <span>{ sentence }</span>
+                    if *sentence == text::OUTDATED.say() {
+                        { Button::new(text::RELOAD, Msg::Reload).view(&self.on) }
+                    } else if *sentence == text::LATER_NOT_FETCHED.say() {
+                        { Button::new(text::TRY_AGAIN, Msg::LoadViews).view(&self.on) }
+                    }
+                    { picture_button("quiet bare", text::DISMISS, icons::CLOSE, None, &self.on, Msg::Dismiss(sentence.clone())) }
+                </p>
+            }
+        };
+        html! { <>{ for self.notices.iter().map(notice) }</> }
+    }
+}

@@ -1,0 +1,200 @@
+//! The page's layout: header, notices, narration, stage, docks, timeline and controls.
+
+use super::OpenRun;
+use crate::page::command_line::CommandLine;
+use crate::page::controls::Controls;
+use crate::page::dock::Tabs;
+use crate::page::header::Header;
+use crate::page::loading::Loading;
+use crate::page::message::{Msg, Selection};
+use crate::page::panels::logs::Logs;
+use crate::page::stage::narration_view::Narration;
+use crate::page::stage::ring::Stage;
+use crate::page::tools::Slot;
+use crate::page::widgets::part::{on_click, part};
+use crate::page::{opening, resize_handle};
+use raftglass_embed::{self as embed, Dock, Options, Panel};
+use raftglass_raft::Term;
+use raftglass_sim::{Happening, HappeningKind};
+use raftglass_text as text;
+use raftglass_text::promises::not_raft;
+use raftglass_view::kit::leadership::Leadership;
+use raftglass_view::kit::names::Names;
+use raftglass_view::kit::quorum::Quorum;
+use std::rc::Rc;
+use yew::{AttrValue, Html, html};
+
+impl OpenRun {
+    pub fn view(&self, notices: Html, dark: bool, options: &Options, loading: Loading) -> Html {
+        let (shown, selected) = (&self.snapshot, self.selection.server());
+        let on = || self.on.clone();
+        let introduction = self.introduction.as_ref();
+        // Nothing but the ring and a sentence, as long as it lasts.
+        let tools = self.tools.as_ref().filter(|_| introduction.is_none());
+        let setup = self.world().setup();
+        let header = Header {
+            leadership: Leadership::of(&shown.servers),
+            modified: setup.rules.modified().then(|| not_raft(setup).into()),
+            keeping: opening::keeping_words(&self.keeping),
+            dark,
+            introduction: introduction.map(|_| self.playback.playing),
+            embedded: options.embed,
+            whole: (options.embed && !options.hide.has(embed::Part::Links))
+                .then(|| self.full_page_address(options)),
+            on: on(),
+        };
+        let stage = Stage {
+            place: self.stage.clone(),
+            ring: self.ring.clone(),
+            servers: shown.servers.clone(),
+            selected,
+            quorum: self.quorum(),
+            overlay: tools.map(|tools| tools.overlay(&self.ring, self.selection, &self.on)),
+            corner: self.client(),
+            names: Names::default(),
+            on: on(),
+        };
+        let command_line = CommandLine {
+            servers: self.servers(),
+            target: self.target,
+            answer: shown.answer.clone(),
+            field: self.field.clone(),
+            on: on(),
+        };
+        let shows = |part| !options.hide.has(part);
+        html! {
+            <>
+                if shows(embed::Part::Head) {
+                    { part(header) }
+                }
+                <div class="notices">
+                    { self.slot(Slot::Banner(&self.timeline, &self.safety)) }
+                    { notices }
+                    // In an element that stays: what is put before it is inserted before that.
+                    <div>{ self.welcome(options) }</div>
+                </div>
+                if shows(embed::Part::Narration) {
+                    { match introduction {
+                        Some(_) => html! {
+                            <section class="narration" aria-label={text::NARRATION}><div>{ text::first_minute::PITCH }</div></section>
+                        },
+                        None => self.narration(),
+                    } }
+                }
+                <main onclick={introduction.map(|_| on_click(&self.on, Msg::IntroductionNext))}>
+                    { part(stage) }
+                    { self.dock(Dock::Bottom, loading) }
+                </main>
+                { self.dock(Dock::Side, loading) }
+                if shows(embed::Part::Timeline) {
+                    <section class="strip" aria-label={text::TIMELINE}>
+                        { self.slot(Slot::Timeline(&self.timeline)) }
+                    </section>
+                }
+                if shows(embed::Part::Controls) || shows(embed::Part::Command) {
+                    <section class="deck" aria-label={text::CONTROLS}>
+                        if shows(embed::Part::Controls) {
+                            { part(Controls { playback: self.playback, on: on() }) }
+                        }
+                        if shows(embed::Part::Command) {
+                            { part(command_line) }
+                        }
+                    </section>
+                }
+                { tools.map(|tools| tools.view(Slot::Layer, &self.on)).unwrap_or_default() }
+            </>
+        }
+    }
+
+    /// The introduction's card, and after it the first things to try.
+    fn welcome(&self, options: &Options) -> Html {
+        // The inspector and Figure 2 need the room.
+        let nothing =
+            self.selection == Selection::Nothing && !self.layout.in_sight(Panel::Rules) && !options.embed;
+        match self.sentence() {
+            Some(sentence) => part(sentence),
+            None if nothing => self.slot(Slot::Invitation),
+            None => Html::default(),
+        }
+    }
+
+    fn narration(&self) -> Html {
+        // Reasons are drawn by the tools.
+        let event = self.narrator.current().filter(|_| self.tools.is_some());
+        let decided = |event: &Happening| {
+            matches!(event.what, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
+        };
+        let reason = self.reason();
+        let narration = Narration {
+            text: self.snapshot.narration.clone(),
+            begun: self.snapshot.term > Term::ZERO,
+            reason: event.is_some_and(decided).then_some(reason.is_some()),
+            on: self.on.clone(),
+        };
+        html! {
+            <>
+                { part(narration) }
+                if let Some(event) = reason.and(event) {
+                    <div class="reason"><div>{ self.slot(Slot::Reason(&event.what)) }</div></div>
+                }
+            </>
+        }
+    }
+
+    /// The address of *Open full page*: this cluster outside of its frame.
+    fn full_page_address(&self, options: &Options) -> AttrValue {
+        let Options { script, seed, language, theme, .. } = options.clone();
+        let cluster = Some(self.world().setup()).filter(|_| script.is_none());
+        let (servers, seed) = (cluster.map(|setup| setup.servers), cluster.map(|setup| setup.seed).or(seed));
+        format!("?{}", Options { servers, seed, script, language, theme, ..Options::default() }).into()
+    }
+
+    /// A dock, unless it is empty.
+    fn dock(&self, dock: Dock, loading: Loading) -> Html {
+        let Some(front) = self.layout.front(dock) else { return Html::default() };
+        let tabs = if self.introduces() {
+            html! { <h2 class="dock-title">{ front.title() }</h2> }
+        } else {
+            part(Tabs { layout: self.layout, dock, on: self.on.clone() })
+        };
+        let class =
+            format!("dock {} shows-{}", if dock == Dock::Side { "side" } else { "bottom" }, front.name());
+        html! {
+            <aside key={dock as u64} {class} aria-label={front.title()}>
+                { resize_handle::resize_handle(self.layout, dock, &self.on) }
+                { tabs }
+                { self.panel(front, loading) }
+            </aside>
+        }
+    }
+
+    /// The panel in front. Each is scrolled by itself.
+    fn panel(&self, panel: Panel, loading: Loading) -> Html {
+        match panel {
+            Panel::Logs => self.logs(),
+            _ if self.tools.is_none() => loading.panel(&self.on),
+            _ => self.slot(Slot::Panel(panel)),
+        }
+    }
+
+    /// The replicas of the hovered entry, or else of the selected one.
+    fn quorum(&self) -> Option<Rc<Quorum>> {
+        let chosen = match self.selection {
+            Selection::Entry(server, index) => Some((server, index)),
+            _ => None,
+        };
+        let (server, index) = self.hovered.or(chosen).or_else(|| self.introduced_entry())?;
+        Quorum::of(&self.snapshot.logs, server, index).map(Rc::new)
+    }
+
+    fn logs(&self) -> Html {
+        let shown = &self.snapshot;
+        let below = self.layout.place(Panel::Logs) == Some(Dock::Bottom);
+        let room = self.layout.size(Dock::Bottom).filter(|_| below);
+        html! {
+            <Logs key={Panel::Logs as u64} logs={shown.logs.clone()} states={shown.states.clone()}
+                servers={shown.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
+                {room} language={text::language()} on={self.on.clone()} />
+        }
+    }
+}

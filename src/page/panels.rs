@@ -1,0 +1,13 @@
+//! The components of the panels. Their view models are in `raftglass_view::panels`.
+
+pub mod all;
+pub mod clients;
+pub mod details;
+pub mod diagram;
+pub mod events;
+pub mod invariants;
+pub mod logs;
+pub mod network;
+pub mod panel;
+pub mod rules;
+pub mod script;

@@ -1,0 +1,43 @@
+//! The states of all panels.
+
+use super::panel::PanelState;
+use raftglass_embed::Panel;
+use raftglass_sim::World;
+
+/// Defines [`Panels`] from one row for each panel: its variant of [`Panel`], its field and its state.
+macro_rules! panels {
+    ($($panel:ident => $field:ident: $state:ty,)+) => {
+        pub struct Panels {
+            $(pub $field: $state,)+
+        }
+
+        impl Panels {
+            pub fn new(world: &World) -> Panels {
+                Panels { $($field: PanelState::new(world),)+ }
+            }
+
+            /// Returns `None` for the logs, which the run draws itself, before the other panels are loaded.
+            pub fn get(&self, panel: Panel) -> Option<&dyn PanelState> {
+                match panel {
+                    $(Panel::$panel => Some(&self.$field),)+
+                    Panel::Logs => None,
+                }
+            }
+
+            pub fn each(&mut self, mut act: impl FnMut(Panel, &mut dyn PanelState)) {
+                $(act(Panel::$panel, &mut self.$field);)+
+            }
+        }
+    };
+}
+
+panels! {
+    Details => details: super::details::details_panel::DetailsPanel,
+    Events => events: super::events::EventsPanel,
+    Clients => clients: super::clients::ClientsPanel,
+    Network => network: super::network::NetworkPanel,
+    Script => script: super::script::ScriptPanel,
+    Promises => safety: super::invariants::SafetyPanel,
+    Diagram => diagram: super::diagram::DiagramPanel,
+    Rules => rules: super::rules::rules_panel::RulesPanel,
+}

@@ -1,0 +1,76 @@
+//! The state and view of the details panel.
+
+use super::inspector::{Inspector, InspectorContent};
+use super::legend::Legend;
+use crate::page::message::Msg;
+use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::stage::narration_view::{Feed, Item};
+use crate::page::widgets::part::part;
+use raftglass_sim::{ENGINE, Happening, Setup, World};
+use raftglass_text as text;
+use raftglass_view::kit::views::KvView;
+use raftglass_view::stage::narration::RecentEvents;
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+pub struct DetailsPanel {
+    inspected: InspectorContent,
+    /// Cache: the key-value state of the server that was selected last.
+    key_values: Option<KvView>,
+    feed: Rc<[Item]>,
+    setup: Setup,
+}
+
+impl DetailsPanel {
+    /// Updates the list of recent events, and reuses the sentences that it has already.
+    fn refresh_feed(&mut self, world: &World) {
+        let known = |number: u64| self.feed.iter().find(|item| item.number == number).cloned();
+        let item = |happening: &Happening| {
+            known(happening.number).unwrap_or_else(|| Item {
+                number: happening.number,
+                at: text::seconds(happening.at.0).into(),
+                text: Rc::new(text::happening(&happening.what)),
+            })
+        };
+        self.feed = RecentEvents::of(world).map(item).collect();
+    }
+}
+
+impl PanelState for DetailsPanel {
+    fn new(world: &World) -> DetailsPanel {
+        DetailsPanel {
+            inspected: InspectorContent::Nothing,
+            key_values: None,
+            feed: Rc::default(),
+            setup: world.setup().clone(),
+        }
+    }
+
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
+        if in_sight {
+            let (world, selection) = (context.run.session.world(), *context.run.selection);
+            self.inspected = self.inspected.next(world, selection, &mut self.key_values).unwrap_or_default();
+            self.refresh_feed(world);
+        }
+    }
+
+    fn class(&self) -> &'static str {
+        if self.inspected == InspectorContent::Nothing { "details" } else { "details inspecting" }
+    }
+
+    fn retranslate(&mut self, _: &mut PanelContext) {
+        self.feed = Rc::default();
+    }
+
+    fn view(&self, on: &Callback<Msg>) -> Html {
+        let Setup { seed, servers, .. } = self.setup;
+        html! {
+            <>
+                { part(Inspector { content: self.inspected.clone(), on: on.clone() }) }
+                { part(Feed { items: self.feed.clone() }) }
+                { part(Legend) }
+                <p class="about">{ text::about(seed, usize::from(servers), env!("CARGO_PKG_VERSION"), ENGINE) }</p>
+            </>
+        }
+    }
+}

@@ -1,0 +1,107 @@
+//! The inspector of a log entry: its command, when it was committed, and which servers store it.
+
+use crate::page::message::{Msg, Selection};
+use crate::page::widgets::buttons::{close_button, picture_button, server_button};
+use raftglass_raft::{Index, ServerId};
+use raftglass_sim::Milestone;
+use raftglass_text::{self as text, Label};
+use raftglass_view::kit::quorum::EntryPresence;
+use raftglass_view::kit::views::{EntryDetail, term_colour};
+use yew::{Callback, Html, classes, html};
+
+const LEFT_ARROW: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
+const RIGHT_ARROW: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
+
+pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
+    let quorum = &detail.quorum;
+    let (server, index) = (quorum.server, quorum.entry.index);
+    let on_disk = quorum.holders(EntryPresence::OnDisk);
+    let committed = detail.is_committed();
+    let to = |index: Index| Msg::Select(Selection::Entry(server, index));
+    html! {
+        <>
+            <header>
+                <h2>{ text::entry_heading(index) }</h2>
+                <p class={format!("badge leader term-{}", term_colour(quorum.entry.term))}>
+                    { text::term_badge(quorum.entry.term) }
+                </p>
+                { close_button(on, Msg::Select(Selection::Nothing)) }
+            </header>
+            <p class="entry-whole"><code>{ &detail.command }</code></p>
+            <div class="entry-steps">
+                if index > Index(1) {
+                    { picture_button("quiet bare", text::ENTRY_BEFORE, LEFT_ARROW, None, on, to(index.previous())) }
+                }
+                <span>{ text::entry_of(server) }</span>
+                if index < detail.last {
+                    { picture_button("quiet bare", text::NEXT_ENTRY, RIGHT_ARROW, None, on, to(index.next())) }
+                }
+            </div>
+            <p class={classes!("entry-quorum", committed.then_some("committed"))} role="status">
+                { text::quorum(on_disk, quorum.holds.len(), quorum.majority, committed) }
+            </p>
+            if detail.is_forgotten() {
+                <p class="hint">{ text::FORGOTTEN }</p>
+            }
+            <dl class="entry-milestones">
+                { milestone(text::PROPOSED, detail.proposed, text::NOT_PROPOSED, None, on) }
+                { milestone(text::FIRST_COMMITTED, detail.committed, text::NOT_COMMITTED, detail.proposed, on) }
+            </dl>
+            if detail.conflicts {
+                <p class="entry-conflicts">{ text::CONFLICTS }</p>
+            }
+            if let Some(request) = &detail.request {
+                <p class="entry-request">{ request }</p>
+            }
+            <h3>{ text::ENTRY_HOLDERS }</h3>
+            <ul class="entry-holders">
+                { for detail.rows().map(|(server, holds, knows)| replica_row(server, holds, knows, on)) }
+            </ul>
+        </>
+    }
+}
+
+/// Which server proposed or committed the entry, when, and how long after `since`.
+fn milestone(
+    name: Label,
+    done: Option<Milestone>,
+    placeholder: Label,
+    since: Option<Milestone>,
+    on: &Callback<Msg>,
+) -> Html {
+    let describe = |Milestone { at, by }: Milestone| {
+        html! {
+            <>
+                { server_button(by, on) }
+                <span>{ text::at_moment(at.0) }</span>
+                if let Some(since) = since {
+                    <span class="took">{ text::took(at.since(since.at).0) }</span>
+                }
+            </>
+        }
+    };
+    html! {
+        <div>
+            <dt>{ name }</dt>
+            <dd>{ done.map_or_else(|| html! { placeholder.say() }, describe) }</dd>
+        </div>
+    }
+}
+
+fn replica_row(server: ServerId, holds: EntryPresence, knows: bool, on: &Callback<Msg>) -> Html {
+    let (class, words) = match holds {
+        EntryPresence::OnDisk => ("on-disk", text::LEGEND_ON_DISK),
+        EntryPresence::InMemory => ("in-memory", text::IN_MEMORY),
+        EntryPresence::Another => ("another", text::HAS_ANOTHER),
+        EntryPresence::Nothing => ("nothing", text::HAS_NOTHING),
+    };
+    html! {
+        <li class={class}>
+            { server_button(server, on) }
+            <span>{ words }</span>
+            if knows {
+                <span class="knows">{ text::KNOWS_COMMITTED }</span>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,154 @@
+//! The inspector's controls for a server: crash, pause, disconnect, disk faults, timer, leadership transfer, read.
+
+use crate::page::dom::key_press::KeyPress;
+use crate::page::message::Msg;
+use crate::page::widgets::buttons::{Button, button_row};
+use crate::page::widgets::part::on_event;
+use raftglass_raft::ServerId;
+use raftglass_sim::{Action, Micros};
+use raftglass_text::actions::ActionText;
+use raftglass_text::{self as text, actions};
+use raftglass_view::kit::actions::{ActionButton, Group};
+use raftglass_view::kit::knobs::Knob;
+use raftglass_view::kit::views::ServerDetail;
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
+use yew::{Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast as _, html};
+
+/// The timer field's placeholder and default, in milliseconds.
+const DEFAULT_TIMEOUT: &str = "20";
+
+/// The key field's placeholder and default.
+const DEFAULT_KEY: &str = "x";
+
+pub fn buttons(server: ServerId, all: &[ActionButton], groups: &[Group]) -> Vec<Button> {
+    let in_groups = all.iter().filter(|(_, row)| groups.contains(&row.group));
+    in_groups.map(|button| Button::of_action(button, button.1.text.name(server))).collect()
+}
+
+/// The main buttons, after one that moves the focus to the command line.
+pub fn main_buttons(server: ServerId, runs: bool, all: &[ActionButton]) -> Vec<Button> {
+    let send = Button {
+        name: actions::PROPOSE.name(server).into(),
+        tooltip: actions::PROPOSE.tooltip.say(),
+        enabled: runs,
+        ..Button::new(actions::PROPOSE.label, Msg::TypeFor(server))
+    };
+    [send].into_iter().chain(buttons(server, all, &[Group::Main])).collect()
+}
+
+pub fn row(detail: &ServerDetail, group: Group, on: &Callback<Msg>) -> Html {
+    button_row("action-row", buttons(detail.view.id, &detail.buttons, &[group]), on)
+}
+
+/// The collapsed section with pauses, the timer, leadership transfer and reads.
+pub fn more_actions(detail: &ServerDetail, on: &Callback<Msg>) -> Html {
+    let (server, runs) = (detail.view.id, detail.running());
+    let leads = runs && !detail.view.paused && detail.leads();
+    html! {
+        <details class="more">
+            <summary>{ text::MORE }</summary>
+            { row(detail, Group::More, on) }
+            { set_timer(server, runs, on) }
+            { transfer(detail, leads, on) }
+            { read(detail, leads, on) }
+        </details>
+    }
+}
+
+fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
+    let on = on.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        let Some(field) = sibling_field::<HtmlInputElement>(&event) else { return };
+        let after = value_or(&field, DEFAULT_TIMEOUT);
+        // The same units and limits as a latency.
+        match Knob::Latency.typed(&after, Knob::Latency.most()) {
+            Ok(after) => on.emit(Msg::Act(Action::SetTimer { server, after: Micros(after) })),
+            Err(why) => {
+                field.set_custom_validity(&why.message(Knob::Latency, &after));
+                field.report_validity();
+            }
+        }
+    });
+    let clear_error = Callback::from(|event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            field.set_custom_validity("");
+        }
+    });
+    html! {
+        <div class="action-line">
+            <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={DEFAULT_TIMEOUT}
+                onkeydown={click_on_enter()} oninput={clear_error} aria-label={text::timer_field(server)} />{ text::MS }</label>
+            { line_button(actions::SET_TIMER, server, enabled, onclick) }
+        </div>
+    }
+}
+
+fn transfer(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
+    let server = detail.view.id;
+    let onclick = on_event(on, move |event: MouseEvent| {
+        let to = ServerId::new(sibling_field::<HtmlSelectElement>(&event)?.value().parse().ok()?)?;
+        Some(Msg::Act(Action::Transfer { server, to }))
+    });
+    html! {
+        <div class="action-line">
+            <label>{ text::HAND_OVER_TO }<select aria-label={text::transfer_field(server)}>
+                { for detail.others.iter().map(|other| html! {
+                    <option value={other.number().to_string()}>{ other.to_string() }</option>
+                }) }
+            </select></label>
+            { line_button(actions::TRANSFER, server, enabled, onclick) }
+        </div>
+    }
+}
+
+fn read(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
+    let server = detail.view.id;
+    let onclick = on_event(on, move |event: MouseEvent| {
+        let key = value_or(&sibling_field::<HtmlInputElement>(&event)?, DEFAULT_KEY);
+        Some(Msg::Act(Action::Read { server, key }))
+    });
+    html! {
+        <>
+            <div class="action-line">
+                <label>{ text::READ_KEY }<input type="text" placeholder={DEFAULT_KEY} maxlength="40" spellcheck="false"
+                    autocapitalize="off" autocorrect="off" onkeydown={click_on_enter()} autocomplete="off" aria-label={text::read_field(server)} /></label>
+                { line_button(actions::READ, server, enabled, onclick) }
+            </div>
+            if let Some(answer) = &detail.read {
+                <p class="hint" role="status">{ answer }</p>
+            }
+        </>
+    }
+}
+
+fn line_button(text: ActionText, server: ServerId, enabled: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" aria-label={text.name(server)} title={text.tooltip}
+            disabled={!enabled} {onclick}>{ text.label }</button>
+    }
+}
+
+/// Enter in a line's field clicks the line's button.
+fn click_on_enter() -> Callback<KeyboardEvent> {
+    Callback::from(|event: KeyboardEvent| {
+        let enter = KeyPress::plain(&event).filter(|press| press.key == "Enter" && !press.repeat);
+        let line = enter.and_then(|_| event.target_dyn_into::<Element>()?.closest(".action-line").ok()?);
+        let button = line.and_then(|line| line.query_selector("button").ok()?);
+        if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
+            button.click();
+        }
+    })
+}
+
+/// The field is uncontrolled, because the inspector renders several times a second.
+fn value_or(field: &HtmlInputElement, default: &str) -> String {
+    let typed = field.value();
+    if typed.trim().is_empty() { default.to_owned() } else { typed.trim().to_owned() }
+}
+
+/// The field in the same line as the button that was clicked.
+fn sibling_field<T: wasm_bindgen::JsCast>(event: &MouseEvent) -> Option<T> {
+    let line = event.target_dyn_into::<Element>()?.closest(".action-line").ok()??;
+    line.query_selector("input, select").ok()??.dyn_into().ok()
+}

@@ -1,0 +1,137 @@
+//! The inspector: its view model for each kind of selection, and the view of a message.
+
+use super::{entry, link, server};
+use crate::page::message::{Msg, Selection};
+use crate::page::widgets::buttons::{Button, button_row, close_button};
+use crate::page::widgets::cited::cited;
+use crate::page::widgets::part::Part;
+use crate::page::widgets::table::{Row, table};
+use raftglass_sim::World;
+use raftglass_text::{self as text, Sentence};
+use raftglass_view::kit::actions::{self, ActionButton};
+use raftglass_view::kit::views::{
+    self, Changes, EntryDetail, KvView, LinkView, LogView, MessageDetail, ServerDetail,
+};
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+#[derive(Clone, PartialEq, Default)]
+pub enum InspectorContent {
+    #[default]
+    Nothing,
+    Server(Rc<ServerDetail>, Rc<Changes>),
+    Message(Rc<MessageDetail>),
+    Entry(Rc<EntryDetail>),
+    Link(LinkView),
+}
+
+impl InspectorContent {
+    /// The content that replaces this one; `None` if the selection is not in the world. `cache` keeps a server's
+    /// key-value state between calls.
+    pub fn next(&self, world: &World, selection: Selection, cache: &mut Option<KvView>) -> Option<Self> {
+        Some(match selection {
+            Selection::Nothing => Self::Nothing,
+            Selection::Server(id) => {
+                let server = world.server(id)?;
+                let same_server = matches!(self, Self::Server(old, _) if old.view.id == id);
+                cache.take_if(|cached| !same_server || !cached.is_of(server.incarnation(), server.kv()));
+                let key_values = cache.get_or_insert_with(|| KvView::new(server.incarnation(), server.kv()));
+                let view = views::on_the_ring(world).nth(id.position())?;
+                let detail = ServerDetail::new(server, world, view, key_values.clone());
+                let changes = match self {
+                    Self::Server(old, changes) if old.view.id == id => changes.followed(old, &detail, world),
+                    _ => Changes::new(world),
+                };
+                Self::Server(Rc::new(detail), Rc::new(changes))
+            }
+            Selection::Message(id) => Self::Message(Rc::new(match self {
+                // A message stays in the inspector after it was delivered or lost.
+                Self::Message(old) if old.id == id => old.followed(world),
+                _ => MessageDetail::new(world.in_flight().find(|flight| flight.id == id)?, world),
+            })),
+            Selection::Entry(server, index) => {
+                let leader = views::leader(world).map(|(leader, _)| leader);
+                let logs: Vec<_> =
+                    world.servers().map(|server| LogView::new(server, world, leader)).collect();
+                Self::Entry(Rc::new(EntryDetail::new(world, &logs, server, index)?))
+            }
+            Selection::Link(one, other) => Self::Link(LinkView::between(world, one, other)),
+        })
+    }
+}
+
+#[derive(PartialEq)]
+pub struct Inspector {
+    pub content: InspectorContent,
+    pub on: Callback<Msg>,
+}
+
+impl Part for Inspector {
+    fn view(&self) -> Html {
+        let content = match &self.content {
+            InspectorContent::Nothing => html! { <p class="hint">{ text::NOTHING_CHOSEN }</p> },
+            InspectorContent::Server(detail, changes) => server::view(detail, changes, &self.on),
+            InspectorContent::Message(detail) => message(detail, &self.on),
+            InspectorContent::Entry(detail) => entry::view(detail, &self.on),
+            InspectorContent::Link(link) => link::view(link, &self.on),
+        };
+        html! { <section class="panel inspector" aria-label={text::INSPECTOR}>{ content }</section> }
+    }
+}
+
+pub fn message_buttons(detail: &MessageDetail) -> Vec<Button> {
+    let (from, to) = &detail.ends;
+    let button = |button: &ActionButton| Button {
+        enabled: detail.in_flight,
+        ..Button::of_action(button, text::message_button(button.1.text.label, detail.title, from, to))
+    };
+    actions::message_buttons(detail.id, detail.held).iter().map(button).collect()
+}
+
+fn message(detail: &MessageDetail, on: &Callback<Msg>) -> Html {
+    let (from, to) = &detail.ends;
+    let fields = detail.fields.iter().map(|(name, value)| Row::new(*name, value.clone()));
+    let rows = fields.chain([Row::new(text::SIZE, detail.size.clone())]).collect();
+    html! {
+        <>
+            <header>
+                <h2>{ detail.title }</h2>
+                <p class="ends">{ text::from_to(from, to) }</p>
+                { close_button(on, Msg::Select(Selection::Nothing)) }
+            </header>
+            <p class="journey">{ &detail.journey }</p>
+            { button_row("action-row", message_buttons(detail), on) }
+            { table("fields", text::FIELDS, &[], rows) }
+            { delivery_preview(detail) }
+        </>
+    }
+}
+
+/// A preview of the receiver's decisions and replies if the message arrived now.
+fn delivery_preview(detail: &MessageDetail) -> Html {
+    let Some(expected) = &detail.expected else { return Html::default() };
+    let decision = |line: &Sentence| html! { <li>{ &line.sentence }{" "}{ cited(line.section) }</li> };
+    let answer = |(title, fields): &(&'static str, Vec<(&'static str, String)>)| {
+        let rows = fields.iter().map(|(name, value)| Row::new(*name, value.clone())).collect();
+        html! { <><p class="expected-answer">{ *title }</p>{ table("fields", text::FIELDS, &[], rows) }</> }
+    };
+    html! {
+        <section class="expected" aria-label={text::IF_IT_ARRIVED}>
+            <h3>{ text::IF_IT_ARRIVED }</h3>
+            <ul class="lines">
+                { for expected.decisions.iter().map(decision) }
+                if let Some(noted) = &expected.noted {
+                    <li>{ noted }</li>
+                }
+            </ul>
+            if expected.answers.is_empty() && expected.asks {
+                <p class="hint">{ text::NO_ANSWER }</p>
+            } else if expected.changes_nothing() {
+                <p class="hint">{ text::NOTHING_NEW }</p>
+            } else if expected.waits {
+                <p class="hint">{ text::ANSWER_WAITS }</p>
+            }
+            { for expected.answers.iter().map(answer) }
+        </section>
+    }
+}

@@ -1,0 +1,240 @@
+//! The panel of the space-time diagram: its state, and how it reacts to messages.
+//!
+//! While it is visible it reads new events in each frame. The SVG is one string, rebuilt about ten times a second at
+//! most and whenever the viewport jumps. In between it is only translated.
+
+mod canvas;
+mod controls;
+mod download;
+mod navigation;
+mod painting;
+mod tooltip;
+
+use crate::page::context::RunState;
+use crate::page::message::Msg;
+use crate::page::message::panels::DiagramMsg;
+use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::timeline::Timeline;
+use crate::page::widgets::part::part;
+use canvas::Canvas;
+use controls::{LaneLabel, LaneLabels, Toolbar};
+use painting::{Painter, Scene};
+use raftglass_embed::Panel;
+use raftglass_sim::{BranchId, Micros, World};
+use raftglass_view::panels::diagram::{ChartCache, DiagramView, DrawingArea, Key, Overview, Viewport};
+use std::rc::Rc;
+use tooltip::{ScreenReaderList, Tooltip};
+use yew::{AttrValue, Callback, Html, html};
+
+#[derive(Default)]
+pub struct DiagramPanel {
+    cache: ChartCache,
+    /// `None` until the size is known.
+    view: Option<Viewport>,
+    /// Width and height of the drawing, in CSS pixels.
+    size: (f64, f64),
+    painter: Painter,
+    pointer: Option<(f64, f64)>,
+    /// The item that was clicked, or reached with the arrow keys.
+    chosen: Option<Key>,
+    focused: bool,
+    tooltip: Option<Tooltip>,
+    screen_reader_lines: Rc<[AttrValue]>,
+    labels: Rc<[LaneLabel]>,
+    /// The branch and the last happening of the overview: when they change, it is redrawn.
+    overview_version: Option<(BranchId, u64)>,
+    /// The moment that the viewport followed last.
+    followed: Option<Micros>,
+}
+
+impl DiagramPanel {
+    pub fn react(&mut self, context: &mut PanelContext, msg: &DiagramMsg) {
+        let PanelContext { run, timeline, .. } = context;
+        let now = run.session.now();
+        match *msg {
+            DiagramMsg::Size(width, height) => {
+                self.size = (width, height);
+                if width > 0.0 && self.view.is_none() {
+                    self.view = Some(Viewport::new(now, width));
+                }
+            }
+            DiagramMsg::Point(point) => self.point(run, timeline, point),
+            DiagramMsg::Press(x, y) => self.click(run, timeline, (x, y)),
+            DiagramMsg::Walk { onward } => self.choose_next(run, timeline, onward),
+            DiagramMsg::Enter => self.go_to_chosen(run, timeline),
+            DiagramMsg::Leave => (self.pointer, self.chosen) = (None, None),
+            DiagramMsg::Focus(true) => self.focused = true,
+            DiagramMsg::Focus(false) => (self.focused, self.chosen) = (false, None),
+            DiagramMsg::SaveSvg => self.save_svg(run, timeline),
+            DiagramMsg::SavePng => self.save_png(run, timeline),
+            _ => {
+                let Some(view) = &mut self.view else { return };
+                move_viewport(view, msg, now, timeline.past_access().head(run.session).now(), self.size.0);
+            }
+        }
+    }
+
+    /// The pointer has moved or left. Repaints only the highlight and the tooltip.
+    pub fn point(&mut self, run: &RunState, timeline: &Timeline, point: Option<(f64, f64)>) {
+        self.pointer = point;
+        self.tooltip = self.find_tooltip(run, timeline);
+        let Some((painter, scene)) = self.scene(run, timeline) else { return };
+        painter.paint_tooltip(run, &scene);
+    }
+
+    /// Follows the current time, adds new events to the chart, and has the timeline replay those that are missing.
+    fn catch_up(&mut self, run: &RunState, timeline: &mut Timeline) {
+        let Some(view) = &mut self.view else { return };
+        let now = run.session.now();
+        if self.followed != Some(now) {
+            self.followed = Some(now);
+            view.follow(now);
+        }
+        if view.is_far() {
+            // The overview needs only the timeline's track.
+            self.cache = ChartCache::default();
+            let version =
+                timeline.track().map(|track| (timeline.past_access().viewed(), track.last_number()));
+            self.painter.stale |= self.overview_version != version;
+            self.overview_version = version;
+            return;
+        }
+        let range = painting::drawn_range(view);
+        self.painter.stale |= timeline.with_journal(run.session, |journal, source| {
+            journal.follow(source);
+            self.cache.update(journal, source, (range.from, range.to))
+        });
+        if let Some(number) = self.cache.missing() {
+            timeline.read(run.session, number);
+        }
+    }
+
+    /// The chart or overview, and the viewport's area on it.
+    fn visible<'a>(
+        &'a self,
+        run: &RunState,
+        timeline: &'a Timeline,
+    ) -> Option<(DiagramView<'a>, DrawingArea)> {
+        let view = self.view.as_ref()?;
+        let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
+        Some((diagram, DrawingArea::new(view.window, self.size.0, self.size.1, diagram.lanes())))
+    }
+
+    fn scene<'a>(
+        &'a mut self,
+        run: &RunState,
+        timeline: &'a Timeline,
+    ) -> Option<(&'a mut Painter, Scene<'a>)> {
+        let (view, tooltip) = (self.view.as_ref()?, self.tooltip.as_ref());
+        let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
+        let loading = if view.is_far() { timeline.is_at_work() } else { self.cache.missing().is_some() };
+        Some((&mut self.painter, Scene { diagram, view, size: self.size, tooltip, loading }))
+    }
+
+    fn folds(&self) -> bool {
+        self.view.is_some_and(|view| view.folds)
+    }
+
+    fn item_under(&self, point: (f64, f64)) -> Option<Key> {
+        self.painter.under(self.view.as_ref()?, self.size.0, point)
+    }
+}
+
+impl PanelState for DiagramPanel {
+    fn new(_: &World) -> DiagramPanel {
+        DiagramPanel::default()
+    }
+
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
+        let PanelContext { run, timeline, .. } = context;
+        if !in_sight {
+            // A hidden panel keeps no memory.
+            self.cache = ChartCache::default();
+            self.painter.reset();
+            return;
+        }
+        self.catch_up(run, timeline);
+        self.tooltip = self.find_tooltip(run, timeline);
+        self.screen_reader_lines = self.describe_latest(run, timeline).unwrap_or_default();
+        self.labels = controls::lane_labels(run, self.visible(run, timeline), self.size.1);
+    }
+
+    fn view(&self, on: &Callback<Msg>) -> Html {
+        let (refs, follows) = (&self.painter.refs, self.view.is_some_and(|view| view.follows));
+        html! {
+            <div class="diagram">
+                { part(Toolbar { follows, folds: self.folds(), caption: refs.caption.clone(), on: on.clone() }) }
+                <div class="dg-frame">
+                    <div class="dg-inside" ref={refs.inside.clone()}>
+                        { part(LaneLabels { labels: self.labels.clone(), on: on.clone() }) }
+                        { part(Canvas { refs: refs.clone(), on: on.clone() }) }
+                    </div>
+                </div>
+                { part(ScreenReaderList { lines: self.screen_reader_lines.clone() }) }
+            </div>
+        }
+    }
+
+    fn paint(&mut self, context: &mut PanelContext) {
+        let PanelContext { run, timeline, .. } = context;
+        if !run.layout.in_sight(Panel::Diagram) {
+            return;
+        }
+        if run.playback.playing {
+            self.catch_up(run, timeline);
+        }
+        self.painter.attach(run.on);
+        let Some((painter, scene)) = self.scene(run, timeline) else { return };
+        painter.paint(run, &scene);
+    }
+
+    fn retranslate(&mut self, _: &mut PanelContext) {
+        self.painter.stale = true;
+    }
+}
+
+fn chart_or_overview<'a>(
+    run: &RunState,
+    timeline: &'a Timeline,
+    cache: &'a ChartCache,
+    view: &Viewport,
+) -> Option<DiagramView<'a>> {
+    if !view.is_far() {
+        return cache.chart().map(DiagramView::Near);
+    }
+    let head = timeline.past_access().head(run.session);
+    let (servers, now) = (head.members().len(), head.now());
+    Some(DiagramView::Far(Overview { track: timeline.track()?, servers, now }))
+}
+
+/// Zooms or pans. A viewport stops following when the current time leaves it.
+fn move_viewport(view: &mut Viewport, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
+    match msg {
+        DiagramMsg::Zoom { percent, x } => {
+            let middle = if view.window.shows(now) { now } else { view.window.at(0.5, 1.0) };
+            view.zoom(*percent, x.map_or(middle, |x| view.window.at(x, width)), end);
+            view.follows &= view.window.shows(now);
+        }
+        DiagramMsg::Drag(pixels) => {
+            view.pan((pixels / width.max(1.0) * view.length().0 as f64) as i64, end);
+            view.follows &= view.window.shows(now);
+        }
+        DiagramMsg::Pan(percent) => {
+            view.pan(view.length().0 as i64 / 100 * percent, end);
+            view.follows &= view.window.shows(now);
+        }
+        DiagramMsg::Fit => view.fit(end),
+        DiagramMsg::Beginning => {
+            view.pan(i64::MIN / 2, end);
+            view.follows = false;
+        }
+        DiagramMsg::Follow if view.follows => view.follows = false,
+        DiagramMsg::Follow | DiagramMsg::Present => {
+            view.follows = true;
+            view.show(now);
+            view.follow(now);
+        }
+        DiagramMsg::Fold => view.folds = !view.folds,
+        _ => {}
+    }
+}

@@ -1,0 +1,115 @@
+//! The diagram's toolbar, and the labels of its lanes.
+
+use super::RunState;
+use crate::page::message::panels::DiagramMsg;
+use crate::page::message::{Msg, Selection};
+use crate::page::widgets::buttons::picture_button;
+use crate::page::widgets::icons::icon;
+use crate::page::widgets::part::{Part, on_click};
+use raftglass_raft::{ServerId, Term};
+use raftglass_text::{Label, diagram as text};
+use raftglass_view::kit::views::term_colour;
+use raftglass_view::panels::diagram::{DiagramView, DrawingArea};
+use std::rc::Rc;
+use yew::{Callback, Html, NodeRef, classes, html};
+
+#[derive(PartialEq)]
+pub struct Toolbar {
+    pub follows: bool,
+    pub folds: bool,
+    /// The painter writes the tooltip or a hint into this element.
+    pub caption: NodeRef,
+    pub on: Callback<Msg>,
+}
+
+const ZOOM_IN_ICON: &str = "M8.5 2.5a6 6 0 0 1 4.8 9.6l4.2 4.2-1.2 1.2-4.2-4.2A6 6 0 1 1 8.5 2.5zm0 1.7a4.3 4.3 0 1 0 0 8.6 4.3 4.3 0 0 0 0-8.6zM7.7 6h1.6v1.7H11v1.6H9.3V11H7.7V9.3H6V7.7h1.7z";
+const ZOOM_OUT_ICON: &str = "M8.5 2.5a6 6 0 0 1 4.8 9.6l4.2 4.2-1.2 1.2-4.2-4.2A6 6 0 1 1 8.5 2.5zm0 1.7a4.3 4.3 0 1 0 0 8.6 4.3 4.3 0 0 0 0-8.6zM6 7.7h5v1.6H6z";
+const FIT_ICON: &str = "M2 3.5h1.7v13H2zM16.3 3.5H18v13h-1.7zM7.6 6.2 8.8 7.4 7 9.2h6l-1.8-1.8 1.2-1.2L16.1 10l-3.7 3.8-1.2-1.2 1.8-1.8H7l1.8 1.8-1.2 1.2L3.9 10z";
+const FOLLOW_ICON: &str = "M15.8 3.5h1.7v13h-1.7zM8.6 4.8 13.8 10l-5.2 5.2-1.2-1.2 3.1-3.1H2.5V9.1h8L7.4 6z";
+const HEARTBEAT_ICON: &str =
+    "M2 9.1h4.1l2-5.6h1.5l2.5 9.2 1.3-3.6H18v1.8h-3.4l-2.1 5.6h-1.5L8.7 7.5l-1.3 3.4H2z";
+
+impl Part for Toolbar {
+    fn view(&self) -> Html {
+        let Toolbar { follows, folds, caption, on } = self;
+        let picture =
+            |name, path, msg: DiagramMsg| picture_button("quiet bare", name, path, None, on, msg.into());
+        let switch = |name: Label, path: &'static str, title: Label, pressed: bool, msg: DiagramMsg| {
+            html! {
+                <button type="button" class="quiet dg-switch" aria-pressed={if pressed { "true" } else { "false" }}
+                    {title} onclick={on_click(on, msg.into())}>{ icon(path) }<span>{ name }</span></button>
+            }
+        };
+        let save = |name: Label, word: &'static str, msg: DiagramMsg| {
+            html! {
+                <button type="button" class="quiet" aria-label={name} title={name} onclick={on_click(on, msg.into())}>{ word }</button>
+            }
+        };
+        html! {
+            <div class="dg-bar">
+                <div class="dg-buttons" role="toolbar" aria-label={text::CONTROLS}>
+                    { picture(text::ZOOM_OUT, ZOOM_OUT_ICON, DiagramMsg::Zoom { percent: 150, x: None }) }
+                    { picture(text::ZOOM_IN, ZOOM_IN_ICON, DiagramMsg::Zoom { percent: 67, x: None }) }
+                    { picture(text::FIT, FIT_ICON, DiagramMsg::Fit) }
+                    { switch(text::FOLLOW, FOLLOW_ICON, text::FOLLOW_ABOUT, *follows, DiagramMsg::Follow) }
+                    { switch(text::FOLD, HEARTBEAT_ICON, text::FOLD_ABOUT, *folds, DiagramMsg::Fold) }
+                    { save(text::SAVE_SVG, "SVG", DiagramMsg::SaveSvg) }
+                    { save(text::SAVE_PNG, "PNG", DiagramMsg::SavePng) }
+                </div>
+                <p class="dg-told" ref={caption.clone()} aria-live="polite"></p>
+            </div>
+        }
+    }
+}
+
+#[derive(Clone, PartialEq)]
+pub struct LaneLabel {
+    server: ServerId,
+    class: &'static str,
+    term: Term,
+    selected: bool,
+    /// Whether there is room for one line only.
+    tight: bool,
+}
+
+/// The height of a lane that has room for two lines, in CSS pixels.
+const TWO_LINES: f64 = 32.0;
+
+pub fn lane_labels(
+    run: &RunState,
+    visible: Option<(DiagramView, DrawingArea)>,
+    height: f64,
+) -> Rc<[LaneLabel]> {
+    let members = run.session.world().members();
+    let tight = height - 32.0 < TWO_LINES * members.len() as f64;
+    let label = |server| {
+        let state = visible.map(|(diagram, area)| diagram.lane_label(server, area.window));
+        let (class, term) = state.unwrap_or(("", Term::ZERO));
+        LaneLabel { server, class, term, selected: run.selection.server() == Some(server), tight }
+    };
+    members.iter().map(label).collect()
+}
+
+#[derive(PartialEq)]
+pub struct LaneLabels {
+    pub labels: Rc<[LaneLabel]>,
+    pub on: Callback<Msg>,
+}
+
+impl Part for LaneLabels {
+    fn view(&self) -> Html {
+        let button = |label: &LaneLabel| {
+            let LaneLabel { server, class, term, selected, tight } = *label;
+            let class =
+                classes!("dg-name", tight.then_some("tight"), class, format!("term-{}", term_colour(term)));
+            html! {
+                <button type="button" {class} aria-pressed={if selected { "true" } else { "false" }}
+                    onclick={on_click(&self.on, Msg::Select(Selection::Server(server)))}>
+                    <b>{ server.to_string() }</b>
+                    <span>{ if tight { raftglass_text::term_in_short(term) } else { text::term(term) } }</span>
+                </button>
+            }
+        };
+        html! { <div class="dg-names">{ for self.labels.iter().map(button) }</div> }
+    }
+}

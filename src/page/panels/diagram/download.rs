@@ -1,0 +1,77 @@
+//! Downloads the diagram as an SVG or PNG file.
+
+use super::{DiagramPanel, RunState};
+use crate::page::browser::pause;
+use crate::page::dom::file::{Content, File};
+use crate::page::message::Msg;
+use crate::page::timeline::Timeline;
+use crate::page::widgets::download;
+use js_sys::{Function, Promise, encode_uri_component};
+use raftglass_sim::ENGINE;
+use raftglass_text::{diagram as text, promises as words};
+use raftglass_view::panels::diagram::{Origin, export};
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, window};
+
+/// PNG pixels per CSS pixel.
+const PNG_SCALE: u32 = 2;
+
+impl DiagramPanel {
+    /// The exported SVG, and its file name without extension.
+    fn picture(&self, run: &RunState, timeline: &Timeline) -> Option<(String, String)> {
+        let ((diagram, _), view) = (self.visible(run, timeline)?, self.view.as_ref()?);
+        let world = run.session.world();
+        let setup = world.setup();
+        let actions = world.record().actions().len();
+        let origin = Origin {
+            run: text::origin(setup.seed, setup.servers, ENGINE, actions),
+            modified: setup.rules.modified().then(|| words::not_raft(setup)),
+        };
+        let name = format!("raftglass-{}-{}ms", setup.seed, view.window.from.0 / 1_000);
+        Some((export(&diagram, view, &origin), name))
+    }
+
+    pub(super) fn save_svg(&self, run: &RunState, timeline: &Timeline) {
+        let Some((svg, name)) = self.picture(run, timeline) else { return };
+        let file = File { name: format!("{name}.svg"), content: Content::Text(svg.into(), "image/svg+xml") };
+        if download::save(file, run.on).is_none() {
+            run.notice(text::NOT_SAVED.to_string());
+        }
+    }
+
+    pub(super) fn save_png(&self, run: &RunState, timeline: &Timeline) {
+        let Some((svg, name)) = self.picture(run, timeline) else { return };
+        let on = run.on.clone();
+        spawn_local(async move {
+            pause().await;
+            let made = png(&svg).await;
+            let file = made.map(|content| File { name: format!("{name}.png"), content });
+            if file.and_then(|file| download::save(file, &on)).is_none() {
+                on.emit(Msg::Notice(text::NOT_SAVED.to_string()));
+            }
+        });
+    }
+}
+
+/// Rasterizes the SVG on a canvas. As a `data:` URL it loads wherever the page's policy allows such images.
+async fn png(svg: &str) -> Option<Content> {
+    let document = window()?.document()?;
+    let image: HtmlImageElement = document.create_element("img").ok()?.dyn_into().ok()?;
+    image.set_src(&format!("data:image/svg+xml,{}", String::from(encode_uri_component(svg))));
+    JsFuture::from(image.decode()).await.ok()?;
+    let (width, height) = (image.natural_width() * PNG_SCALE, image.natural_height() * PNG_SCALE);
+    let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
+    canvas.set_width(width);
+    canvas.set_height(height);
+    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+    let (width, height) = (f64::from(width), f64::from(height));
+    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
+    let made = Promise::new(&mut |made: Function, failed: Function| {
+        if canvas.to_blob(&made).is_err() {
+            failed.call0(&JsValue::NULL).ok();
+        }
+    });
+    let blob = JsFuture::from(made).await.ok()?.dyn_into().ok()?;
+    Some(Content::Picture(blob, canvas.to_data_url().ok()?.into()))
+}

@@ -1,0 +1,276 @@
+//! Paints the diagram into the DOM: sets its SVG as one string, throttled, and translates it in each frame.
+
+use super::canvas::{NodeRefs, on_wheel};
+use super::tooltip::Tooltip;
+use crate::page::context::RunState;
+use crate::page::dom::clock::clock;
+use crate::page::dom::measure::SizeObserver;
+use crate::page::dom::wheel;
+use crate::page::message::panels::DiagramMsg;
+use crate::page::message::{Msg, Selection};
+use gloo_events::EventListener;
+use raftglass_raft::ServerId;
+use raftglass_sim::Micros;
+use raftglass_text::{Sentence, diagram as text};
+use raftglass_view::panels::diagram::{
+    DiagramItem, DiagramView, DrawingArea, HitTargets, Item, Key, Viewport,
+};
+use raftglass_view::timeline::Window;
+use web_sys::{Element, HtmlElement, SvgElement};
+use yew::Callback;
+
+/// During playback the next redraw waits one millisecond for this many characters of SVG.
+const CHARS_PER_MS: f64 = 250.0;
+/// The overview is redrawn after this many pixels of new time, or this many milliseconds at the latest.
+const OVERVIEW_PIXELS: f64 = 2.0;
+const OVERVIEW_MS: f64 = 1_000.0;
+/// The time between updates of the `aria-label` during playback, in milliseconds.
+const LABEL_MS: f64 = 1_000.0;
+
+#[derive(Default)]
+pub struct Painter {
+    pub refs: NodeRefs,
+    /// Whether the data has changed since the last redraw.
+    pub stale: bool,
+    elements: Option<CanvasElements>,
+    drawn: Option<PaintedFrame>,
+    svg_length: usize,
+    /// The clock at the last redraw, and at the last update of the `aria-label`, in milliseconds.
+    drawn_at: f64,
+    labelled_at: f64,
+    label_stale: bool,
+    /// The x of the picture and of the current time, in tenths of a pixel; and whether the past is shown.
+    offsets: Option<(i64, i64, bool)>,
+    highlight: String,
+    targets: HitTargets,
+    caption: Option<Caption>,
+}
+
+/// The text beside the toolbar.
+#[derive(Clone, PartialEq)]
+enum Caption {
+    Sentence(Sentence),
+    Hint(&'static str),
+}
+
+struct PaintedFrame {
+    /// See [`drawn_range`].
+    range: Window,
+    length: Micros,
+    size: (f64, f64),
+    folds: bool,
+    selected: Option<ServerId>,
+}
+
+struct CanvasElements {
+    field: HtmlElement,
+    picture: SvgElement,
+    content: Element,
+    highlight: Element,
+    present: HtmlElement,
+    caption: Element,
+    inside: HtmlElement,
+    _measured: Option<SizeObserver>,
+    _wheel: EventListener,
+}
+
+pub struct Scene<'a> {
+    pub diagram: DiagramView<'a>,
+    pub view: &'a Viewport,
+    pub size: (f64, f64),
+    pub tooltip: Option<&'a Tooltip>,
+    /// Whether a part of the visible range is still replayed.
+    pub loading: bool,
+}
+
+/// The visible time range plus margins, so that scrolling needs no redraw. A following viewport moves only forwards,
+/// but fast: it gets one large margin.
+pub fn drawn_range(view: &Viewport) -> Window {
+    if view.whole {
+        return view.window;
+    }
+    if view.follows {
+        return Window { from: view.window.from, to: view.window.to.plus(view.length()) };
+    }
+    let more = Micros(view.length().0 / 4);
+    Window { from: Micros(view.window.from.0.saturating_sub(more.0)), to: view.window.to.plus(more) }
+}
+
+impl Painter {
+    pub fn reset(&mut self) {
+        (self.elements, self.drawn, self.offsets, self.caption) = (None, None, None, None);
+        self.highlight.clear();
+    }
+
+    /// Finds the elements once yew has rendered them, and attaches the resize and wheel listeners.
+    pub fn attach(&mut self, on: &Callback<Msg>) {
+        let field = self.refs.field.cast::<HtmlElement>();
+        if self.elements.as_ref().map(|elements| &elements.field) == field.as_ref() {
+            return;
+        }
+        self.reset();
+        self.elements = field.and_then(|field| self.look_up(field, on));
+    }
+
+    fn look_up(&self, field: HtmlElement, on: &Callback<Msg>) -> Option<CanvasElements> {
+        // The frame has the available height; the drawing may need more.
+        let frame = field.closest(".dg-frame").ok()??;
+        let width_of = field.clone();
+        let resized =
+            on.reform(move |(_, height)| DiagramMsg::Size(f64::from(width_of.client_width()), height).into());
+        let turned = on.clone();
+        Some(CanvasElements {
+            picture: self.refs.picture.cast()?,
+            content: self.refs.content.cast()?,
+            highlight: self.refs.highlight.cast()?,
+            present: self.refs.present.cast()?,
+            caption: self.refs.caption.cast()?,
+            inside: self.refs.inside.cast()?,
+            _measured: SizeObserver::new(&frame, resized),
+            _wheel: wheel::listen(&field, move |turn| turned.emit(on_wheel(turn).into())),
+            field,
+        })
+    }
+
+    /// Redraws if necessary, and translates the picture to the viewport.
+    pub fn paint(&mut self, run: &RunState, scene: &Scene) {
+        let Some(elements) = self.elements.as_ref().filter(|_| scene.size.0 > 0.0) else { return };
+        let clock = clock();
+        let wanted = PaintedFrame {
+            range: drawn_range(scene.view),
+            length: scene.view.length(),
+            size: scene.size,
+            folds: scene.view.folds,
+            selected: match *run.selection {
+                Selection::Server(server) => Some(server),
+                _ => None,
+            },
+        };
+        // In the overview a pixel is a long time.
+        let overview_wait = OVERVIEW_PIXELS * scene.view.length().0 as f64 / 1e3 / scene.size.0;
+        let wait = if scene.view.is_far() { overview_wait.min(OVERVIEW_MS) } else { 0.0 };
+        let every = wait + self.svg_length as f64 / CHARS_PER_MS;
+        let due = !run.playback.playing || clock - self.drawn_at >= every;
+        let outdated = self.drawn.as_ref().is_none_or(|drawn| drawn.is_outdated(&wanted, scene.view));
+        if outdated || self.stale && due {
+            self.stale = false;
+            self.drawn_at = clock;
+            (self.svg_length, self.targets) = elements.draw(scene, &wanted);
+            self.drawn = Some(wanted);
+            (self.offsets, self.label_stale) = (None, true);
+        }
+        self.move_picture(run, scene);
+        if self.label_stale && (!run.playback.playing || clock - self.labelled_at >= LABEL_MS) {
+            (self.labelled_at, self.label_stale) = (clock, false);
+            if let Some(elements) = &self.elements {
+                elements.set_label(scene);
+            }
+        }
+        self.paint_tooltip(run, scene);
+    }
+
+    fn move_picture(&mut self, run: &RunState, scene: &Scene) {
+        let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
+        let width = scene.size.0;
+        let tenths = |x: f64| (x * 10.0).round() as i64;
+        let left = tenths(scene.view.window.x(drawn.range.from, width));
+        let now = tenths(scene.view.window.x(run.session.now(), width).clamp(-20.0, width + 20.0));
+        let offsets = (left, now, run.session.is_past());
+        if self.offsets == Some(offsets) {
+            return;
+        }
+        self.offsets = Some(offsets);
+        self.label_stale = true;
+        let shift = |tenths: i64| format!("translateX({}px)", tenths as f64 / 10.0);
+        elements.picture.style().set_property("transform", &shift(left)).ok();
+        elements.present.style().set_property("transform", &shift(now)).ok();
+        elements.field.class_list().toggle_with_force("past", offsets.2).ok();
+    }
+
+    /// The item under a point of the field.
+    pub fn under(&self, view: &Viewport, width: f64, (x, y): (f64, f64)) -> Option<Key> {
+        let left = view.window.x(self.drawn.as_ref()?.range.from, width);
+        self.targets.under((x - left, y))
+    }
+
+    /// Highlights the tooltip's item, or else the selected message, and writes the caption.
+    pub fn paint_tooltip(&mut self, run: &RunState, scene: &Scene) {
+        let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
+        let (diagram, area) = (&scene.diagram, drawn.area(scene.diagram.lanes()));
+        let selected = || match (*run.selection, diagram) {
+            (Selection::Message(id), DiagramView::Near(chart)) => chart.arrow(id).map(Item::Arrow),
+            _ => None,
+        };
+        let item = scene.tooltip.and_then(|tooltip| diagram.item(tooltip.key?, &area));
+        let item = item.or_else(|| selected().map(DiagramItem::Near));
+        let path = item.map(|item| diagram.outline(&area, &item)).unwrap_or_default();
+        if path != self.highlight {
+            elements.highlight.set_attribute("d", &path).ok();
+            self.highlight = path;
+        }
+        let caption = match scene.tooltip {
+            Some(tooltip) => Caption::Sentence(tooltip.text.clone()),
+            None if scene.loading => Caption::Hint(text::GATHERING.say()),
+            None if scene.view.is_far() => Caption::Hint(text::FAR_HINT.say()),
+            None => Caption::Hint(text::HINT.say()),
+        };
+        if self.caption.as_ref() != Some(&caption) {
+            elements.set_caption(&caption);
+            self.caption = Some(caption);
+        }
+    }
+}
+
+impl PaintedFrame {
+    /// Whether this frame cannot serve for `wanted` by translation alone.
+    fn is_outdated(&self, wanted: &PaintedFrame, view: &Viewport) -> bool {
+        let same = (self.length, self.size, self.folds, self.selected)
+            == (wanted.length, wanted.size, wanted.folds, wanted.selected);
+        !same || view.window.from < self.range.from || view.window.to > self.range.to
+    }
+
+    fn area(&self, lanes: usize) -> DrawingArea {
+        let share = self.range.length().0 as f64 / self.length.0.max(1) as f64;
+        DrawingArea::new(self.range, self.size.0 * share, self.size.1, lanes)
+    }
+}
+
+impl CanvasElements {
+    /// Returns the length of the SVG, and its hit targets.
+    fn draw(&self, scene: &Scene, wanted: &PaintedFrame) -> (usize, HitTargets) {
+        let area = wanted.area(scene.diagram.lanes());
+        let drawing = scene.diagram.draw(&area, wanted.folds, wanted.selected);
+        self.content.set_inner_html(&drawing.svg);
+        let (width, height) = (format!("{:.1}", area.width), format!("{:.0}", area.height));
+        if self.picture.get_attribute("height").as_deref() != Some(&height) {
+            self.inside.style().set_property("height", &format!("{height}px")).ok();
+        }
+        self.picture.set_attribute("width", &width).ok();
+        self.picture.set_attribute("height", &height).ok();
+        (drawing.svg.len(), drawing.targets)
+    }
+
+    /// Sets the `aria-label`, and the attributes with the visible range.
+    fn set_label(&self, scene: &Scene) {
+        let Window { from, to } = scene.view.window;
+        let area = DrawingArea::new(scene.view.window, scene.size.0, scene.size.1, scene.diagram.lanes());
+        let words = scene.diagram.summary(&area);
+        self.picture.set_attribute("aria-label", &words).ok();
+        self.field.set_attribute("data-from-us", &from.0.to_string()).ok();
+        self.field.set_attribute("data-to-us", &to.0.to_string()).ok();
+    }
+
+    fn set_caption(&self, caption: &Caption) {
+        let (words, aside, class) = match caption {
+            Caption::Sentence(text) => (format!("{} ", text.sentence), text.section, "section"),
+            Caption::Hint(hint) => (String::new(), *hint, "hint"),
+        };
+        self.caption.set_text_content(Some(&words));
+        let made = self.caption.owner_document().and_then(|document| document.create_element("span").ok());
+        if let Some(span) = made.filter(|_| !aside.is_empty()) {
+            span.set_class_name(class);
+            span.set_text_content(Some(aside));
+            self.caption.append_child(&span).ok();
+        }
+    }
+}

@@ -1,0 +1,285 @@
+//! The events panel: the event list, and above it the "Why" card that explains the current decision.
+//!
+//! Both come from windows of the viewed branch. Missing events are replayed when the user scrolls to them.
+
+mod card;
+mod filter_bar;
+mod list;
+mod rows;
+
+use crate::page::browser::PageSession;
+use crate::page::context::RunState;
+use crate::page::message::panels::EventsMsg;
+use crate::page::message::timeline::TimelineMsg;
+use crate::page::message::{Msg, Selection};
+use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::timeline::{Past, Timeline};
+use crate::page::widgets::part::part;
+use card::WhyCard;
+use list::EventList;
+use raftglass_embed::Panel;
+use raftglass_raft::ServerId;
+use raftglass_sim::{BranchId, HappeningKind, Journal, World};
+use raftglass_text::language;
+use raftglass_view::kit::keys::Command;
+use raftglass_view::panels::events::why::Card;
+use raftglass_view::panels::events::{EventLine, EventWindow, Filter, Occurrence, Side, about};
+use rows::EventRows;
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+/// A window that is this many happenings behind restarts at the present instead of loading them.
+const MAX_LAG: u64 = 4_000;
+
+pub struct EventsPanel {
+    list: EventWindow,
+    decisions: EventWindow,
+    branch: BranchId,
+    newest_first: bool,
+    kinds_open: bool,
+    why_open: bool,
+    /// The clicked row. It counts only while the run is at its event.
+    chosen: Option<Rc<EventLine>>,
+    /// The decision that was stepped to. It counts only while the run is at its event.
+    decided: Option<Rc<EventLine>>,
+    /// A step to the next (`true`) or previous decision that waits for loading.
+    pending_step: Option<bool>,
+    /// The end at which `list` and `decisions` have to load more.
+    load_list: Option<Side>,
+    load_decisions: Option<Side>,
+    visible: bool,
+    model: EventRows,
+    servers: u8,
+    card: Option<Rc<Card>>,
+    /// The selected server: `decisions` has only its decisions.
+    decider: Option<ServerId>,
+    paused: bool,
+}
+
+impl EventsPanel {
+    pub fn react(&mut self, context: &mut PanelContext, msg: &EventsMsg) {
+        let PanelContext { run, timeline, .. } = context;
+        let mut change_filter = |change: &dyn Fn(&mut Filter)| {
+            let mut filter = self.list.filter().clone();
+            change(&mut filter);
+            let journal = timeline.past(run.session).journal;
+            self.list = EventWindow::at(journal, run.session.world().happened(), filter);
+            self.model.generation += 1;
+        };
+        let mut seek = None;
+        match msg {
+            EventsMsg::Toggle(kind) => change_filter(&|filter| filter.kinds = filter.kinds.toggled(*kind)),
+            EventsMsg::Server(server) => change_filter(&|filter| filter.server = *server),
+            EventsMsg::Words(words) => change_filter(&|filter| filter.words.clone_from(words)),
+            EventsMsg::Clear => change_filter(&|filter| *filter = Filter::default()),
+            EventsMsg::TurnRound => self.newest_first = !self.newest_first,
+            EventsMsg::Kinds => self.kinds_open = !self.kinds_open,
+            EventsMsg::Why => self.why_open = !self.why_open,
+            EventsMsg::Edge { newer } => {
+                self.load_list = Some(if *newer { Side::Newer } else { Side::Older })
+            }
+            EventsMsg::Present => self.model.reveal += 1,
+            EventsMsg::Go(key) => seek = self.choose_row(run, *key),
+            EventsMsg::Decision { onward } => seek = self.step_decision(run, *onward, timeline),
+        }
+        if let Some(seek) = seek {
+            timeline.react(run, &seek);
+        }
+    }
+
+    /// Handles the shortcuts for the previous and next decision; returns where to seek.
+    pub fn key(
+        &mut self,
+        run: &mut RunState,
+        command: Command,
+        timeline: &mut Timeline,
+    ) -> Option<TimelineMsg> {
+        let onward = match command {
+            Command::PreviousDecision => false,
+            Command::NextDecision => true,
+            _ => return None,
+        };
+        if !self.visible {
+            self.why_open = true;
+            run.on.emit(Msg::Show(Panel::Events));
+            self.refresh(run, timeline);
+        }
+        self.step_decision(run, onward, timeline)
+    }
+
+    /// Selects a row's server or message; returns where to seek.
+    fn choose_row(&mut self, run: &mut RunState, key: u64) -> Option<TimelineMsg> {
+        let line = self.list.lines().iter().find(|line| line.key() == key)?;
+        *run.selection = match &line.occurrence {
+            Occurrence::Happened(HappeningKind::Sent(trip)) => Selection::Message(trip.id),
+            Occurrence::Happened(what) => about(what).0.map_or(*run.selection, Selection::Server),
+            Occurrence::Broken(violation) => Selection::Server(violation.server),
+        };
+        self.chosen = Some(line.clone());
+        Some(TimelineMsg::Event(line.event))
+    }
+
+    /// Steps to the next or previous decision; returns where to seek. If it is not loaded, the step is repeated later.
+    fn step_decision(
+        &mut self,
+        run: &mut RunState,
+        onward: bool,
+        timeline: &Timeline,
+    ) -> Option<TimelineMsg> {
+        let journal = timeline.past(run.session).journal;
+        let here = self.shown_decision(run.session.world()).map_or(0, |line| line.number);
+        let lines = self.decisions.lines();
+        let index = if onward {
+            Some(lines.partition_point(|line| line.number <= here))
+        } else {
+            lines.partition_point(|line| line.number < here).checked_sub(1)
+        };
+        let Some(line) = index.and_then(|index| lines.get(index)).cloned() else {
+            let side = if onward { Side::Newer } else { Side::Older };
+            if self.decisions.has_more(side, journal) {
+                self.pending_step = Some(onward);
+                self.load_decisions = Some(side);
+            }
+            return None;
+        };
+        self.chosen = Some(line.clone());
+        self.decided = Some(line.clone());
+        Some(TimelineMsg::Event(line.event))
+    }
+
+    /// The decision on the card: the one that was stepped to, or else the latest up to now.
+    fn shown_decision(&self, world: &World) -> Option<&Rc<EventLine>> {
+        let here = |line: &&Rc<EventLine>| line.event == world.events();
+        self.decided.as_ref().filter(here).or_else(|| {
+            let now = world.happened();
+            let lines = self.decisions.lines();
+            lines.get(lines.partition_point(|line| line.number <= now).checked_sub(1)?)
+        })
+    }
+
+    fn refresh(&mut self, run: &mut RunState, timeline: &mut Timeline) {
+        timeline.keep_journal(run.session);
+        let past = timeline.past(run.session);
+        let now = run.session.world().happened();
+        let decider = run.selection.server();
+        if !self.visible || self.decider != decider {
+            self.decider = decider;
+            self.decisions = EventWindow::at(past.journal, now, Filter::decisions_of(decider));
+        }
+        if !self.visible {
+            self.visible = true;
+            self.list = EventWindow::at(past.journal, now, self.list.filter().clone());
+            self.model.generation += 1;
+        }
+        self.keep_up(run.session, past);
+        self.load(run, timeline);
+        self.paused = !run.playback.playing;
+        let world = run.session.world();
+        self.card = self.shown_decision(world).and_then(|line| match &line.occurrence {
+            Occurrence::Happened(what) => Card::of(what).map(Rc::new),
+            Occurrence::Broken(_) => None,
+        });
+        self.servers = world.setup().servers;
+        self.model = EventRows::new(self, world, timeline.past(run.session));
+    }
+
+    /// Moves both windows so that they are on the viewed branch and include the current moment.
+    fn keep_up(&mut self, session: &PageSession, past: Past<'_>) {
+        let other_branch = self.branch != past.branch;
+        self.branch = past.branch;
+        let now = session.world().happened();
+        let mut restarted = false;
+        for (list, load) in
+            [(&mut self.list, &mut self.load_list), (&mut self.decisions, &mut self.load_decisions)]
+        {
+            let far = now + 1 < list.from().number || now > list.to().number.saturating_add(MAX_LAG);
+            while !far && now > list.to().number && list.grow(Side::Newer, past.journal) {}
+            let missed = now > list.to().number;
+            if other_branch || far || missed && session.is_past() {
+                *list = EventWindow::at(past.journal, now, list.filter().clone());
+                restarted = true;
+            } else if missed {
+                // The head ran faster than the journal could follow.
+                *load = Some(Side::Newer);
+            }
+        }
+        self.model.generation += u32::from(restarted);
+        // Otherwise the list would show only the future.
+        if self.list.lines().front().is_some_and(|first| first.number > now) {
+            self.load_list.get_or_insert(Side::Older);
+        }
+        // The latest decision may be older than the window.
+        if self.shown_decision(session.world()).is_none() {
+            self.load_decisions.get_or_insert(Side::Older);
+        }
+    }
+
+    /// Loads one slice of what the windows lack: a few milliseconds of work.
+    fn load(&mut self, run: &RunState, timeline: &mut Timeline) {
+        let EventsPanel { list, decisions, load_list, load_decisions, .. } = self;
+        for (list, load) in [(list, load_list), (decisions, load_decisions)] {
+            let journal = timeline.past(run.session).journal;
+            let Some(side) = load.take().filter(|side| list.has_more(*side, journal)) else { continue };
+            if list.grow(side, journal) {
+                timeline.request_work();
+            } else {
+                let missing = list.missing(side, journal);
+                timeline.read(run.session, missing);
+                *load = Some(side);
+            }
+        }
+        if self.load_decisions.is_none()
+            && let Some(onward) = self.pending_step.take()
+        {
+            run.on.emit(EventsMsg::Decision { onward }.into());
+        }
+    }
+}
+
+impl PanelState for EventsPanel {
+    fn new(world: &World) -> EventsPanel {
+        EventsPanel {
+            list: EventWindow::at(&Journal::default(), 0, Filter::default()),
+            decisions: EventWindow::at(&Journal::default(), 0, Filter::decisions_of(None)),
+            branch: BranchId(1),
+            newest_first: true,
+            kinds_open: false,
+            why_open: true,
+            chosen: None,
+            decided: None,
+            pending_step: None,
+            load_list: None,
+            load_decisions: None,
+            visible: false,
+            model: EventRows::default(),
+            servers: world.setup().servers,
+            card: None,
+            decider: None,
+            paused: false,
+        }
+    }
+
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
+        if in_sight {
+            self.refresh(context.run, context.timeline);
+        }
+        self.visible = in_sight;
+    }
+
+    fn view(&self, on: &Callback<Msg>) -> Html {
+        let card = WhyCard {
+            card: self.card.clone(),
+            open: self.why_open,
+            decider: self.decider,
+            announce: self.paused,
+            on: on.clone(),
+        };
+        html! {
+            <div class="events"><div class="events-parts">
+                { part(card) }
+                { filter_bar::view(self, on) }
+                <EventList model={self.model.clone()} language={language()} on={on.clone()} />
+            </div></div>
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! The "Why" card: the rule and the numbers behind a server's decision.
+
+use crate::page::message::Msg;
+use crate::page::message::panels::EventsMsg;
+use crate::page::widgets::buttons::picture_button;
+use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::why::reason;
+use raftglass_raft::ServerId;
+use raftglass_text::events as text;
+use raftglass_view::kit::why::Card;
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+const LEFT_ICON: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";
+const RIGHT_ICON: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
+
+#[derive(PartialEq)]
+pub struct WhyCard {
+    /// `None` before the first decision.
+    pub card: Option<Rc<Card>>,
+    pub open: bool,
+    /// The server whose decisions the buttons step through; `None` for all.
+    pub decider: Option<ServerId>,
+    /// Whether screen readers announce the outcome.
+    pub announce: bool,
+    pub on: Callback<Msg>,
+}
+
+impl Part for WhyCard {
+    fn view(&self) -> Html {
+        let WhyCard { card, open, decider, announce, on } = self;
+        let go = |onward: bool| EventsMsg::Decision { onward }.into();
+        html! {
+            <section class="why" aria-label={text::WHY}>
+                <header>
+                    <h2><button type="button" class="quiet" aria-expanded={open.to_string()}
+                        onclick={on_click(on, EventsMsg::Why.into())}>{ text::WHY }</button></h2>
+                    <span class="why-about">{ text::decisions_of(*decider) }</span>
+                    { picture_button("quiet bare", text::DECISION_BEFORE, LEFT_ICON, None, on, go(false)) }
+                    { picture_button("quiet bare", text::NEXT_DECISION, RIGHT_ICON, None, on, go(true)) }
+                </header>
+                if *open {
+                    { match card {
+                        Some(card) => body(card, *announce),
+                        None => html! { <p class="hint">{ text::NO_DECISION }</p> },
+                    } }
+                }
+            </section>
+        }
+    }
+}
+
+fn body(card: &Card, announce: bool) -> Html {
+    html! {
+        <div class="why-card" tabindex="0" role="group" aria-label={text::WHY}>
+            { reason(card) }
+            <p class="why-outcome" aria-live={if announce { "polite" } else { "off" }}>{ &card.outcome }</p>
+        </div>
+    }
+}

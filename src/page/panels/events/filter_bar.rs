@@ -1,0 +1,75 @@
+//! The filter bar of the event list: search field, server, kinds, sort order.
+
+use super::EventsPanel;
+use crate::page::message::Msg;
+use crate::page::message::panels::EventsMsg;
+use crate::page::widgets::buttons::picture_button;
+use crate::page::widgets::part::{on_click, on_event};
+use raftglass_raft::ServerId;
+use raftglass_text::events as text;
+use raftglass_view::panels::events::Kind;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::{Callback, Event, Html, InputEvent, TargetCast as _, html};
+
+const DOWN_ICON: &str = "M9.1 3h1.8v10.4l3.6-3.6 1.3 1.3L10 17l-5.8-5.9 1.3-1.3 3.6 3.6z";
+const UP_ICON: &str = "M9.1 17h1.8V6.6l3.6 3.6 1.3-1.3L10 3 4.2 8.9l1.3 1.3 3.6-3.6z";
+const TARGET_ICON: &str = "M10 2.5a7.5 7.5 0 1 1 0 15 7.5 7.5 0 0 1 0-15zm0 1.8a5.7 5.7 0 1 0 0 11.4 5.7 5.7 0 0 0 0-11.4zM10 7.5a2.5 2.5 0 1 1 0 5 2.5 2.5 0 0 1 0-5z";
+
+pub fn view(events: &EventsPanel, on: &Callback<Msg>) -> Html {
+    let EventsPanel { kinds_open, newest_first, servers, .. } = events;
+    let filter = events.list.filter();
+    let listed = filter.kinds.count();
+    let (order, turn) =
+        if *newest_first { (DOWN_ICON, text::OLDEST_FIRST) } else { (UP_ICON, text::NEWEST_FIRST) };
+    html! {
+        <div class="events-bar" role="search">
+            <input type="search" aria-label={text::SEARCH} placeholder={text::SEARCH_HINT} value={filter.words.clone()}
+                oninput={on_search(on)} autocomplete="off" spellcheck="false" />
+            <select aria-label={text::SERVER} title={text::SERVER} onchange={on_server(on)}>
+                <option value="" selected={filter.server.is_none()}>{ text::ALL_SERVERS }</option>
+                { for (1..=*servers).filter_map(ServerId::new).map(|server| html! {
+                    <option value={server.number().to_string()} selected={filter.server == Some(server)}>{ server.to_string() }</option>
+                }) }
+            </select>
+            <button type="button" class="quiet" aria-expanded={kinds_open.to_string()} aria-label={text::kinds_listed(listed)} title={text::KINDS}
+                onclick={on_click(on, EventsMsg::Kinds.into())}>{ text::kinds_in_short(listed) }</button>
+            { picture_button("quiet bare", turn, order, None, on, EventsMsg::TurnRound.into()) }
+            { picture_button("quiet bare", text::TO_PRESENT, TARGET_ICON, None, on, EventsMsg::Present.into()) }
+            if *kinds_open {
+                <div class="events-kinds" role="group" aria-label={text::KINDS}>
+                    { for Kind::ALL.into_iter().map(|kind| html! {
+                        <button type="button" class={class(kind)} aria-pressed={filter.kinds.has(kind).to_string()}
+                            onclick={on_click(on, EventsMsg::Toggle(kind).into())}>{ text::kind(kind) }</button>
+                    }) }
+                </div>
+            }
+        </div>
+    }
+}
+
+/// A kind's class in the style sheet.
+pub fn class(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Elections => "kind elections",
+        Kind::Replication => "kind replication",
+        Kind::Heartbeats => "kind heartbeats",
+        Kind::Clients => "kind clients",
+        Kind::Disk => "kind disk",
+        Kind::Network => "kind network",
+        Kind::Faults => "kind faults",
+        Kind::Violations => "kind violations",
+    }
+}
+
+fn on_search(on: &Callback<Msg>) -> Callback<InputEvent> {
+    on_event(on, |event: InputEvent| {
+        Some(EventsMsg::Words(event.target_dyn_into::<HtmlInputElement>()?.value()))
+    })
+}
+
+fn on_server(on: &Callback<Msg>) -> Callback<Event> {
+    on_event(on, |event: Event| {
+        let server = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok();
+        Some(EventsMsg::Server(server.and_then(ServerId::new)))
+    })
+}

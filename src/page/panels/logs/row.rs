@@ -1,0 +1,169 @@
+//! A server's row in the logs: the visible entries, and marks for commitIndex, lastApplied, matchIndex, nextIndex.
+
+use super::input;
+use crate::page::widgets::log_marks;
+use crate::page::widgets::part::Part;
+use crate::page::widgets::shapes::shapes;
+use raftglass_raft::Index;
+use raftglass_text as text;
+use raftglass_view::kit::names::Names;
+use raftglass_view::kit::quorum::EntryPresence;
+use raftglass_view::kit::views::{EntryState, LogView};
+use raftglass_view::panels::logs::cell::{self, Cell, GAP};
+use raftglass_view::panels::logs::window::{ColumnKeys, Window};
+use yew::{Html, html};
+
+#[derive(PartialEq)]
+pub struct LogRow {
+    pub view: LogView,
+    pub window: Window,
+    pub elements: ColumnKeys,
+    /// The width of a command's letter. This and the row's size are in pixels.
+    pub letter: f64,
+    pub width: i32,
+    pub height: i32,
+    pub inspected: Option<InspectedEntry>,
+    pub names: Names,
+}
+
+/// The hovered or selected entry, as one row shows it.
+#[derive(Clone, Copy, PartialEq)]
+pub struct InspectedEntry {
+    pub index: Index,
+    /// What this server has at the index.
+    pub holds: EntryPresence,
+    /// Whether the entry is in this row.
+    pub here: bool,
+}
+
+/// The room below the entries: for marks, and between two rows.
+pub const STRIP: i32 = 8;
+
+/// The marks' distance from the row's lower edge.
+const MARKS: i32 = 6;
+
+impl Part for LogRow {
+    fn view(&self) -> Html {
+        let LogRow { view, window, elements, width, height, inspected, names, letter } = self;
+        let last = view.last().index;
+        let newest = view.log.get(last).map_or(String::new(), |entry| text::command(&entry.payload));
+        let summary = names.say(text::log_summary(view.id, last, view.commit_index, &newest));
+        let columns = window.first..window.first + window.columns;
+        let class = if elements.reused { "log-row jumped" } else { "log-row" };
+        let cell = Cell { column: window.column, height: height - STRIP, letter: *letter };
+        let entry = |index| self.entry(Index(index), cell);
+        html! {
+            <svg {class} data-log={view.id.to_string()} width={width.to_string()} height={height.to_string()} role="group" aria-label={summary}>
+                <path class="row-end" d={format!("M0 {}.5H{width}", height - 2)} />
+                { for columns.filter_map(entry) }
+                { inspected.map(|inspected| empty_cell(&inspected, window, *height)).unwrap_or_default() }
+                { commit_mark(view, window, *height) }
+                { follower_marks(view, window, *height) }
+            </svg>
+        }
+    }
+}
+
+/// Where a column begins, in pixels from the left of the window.
+fn left(window: &Window, index: u64) -> i32 {
+    ((index as f64 - window.first as f64) * window.column - window.cut) as i32
+}
+
+impl LogRow {
+    fn entry(&self, index: Index, cell: Cell) -> Option<Html> {
+        let LogRow { view, window, elements, inspected, .. } = self;
+        let key = elements.key(index.0);
+        let entry = view.log.get(index)?;
+        let x = left(window, index.0);
+        let state = match view.state(index) {
+            EntryState::Committed => text::COMMITTED,
+            EntryState::OnDisk => text::ON_DISK,
+            EntryState::InMemory => text::IN_MEMORY,
+            EntryState::InLog => text::IN_LOG,
+        };
+        let inspected = inspected.filter(|inspected| inspected.index == index);
+        let here = inspected.is_some_and(|inspected| inspected.here);
+        let inspected = inspected.map_or("", |inspected| inspected.class());
+        let class = format!("{}{inspected}", cell::class(view, index, entry));
+        Some(html! {
+            <g {key} {class} id={input::element_id(view.id, index)} role="option"
+                aria-selected={if here { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} 1)")}>
+                { shapes(&cell::shapes(entry, view.conflicts(index), cell)) }
+                <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) }</title>
+            </g>
+        })
+    }
+}
+
+impl InspectedEntry {
+    fn class(&self) -> &'static str {
+        match (self.here, self.holds) {
+            (true, _) => " looked-at",
+            (false, EntryPresence::OnDisk) => " holds on-its-disk",
+            (false, EntryPresence::InMemory) => " holds",
+            (false, EntryPresence::Another | EntryPresence::Nothing) => " lacks",
+        }
+    }
+}
+
+/// The outline of an empty cell at the inspected index.
+fn empty_cell(inspected: &InspectedEntry, window: &Window, height: i32) -> Html {
+    if !window.shows(inspected.index) || inspected.holds != EntryPresence::Nothing {
+        return Html::default();
+    }
+    let (x, width) = (left(window, inspected.index.0), window.column as i32 - GAP);
+    html! {
+        <rect class="nothing-there" x={(x + 1).to_string()} y="1.5" width={(width - 2).to_string()}
+            height={(height - STRIP - 2).to_string()} rx="4" />
+    }
+}
+
+/// commitIndex: a bar behind the last entry that is known to be committed.
+fn commit_mark(view: &LogView, window: &Window, height: i32) -> Html {
+    if view.commit_index == Index::ZERO || view.commit_index.0 + 1 < window.first {
+        return Html::default();
+    }
+    let x = left(window, view.commit_index.0 + 1) - GAP / 2 - 1;
+    html! {
+        <>
+            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - STRIP + 3)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
+            { applied_mark(view, window, height) }
+        </>
+    }
+}
+
+/// lastApplied: a foot under the last entry that was handed to the state machine; where that is all that is committed, it
+/// meets the bar.
+fn applied_mark(view: &LogView, window: &Window, height: i32) -> Html {
+    if !window.shows(view.last_applied) {
+        return Html::default();
+    }
+    let x = left(window, view.last_applied.0 + 1) - GAP / 2;
+    html! {
+        <path class="applied-mark" d={format!("M{} {}h-14", x, height - STRIP + 2)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
+    }
+}
+
+/// matchIndex as a dot below its entry, nextIndex as a triangle below its column.
+fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
+    let Some(known) = view.marks else { return Html::default() };
+    let mark = |index: Index, mark: log_marks::Mark, class: &'static str, d: &'static str| {
+        let x = left(window, index.0) + (window.column as i32 - GAP) / 2;
+        window.shows(index).then(|| {
+            html! {
+                <g transform={format!("translate({x} {})", height - MARKS)}>
+                    // A larger hit area for the tooltip.
+                    <path class="hit" d="M-12-5H12V5H-12Z" />
+                    <path {class} {d} />
+                    { mark.title(index) }
+                </g>
+            }
+        })
+    };
+    html! {
+        <g class="marks">
+            { mark(known.matched, log_marks::MATCH, "match-mark", "M-3 0A3 3 0 1 1 3 0A3 3 0 1 1-3 0Z").unwrap_or_default() }
+            { mark(known.next, log_marks::NEXT, "next-mark", "M-3-3 3 0-3 3Z").unwrap_or_default() }
+        </g>
+    }
+}

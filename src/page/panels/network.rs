@@ -1,0 +1,261 @@
+//! The network panel's state: partitions, link faults, dials and random faults (chaos).
+
+mod chaos;
+mod dials;
+mod groups;
+mod links;
+mod matrix;
+mod overlay;
+
+use crate::page::browser::random;
+use crate::page::context::RunState;
+use crate::page::message::panels::NetworkMsg;
+use crate::page::message::timeline::Gesture;
+use crate::page::message::{Msg, Selection};
+use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::stage::ring::Overlay;
+use crate::page::widgets::part::part;
+use raftglass_raft::ServerSet;
+use raftglass_sim::chaos::{Unrest, healing};
+use raftglass_sim::{Action, Dials, Micros, World};
+use raftglass_view::kit::geometry::Ring;
+use raftglass_view::kit::knobs::{self, Knob};
+use raftglass_view::kit::views::{self, LinkState, LinkView};
+use raftglass_view::panels::network::partition::{Groups, Stroke};
+use std::rc::Rc;
+use yew::{AttrValue, Callback, Html, html};
+
+/// Seeds of chaos are short enough to say aloud.
+const SEEDS: u64 = 1_000_000;
+
+pub struct NetworkPanel {
+    model: Rc<NetworkView>,
+    /// Whether a drag on the stage draws a partition.
+    draw_mode: bool,
+    stroke: Option<Stroke>,
+    /// The servers that the planned partition moves to group B.
+    plan: ServerSet,
+    /// The slider that is being dragged, and its value.
+    preview: Option<(Knob, u64)>,
+    /// Why the text last typed into a dial's field was rejected.
+    input_error: Option<(Knob, AttrValue)>,
+    chaos: Option<Unrest>,
+    chaos_seed: u64,
+    /// The world's time at the last update, to detect a seek backwards.
+    last_time: Micros,
+}
+
+/// The panel's view model.
+#[derive(PartialEq)]
+struct NetworkView {
+    members: ServerSet,
+    links: Rc<[LinkView]>,
+    groups: Groups,
+    /// The servers that are cut off from all others.
+    cut_off: ServerSet,
+    has_leader: bool,
+    dials: Dials,
+    initial_dials: Dials,
+    can_heal: bool,
+}
+
+impl NetworkView {
+    fn of(world: &World) -> NetworkView {
+        NetworkView {
+            members: world.members(),
+            links: LinkView::all(world).into(),
+            groups: Groups::of(world),
+            cut_off: views::cut_off(world),
+            has_leader: views::leader(world).is_some(),
+            dials: world.dials().clone(),
+            initial_dials: world.setup().dials.clone(),
+            can_heal: !healing(world).is_empty(),
+        }
+    }
+
+    fn has_faulty_link(&self) -> bool {
+        self.links.iter().any(|link| link.there != LinkState::Whole || link.back != LinkState::Whole)
+    }
+}
+
+impl NetworkPanel {
+    /// Advances the run by a frame's time with random faults; `false` if chaos is off.
+    pub fn advance(&mut self, run: &mut RunState, passed: f64) -> bool {
+        let Some(chaos) = &mut self.chaos else { return false };
+        run.session.advance_with(chaos, passed, run.playback.speed.millionths());
+        true
+    }
+
+    /// Steps to the next event or random fault; `false` if chaos is off.
+    pub fn step(&mut self, run: &mut RunState) -> bool {
+        let Some(chaos) = &mut self.chaos else { return false };
+        run.session.step_with(chaos);
+        true
+    }
+
+    pub fn react(&mut self, context: &mut PanelContext, msg: &NetworkMsg) {
+        let (run, world) = (&*context.run, context.run.session.world());
+        let whole = Groups::whole(world.members());
+        self.input_error = None;
+        match *msg {
+            NetworkMsg::Mode(on) => (self.draw_mode, self.stroke) = (on, None),
+            NetworkMsg::ToggleGroup(server) => {
+                if !self.plan.remove(server) {
+                    self.plan.insert(server);
+                }
+            }
+            NetworkMsg::Split => {
+                partition(run, &whole.split(std::mem::replace(&mut self.plan, ServerSet::EMPTY)));
+            }
+            NetworkMsg::IsolateLeader => {
+                if let Some((leader, _)) = views::leader(world) {
+                    partition(run, &whole.moved(leader, None));
+                }
+            }
+            NetworkMsg::CycleLink(from, to) => act(run, LinkState::of(world, from, to).next(from, to)),
+            NetworkMsg::PreviewDial(knob, value) => self.preview = Some((knob, value)),
+            NetworkMsg::SetDial(knob, value) => self.set_dial(run, knob, value),
+            NetworkMsg::TypeDial(knob, ref text) => match knob.typed(text, knob.most_beside(world.dials())) {
+                Ok(value) => self.set_dial(run, knob, value),
+                Err(why) => self.input_error = Some((knob, why.message(knob, text).into())),
+            },
+            NetworkMsg::ResetDials => {
+                let dials = knobs::reset_dials(world.dials(), &world.setup().dials);
+                act(run, dials.into_iter().map(|dial| Action::Turn { dial }).collect());
+            }
+            NetworkMsg::Chaos(level) => {
+                self.chaos = level.map(|level| Unrest::new(self.chaos_seed, level, world.now()));
+                self.last_time = world.now();
+            }
+            NetworkMsg::ChaosSeed(seed) => {
+                self.chaos_seed = seed;
+                self.chaos = self.chaos.as_ref().map(|chaos| Unrest::new(seed, chaos.dose(), world.now()));
+            }
+            NetworkMsg::HealEverything => act(run, healing(world)),
+        }
+    }
+
+    fn set_dial(&mut self, run: &RunState, knob: Knob, value: u64) {
+        let dials = run.session.world().dials();
+        self.preview = None;
+        if value != knob.value(dials) {
+            act(run, vec![Action::Turn { dial: knob.turned(dials, value) }]);
+        }
+    }
+
+    /// Leaves draw mode and drops the planned partition; `false` if there was nothing to cancel.
+    pub fn leave_mode(&mut self) -> bool {
+        let was = self.draw_mode || self.stroke.is_some() || !self.plan.is_empty();
+        (self.draw_mode, self.stroke, self.plan) = (false, None, ServerSet::EMPTY);
+        was
+    }
+
+    /// Handles a pointer gesture on the stage.
+    pub fn draw(&mut self, run: &RunState, gesture: &Gesture) {
+        match gesture {
+            Gesture::Begin(ring, at, drags) => self.stroke = Some(Stroke::new(ring.clone(), *at, *drags)),
+            Gesture::Go(at) => {
+                if let Some(stroke) = &mut self.stroke {
+                    stroke.move_to(*at);
+                }
+            }
+            Gesture::End => {
+                let Some(stroke) = self.stroke.take() else { return };
+                // After a partition is drawn, clicks select servers again.
+                self.draw_mode &= !stroke.divides();
+                if let Some(groups) = stroke.groups(&self.model.groups) {
+                    partition(run, &groups);
+                }
+            }
+            Gesture::Cancel => self.stroke = None,
+        }
+    }
+
+    /// The links and partitions that this panel draws on the stage.
+    pub fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
+        let model = &self.model;
+        let planned = match &self.stroke {
+            Some(stroke) => stroke.groups(&model.groups),
+            None => (!self.plan.is_empty()).then(|| Groups::whole(model.members).split(self.plan)),
+        };
+        Overlay {
+            links: Rc::new(links::Links {
+                ring: ring.clone(),
+                links: model.links.clone(),
+                groups: model.groups.drawn(model.cut_off),
+                cut_off: model.cut_off,
+                selected: match selection {
+                    Selection::Link(one, other) => Some((one, other)),
+                    _ => None,
+                },
+                on: on.clone(),
+            }),
+            cover: Rc::new(overlay::PartitionOverlay {
+                ring: ring.clone(),
+                model: model.clone(),
+                stroke: self.stroke.clone(),
+                planned: planned.filter(|planned| !planned.is_whole() || !model.groups.is_whole()),
+                draw_mode: self.draw_mode,
+                on: on.clone(),
+            }),
+            drags: self.draw_mode,
+        }
+    }
+}
+
+impl PanelState for NetworkPanel {
+    fn new(world: &World) -> NetworkPanel {
+        NetworkPanel {
+            model: Rc::new(NetworkView::of(world)),
+            draw_mode: false,
+            stroke: None,
+            plan: ServerSet::EMPTY,
+            preview: None,
+            input_error: None,
+            chaos: None,
+            chaos_seed: random::seed().unwrap_or_default() % SEEDS,
+            last_time: world.now(),
+        }
+    }
+
+    fn refresh(&mut self, context: &mut PanelContext, _: bool) {
+        let world = context.run.session.world();
+        // A seek backwards turns chaos off: it would start another branch.
+        if world.now() < self.last_time {
+            self.chaos = None;
+        }
+        self.last_time = world.now();
+        self.model = Rc::new(NetworkView::of(world));
+    }
+
+    fn view(&self, on: &Callback<Msg>) -> Html {
+        let (model, level) = (&self.model, self.chaos.as_ref().map(Unrest::dose));
+        html! {
+            <>
+                { part(groups::GroupsPart { model: model.clone(), plan: self.plan, on: on.clone() }) }
+                { part(matrix::Matrix { model: model.clone(), on: on.clone() }) }
+                { part(dials::DialsPart {
+                    model: model.clone(),
+                    preview: self.preview,
+                    input_error: self.input_error.clone(),
+                    on: on.clone(),
+                }) }
+                { part(chaos::ChaosPart { level, seed: self.chaos_seed, can_heal: model.can_heal, on: on.clone() }) }
+            </>
+        }
+    }
+}
+
+fn act(run: &RunState, actions: Vec<Action>) {
+    if !actions.is_empty() {
+        run.on.emit(Msg::ActAll(actions.into()));
+    }
+}
+
+/// Partitions the network into these groups, unless it has them already.
+fn partition(run: &RunState, groups: &Groups) {
+    let world = run.session.world();
+    if Groups::of(world) != *groups {
+        act(run, groups.actions(world));
+    }
+}

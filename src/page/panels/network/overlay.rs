@@ -1,0 +1,118 @@
+//! The overlay for drawing partitions on the stage: group letters, the stroke in progress, and the stage's buttons.
+
+use super::NetworkView;
+use super::links::{boundary_line, tints};
+use crate::page::message::Msg;
+use crate::page::message::panels::NetworkMsg;
+use crate::page::widgets::part::{Part, on_click};
+use raftglass_raft::{ServerId, ServerSet};
+use raftglass_sim::Action;
+use raftglass_text as text;
+use raftglass_view::kit::geometry::{Point, Ring, TIMER_GAP};
+use raftglass_view::panels::network::partition::{Groups, Stroke};
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+#[derive(PartialEq)]
+pub struct PartitionOverlay {
+    pub ring: Rc<Ring>,
+    pub model: Rc<NetworkView>,
+    pub stroke: Option<Stroke>,
+    /// A preview of the groups that the stroke or the plan would make.
+    pub planned: Option<Groups>,
+    pub draw_mode: bool,
+    pub on: Callback<Msg>,
+}
+
+impl Part for PartitionOverlay {
+    fn view(&self) -> Html {
+        let PartitionOverlay { ring, model, draw_mode, on, .. } = self;
+        let groups = &model.groups;
+        let view_box = format!("0 0 {} {}", ring.width, ring.height);
+        html! {
+            <>
+                <svg class="cover" viewBox={view_box} aria-hidden="true">
+                    if let Some(planned) = &self.planned {
+                        <g class="planned-groups">{ tints(ring, planned) }</g>
+                        { boundary_line(ring, planned, "boundary planned") }
+                    }
+                    { self.letters() }
+                    { self.stroke() }
+                    if *draw_mode {
+                        <rect class="catch" width={ring.width.to_string()} height={ring.height.to_string()} />
+                    }
+                </svg>
+                if !groups.is_whole() {
+                    <p class="unseen">{ text::parted(groups.iter(), &text::groups_explained(groups.as_slice(), self.model.members)) }</p>
+                }
+                <div class="stage-tools">
+                    <button type="button" aria-pressed={draw_mode.to_string()} title={text::PARTITION_ABOUT}
+                        onclick={on_click(on, NetworkMsg::Mode(!draw_mode).into())}>{ text::PARTITION }</button>
+                    if model.has_faulty_link() {
+                        <button type="button" title={text::HEAL_ALL}
+                            onclick={on_click(on, Msg::Act(Action::HealAll))}>{ text::HEAL_SHORT }</button>
+                    }
+                    <p class="stage-hint" role="status">
+                        if *draw_mode || self.stroke.is_some() {
+                            { self.hint() }
+                        }
+                    </p>
+                </div>
+            </>
+        }
+    }
+}
+
+impl PartitionOverlay {
+    /// How to draw, or the previewed groups. The long form shows where there is room.
+    fn hint(&self) -> Html {
+        let (short, long) = match &self.planned {
+            Some(planned) => (
+                text::groups_in_short(planned.iter()),
+                text::groups_explained(planned.as_slice(), self.model.members),
+            ),
+            None => (text::DRAW.to_string(), text::DRAW_NOW.to_string()),
+        };
+        html! { <><b>{ short }</b><span>{ long }</span></> }
+    }
+
+    /// The group letter beside each server, except those that are cut off from all others.
+    fn letters(&self) -> Html {
+        let drawn = self.model.groups.drawn(self.model.cut_off);
+        let (groups, alone) = match &self.planned {
+            Some(planned) => (planned, ServerSet::EMPTY),
+            None => (&drawn, self.model.cut_off),
+        };
+        if groups.is_whole() {
+            return Html::default();
+        }
+        let offset = (self.ring.radius + TIMER_GAP) * 0.72;
+        let letter = |(server, at): (ServerId, &Point)| {
+            let transform = format!("translate({:.0} {:.0})", at.x - offset, at.y - offset);
+            let group = groups.index_of(server);
+            html! {
+                <g class="group-letter" {transform}>
+                    <circle r="9" />
+                    <text y="4">{ text::group_letter(group) }</text>
+                </g>
+            }
+        };
+        let servers = (1..).filter_map(ServerId::new).zip(&self.ring.servers);
+        servers.filter(|(server, _)| !alone.contains(*server)).map(letter).collect()
+    }
+
+    /// The line so far, or the ghost of the dragged server.
+    fn stroke(&self) -> Html {
+        let Some(stroke) = &self.stroke else { return Html::default() };
+        let points: Vec<String> = stroke.line.iter().map(|at| format!("{:.0},{:.0}", at.x, at.y)).collect();
+        match (stroke.server, stroke.line.last()) {
+            (Some(server), Some(at)) => html! {
+                <g class="ghost" transform={format!("translate({:.0} {:.0})", at.x, at.y)}>
+                    <circle r={self.ring.radius.to_string()} />
+                    <text y="6">{ server.to_string() }</text>
+                </g>
+            },
+            _ => html! { <polyline class="stroke" points={points.join(" ")} /> },
+        }
+    }
+}

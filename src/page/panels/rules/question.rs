@@ -1,0 +1,269 @@
+//! The form that asks many runs a question, and their answers.
+
+use super::worker::Workers;
+use crate::page::dom::file::{Content, File};
+use crate::page::message::Msg;
+use crate::page::message::panels::{ExportFormat, QuestionMsg, RulesMsg};
+use crate::page::widgets::buttons::Button;
+use crate::page::widgets::part::{on_enter, on_event};
+use raftglass_script::script::{Script, ScriptError, Surroundings, complete};
+use raftglass_script::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
+use raftglass_sim::{Setup, SetupError, Span};
+use raftglass_text::{impossible, rules as words, scripts};
+use raftglass_view::panels::rules::chart;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast as _;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::{AttrValue, Callback, Event, Html, InputEvent, TargetCast as _, html};
+
+#[derive(Clone, PartialEq, Default)]
+pub struct QuestionForm {
+    text: String,
+    /// Autocompletions of the text.
+    completions: Vec<String>,
+    /// The shortest and the longest election timeout, in milliseconds.
+    timeouts: (u64, u64),
+    error: Option<QuestionError>,
+    /// The answers so far, while the workers run.
+    running: Option<Survey>,
+    /// The last answer, and the one before, to be compared with it.
+    last: Option<Rc<Survey>>,
+    previous: Option<Rc<Survey>>,
+}
+
+#[derive(Clone, PartialEq)]
+enum QuestionError {
+    Script(ScriptError),
+    Setup(SetupError),
+}
+
+/// A question and the answers of the runs.
+#[derive(Clone, PartialEq)]
+struct Survey {
+    text: String,
+    question: Rc<Question>,
+    samples: Vec<Sample>,
+}
+
+thread_local! {
+    /// Carries the form over to the panel of the run that is opened to watch an answer.
+    static SAVED_FORM: RefCell<QuestionForm> = RefCell::new(QuestionForm {
+        text: Question::EXAMPLES[0].to_owned(),
+        timeouts: (150, 300),
+        ..QuestionForm::default()
+    });
+}
+
+impl QuestionForm {
+    pub fn restore() -> QuestionForm {
+        SAVED_FORM.with_borrow(Clone::clone)
+    }
+
+    pub fn set_text(&mut self, text: &str, surroundings: &Surroundings) {
+        text.clone_into(&mut self.text);
+        (self.error, self.running) = (None, None);
+        // Only the last statement is completed.
+        let start = text.rfind(';').map_or(0, |end| end + 1);
+        let (before, line) = text.split_at(start);
+        let completions = complete(line, line.len(), surroundings).into_iter();
+        self.completions = completions
+            .map(|offer| format!("{before}{}{}", &line[..offer.place.start], offer.text))
+            .collect();
+    }
+
+    pub fn set_timeouts(&mut self, from: u64, to: u64) {
+        self.running = None;
+        let from = from.clamp(1, 10_000);
+        self.timeouts = (from, to.clamp(from, 10_000));
+    }
+
+    /// Starts the workers on clusters with this setup.
+    pub fn ask(&mut self, mut setup: Setup, workers: &mut Workers, on: &Callback<Msg>) {
+        setup.dials.election_timeout = Span::millis(self.timeouts.0, self.timeouts.1);
+        (self.error, self.running) = (None, None);
+        match Question::parse(&self.text, setup) {
+            Ok(question) if question.setup.check().is_ok() => {
+                let on = on.clone();
+                let listener =
+                    move |generation, _, report| on.emit(QuestionMsg::Report(generation, report).into());
+                workers.start(&Goal::Answers(question.clone()), Question::USUAL, listener);
+                let (text, question) = (self.text.clone(), Rc::new(question));
+                self.running = Some(Survey { text, question, samples: Vec::new() });
+            }
+            Ok(question) => self.error = question.setup.check().err().map(QuestionError::Setup),
+            Err(errors) => self.error = errors.into_iter().next().map(QuestionError::Script),
+        }
+    }
+
+    /// Makes the answers so far the result.
+    pub fn stop(&mut self) {
+        if let Some(survey) = self.running.take().filter(|survey| !survey.samples.is_empty()) {
+            self.previous = self.last.replace(Rc::new(survey));
+        }
+    }
+
+    /// Takes a worker's report; `true` once all runs have answered.
+    pub fn update(&mut self, report: &SearchProgress) -> bool {
+        if let (SearchProgress::Asked(samples) | SearchProgress::AskedAll(samples), Some(survey)) =
+            (report, &mut self.running)
+        {
+            survey.samples.extend(samples);
+            survey.samples.sort_unstable();
+            if survey.samples.len() as u64 >= Question::USUAL {
+                self.stop();
+            }
+        }
+        self.running.is_none()
+    }
+
+    pub fn is_first_result(&self) -> bool {
+        self.previous.is_none()
+    }
+
+    /// The script of the first run with this answer. Saves the form for that run's panel.
+    pub fn example(&self, answer: Answer) -> Option<Script> {
+        SAVED_FORM.set(self.clone());
+        let survey = self.last.as_ref()?;
+        let sample = survey.samples.iter().find(|sample| sample.answer == answer)?;
+        Some(survey.question.script(sample.seed))
+    }
+
+    pub fn file(&self, format: ExportFormat) -> Option<File> {
+        let Survey { text, question, samples } = &**self.last.as_ref()?;
+        let (extension, content, mime_type) = match format {
+            ExportFormat::Csv => ("csv", csv(samples), "text/csv"),
+            ExportFormat::Svg => ("svg", chart::export(text, question, samples), "image/svg+xml"),
+        };
+        Some(File {
+            name: format!("raftglass-runs.{extension}"),
+            content: Content::Text(content.into(), mime_type),
+        })
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let (label, msg) = if self.running.is_some() {
+            (scripts::STOP, QuestionMsg::Stop)
+        } else {
+            (words::ASK, QuestionMsg::Ask)
+        };
+        html! {
+            <section class="rules-questions" aria-label={words::QUESTIONS}>
+                <h3>{ words::QUESTIONS }</h3>
+                <p class="hint">{ words::QUESTIONS_ABOUT }</p>
+                { self.fields(on) }
+                <div class="rules-search">
+                    { self.timeout_fields(on) }
+                    { button(label, msg, on) }
+                </div>
+                <div role="status" id="rules-answer">{ self.status() }</div>
+                if let Some(last) = &self.last {
+                    // The old result stays until the new one is complete, so that nothing moves under the pointer.
+                    <div class={if self.running.is_some() { "rules-answers old" } else { "rules-answers" }}>
+                        <p class="hint"><b>{ words::in_words(&last.text) }</b>{" "}{ words::asked_of(&last.question) }</p>
+                        if let Some(previous) = &self.previous {
+                            <p class="hint">{ words::answered_before(&previous.text, &previous.question, &previous.samples) }</p>
+                        }
+                        <figure class="rules-chart">
+                            { Html::from_html_unchecked(chart::svg(&last.samples).into()) }
+                            <figcaption class="hint">{ words::TIMES }</figcaption>
+                        </figure>
+                        <div class="rules-search">
+                            { for Answer::ALL.iter().map(|(answer, _)| watch_button(&last.samples, *answer, on)) }
+                        </div>
+                        <div class="rules-search">
+                            { button(words::SAVE_CSV, QuestionMsg::Save(ExportFormat::Csv), on) }
+                            { button(words::SAVE_CHART, QuestionMsg::Save(ExportFormat::Svg), on) }
+                        </div>
+                    </div>
+                }
+            </section>
+        }
+    }
+
+    fn fields(&self, on: &Callback<Msg>) -> Html {
+        let typed = on_event(on, move |event: InputEvent| {
+            let field = event.target_dyn_into::<HtmlInputElement>()?;
+            // The text is no longer one of the examples.
+            if let Some(list) = field.previous_element_sibling()?.dyn_ref::<HtmlSelectElement>() {
+                list.set_value("");
+            }
+            Some(QuestionMsg::Typed(field.value()))
+        });
+        let chosen = on_event(on, move |event: Event| {
+            Some(QuestionMsg::Typed(event.target_dyn_into::<HtmlSelectElement>()?.value()))
+        });
+        let pressed = on_enter(&on.reform(|()| QuestionMsg::Ask.into()));
+        html! {
+            <>
+                <select aria-label={words::EXAMPLES} onchange={chosen}>
+                    <option value="" selected={!Question::EXAMPLES.contains(&&*self.text)} disabled=true>{ words::EXAMPLES }</option>
+                    { for words::EXAMPLES_ASK.iter().zip(Question::EXAMPLES).map(|(name, text)| html! {
+                        <option value={text} selected={self.text == text}>{ *name }</option>
+                    }) }
+                </select>
+                <input type="text" aria-label={words::QUESTION} value={self.text.clone()} list="rules-offers"
+                    aria-invalid={self.error.is_some().to_string()} aria-describedby="rules-answer"
+                    maxlength="1000" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
+                    oninput={typed} onkeydown={pressed} />
+                <datalist id="rules-offers">
+                    { for self.completions.iter().map(|offer| html! { <option value={offer.clone()} /> }) }
+                </datalist>
+            </>
+        }
+    }
+
+    fn timeout_fields(&self, on: &Callback<Msg>) -> Html {
+        let (from, to) = self.timeouts;
+        let field = |name, value: u64, timeouts: fn(u64, (u64, u64)) -> QuestionMsg| {
+            let both = self.timeouts;
+            let changed = on_event(on, move |event: Event| {
+                let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+                Some(timeouts(value, both))
+            });
+            html! {
+                <label>
+                    { name }
+                    <input type="number" min="1" max="10000" value={value.to_string()} onchange={changed} />
+                </label>
+            }
+        };
+        html! {
+            <span>
+                { field(words::TIMEOUTS_FROM, from, |from, (_, to)| QuestionMsg::Timeouts(from, to)) }
+                { field(words::TIMEOUTS_TO, to, |to, (from, _)| QuestionMsg::Timeouts(from.min(to), to)) }
+                { "ms" }
+            </span>
+        }
+    }
+
+    /// The error, the progress, or the result.
+    fn status(&self) -> Html {
+        match (&self.error, &self.running, &self.last) {
+            (Some(QuestionError::Script(error)), ..) => {
+                html! { <p class="failed">{ scripts::mistake(error) }</p> }
+            }
+            (Some(QuestionError::Setup(error)), ..) => html! { <p class="failed">{ impossible(error) }</p> },
+            (None, Some(running), _) => {
+                html! { <p>{ words::asked(running.samples.len(), Question::USUAL) }</p> }
+            }
+            (None, None, Some(last)) => html! { <p>{ words::answered(&last.samples) }</p> },
+            (None, None, None) => Html::default(),
+        }
+    }
+}
+
+impl From<QuestionMsg> for Msg {
+    fn from(msg: QuestionMsg) -> Msg {
+        RulesMsg::Question(msg).into()
+    }
+}
+
+fn button(label: impl Into<AttrValue>, msg: QuestionMsg, on: &Callback<Msg>) -> Html {
+    Button::new(label, msg.into()).view(on)
+}
+
+fn watch_button(samples: &[Sample], answer: Answer, on: &Callback<Msg>) -> Html {
+    let occurs = samples.iter().any(|sample| sample.answer == answer);
+    if occurs { button(words::watch(answer), QuestionMsg::Watch(answer), on) } else { Html::default() }
+}

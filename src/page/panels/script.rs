@@ -1,0 +1,179 @@
+//! The script panel's state and view: a tab for the run's record, and one for the editor or the script that plays.
+
+mod draft;
+mod editor;
+mod examples;
+mod listing;
+
+use crate::page::learn::{Player, PlayerView};
+use crate::page::message::Msg;
+use crate::page::message::learning::TaskMsg;
+use crate::page::message::panels::{ScriptMsg, ScriptTab};
+use crate::page::message::script_start::ScriptStart;
+use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::widgets::buttons::Button;
+use crate::page::widgets::part::on_click;
+use editor::Editor;
+use listing::{Listing, Source};
+use raftglass_script::script::{PerformanceState, Script};
+use raftglass_sim::{Actions, Micros, Setup, World};
+use raftglass_text::{Label, language, scripts as words};
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+pub struct ScriptPanel {
+    active_tab: ScriptTab,
+    /// The script that is playing, or has played.
+    played: Option<PlayerView>,
+    /// Whether the editor replaces the played script.
+    editing: bool,
+    /// The line for the editor's cursor, from 1.
+    line: Option<usize>,
+    record: Option<(Rc<Setup>, Actions)>,
+}
+
+impl ScriptPanel {
+    pub fn show_script(&mut self) {
+        self.active_tab = ScriptTab::Script;
+    }
+
+    /// Updates the progress of the script that plays.
+    pub fn follow(&mut self, player: Option<&Player>, now: Micros) {
+        self.played = player.map(|player| player.view(now));
+    }
+
+    pub fn react(&mut self, context: &mut PanelContext, msg: &ScriptMsg) {
+        let run = &mut *context.run;
+        match msg {
+            ScriptMsg::Show(tab) => {
+                self.active_tab = *tab;
+                // A script that is still playing replaces the editor again.
+                self.editing &= self.played.as_ref().is_none_or(PlayerView::is_over);
+            }
+            ScriptMsg::EditRecord => {
+                let script = Script::of(run.session.world().record());
+                draft::replace(script.to_string());
+                (self.active_tab, self.editing, self.line) = (ScriptTab::Script, true, None);
+            }
+            ScriptMsg::Edit => {
+                self.editing = true;
+                self.line = self.played.as_ref().map(|played| played.line + 1);
+            }
+            ScriptMsg::Run { script, mode } => {
+                let before = run.session.run().cloned();
+                let start = ScriptStart { mode: *mode, ..ScriptStart::watch(script.clone(), before) };
+                run.on.emit(start.order().into());
+            }
+        }
+    }
+}
+
+impl PanelState for ScriptPanel {
+    fn new(_: &World) -> ScriptPanel {
+        // Loads the draft now, before another frame in this tab can store its own.
+        draft::text();
+        ScriptPanel { active_tab: ScriptTab::Record, played: None, editing: false, line: None, record: None }
+    }
+
+    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
+        if !in_sight {
+            return;
+        }
+        let world = context.run.session.world();
+        let actions = world.record().actions();
+        match &mut self.record {
+            Some((_, known)) if known.len() == actions.len() && known.last() == actions.last() => {}
+            Some((_, known)) => *known = actions.clone(),
+            None => self.record = Some((Rc::new(world.setup().clone()), actions.clone())),
+        }
+    }
+
+    fn view(&self, on: &Callback<Msg>) -> Html {
+        let tab = |label: Label, tab: ScriptTab| {
+            html! {
+                <button type="button" aria-pressed={(tab == self.active_tab).to_string()}
+                    onclick={on_click(on, ScriptMsg::Show(tab).into())}>{ label }</button>
+            }
+        };
+        let content = match (self.active_tab, &self.played) {
+            (ScriptTab::Record, _) => record_view(self, on),
+            (ScriptTab::Script, Some(played)) if !self.editing => player_view(played, on),
+            (ScriptTab::Script, _) => {
+                html! { <Editor line={self.line} language={language()} on={on.clone()} /> }
+            }
+        };
+        html! {
+            <section class="panel script">
+                <div class="views" role="group" aria-label={words::SCRIPT_VIEWS}>
+                    { tab(words::RECORD, ScriptTab::Record) }
+                    { tab(words::SCRIPT, ScriptTab::Script) }
+                </div>
+                { content }
+            </section>
+        }
+    }
+}
+
+fn record_view(panel: &ScriptPanel, on: &Callback<Msg>) -> Html {
+    let Some((setup, actions)) = &panel.record else { return Html::default() };
+    let lines = words::lines(actions.len() + 1);
+    html! {
+        <>
+            <div class="bar">
+                <p class="hint">{ lines }</p>
+                { with_tooltip(words::EDIT_RECORD, words::EDIT_RECORD_EXPLAINED, ScriptMsg::EditRecord.into()).view(on) }
+            </div>
+            <p class="hint">{ words::RECORD_ABOUT }</p>
+            <Listing source={Source::Record(setup.clone(), actions.clone())} label={words::RECORD_LINES.say()} />
+        </>
+    }
+}
+
+fn player_view(played: &PlayerView, on: &Callback<Msg>) -> Html {
+    let PlayerView { lines, line, standing, met, .. } = played;
+    let (over, failed) = (played.is_over(), matches!(standing, PerformanceState::Failed(_)));
+    let current = (*standing != PerformanceState::Done).then_some(*line);
+    let done = if *standing == PerformanceState::Done { lines.len() } else { *line };
+    // A lesson's later lines would give away the answer.
+    let shown = if played.is_lesson && !over { lines.len().min(line + 1) } else { lines.len() };
+    html! {
+        <>
+            <div class="bar">
+                if over {
+                    { with_tooltip(words::EDIT, words::EDIT_EXPLAINED, ScriptMsg::Edit.into()).view(on) }
+                } else {
+                    { Button::new(words::NEXT_LINE, TaskMsg::NextLine.into()).view(on) }
+                    { with_tooltip(words::STOP, words::STOP_EXPLAINED, TaskMsg::Stop.into()).view(on) }
+                }
+                if played.before {
+                    { with_tooltip(words::RUN_BEFORE, words::RUN_BEFORE_EXPLAINED, TaskMsg::RunBefore.into()).view(on) }
+                }
+            </div>
+            <progress max={lines.len().to_string()} value={done.to_string()}
+                aria-label={words::PROGRESS} />
+            <p class="hint standing">
+                <span>{ words::script_progress(*line, lines.len()) }</span>
+                <span>{ words::met(*met) }</span>
+            </p>
+            <div class="card-place" aria-live="polite">{ result_card(played) }</div>
+            <Listing source={Source::Script(lines.clone(), shown)} label={words::SCRIPT_LINES.say()} {current} {failed} />
+        </>
+    }
+}
+
+fn with_tooltip(label: Label, tooltip: Label, msg: Msg) -> Button {
+    Button { tooltip: tooltip.say(), ..Button::new(label, msg) }
+}
+
+/// The script's result, unless the card above the cluster shows it.
+fn result_card(played: &PlayerView) -> Html {
+    match played.standing {
+        PerformanceState::Broken if !played.left => {
+            html! { <p class="card bad">{ words::SCRIPT_BROKEN }</p> }
+        }
+        PerformanceState::Done => {
+            html! { <p class="card good">{ words::script_done(played.met, played.end) }</p> }
+        }
+        _ => Html::default(),
+    }
+}

@@ -1,0 +1,279 @@
+//! The script editor: a textarea with line numbers, underlined parse errors, and a list of them.
+
+use super::draft;
+use super::examples::EXAMPLES;
+use crate::page::dom::key_press::KeyPress;
+use crate::page::message::Msg;
+use crate::page::message::panels::ScriptMsg;
+use crate::page::message::script_start::PlayMode;
+use raftglass_input as typed;
+use raftglass_script::script::{self, Script, ScriptError};
+use raftglass_text::{Language, scripts as words};
+use raftglass_view::panels::script::editing::{self, ErrorMark, Size};
+use std::borrow::Cow;
+use std::rc::Rc;
+use wasm_bindgen::JsCast as _;
+use web_sys::{HtmlDocument, HtmlSelectElement, HtmlTextAreaElement};
+use yew::{
+    Callback, Component, Context, Event, Html, InputEvent, KeyboardEvent, NodeRef, Properties,
+    TargetCast as _, html,
+};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    /// The line for the cursor, from 1.
+    pub line: Option<usize>,
+    /// Makes the editor render again when the language changes.
+    pub language: Language,
+    pub on: Callback<Msg>,
+}
+
+pub struct Editor {
+    field: NodeRef,
+    text: String,
+    parsed: Result<Rc<Script>, Vec<ScriptError>>,
+    /// Warnings about durations without a unit.
+    unitless: Vec<ScriptError>,
+}
+
+pub enum EditorMsg {
+    Input(String),
+    /// Loads an example by its index, or the previous text.
+    Load(Option<usize>),
+    /// Selects an error or a warning by its index in the list.
+    SelectError(usize),
+    Run(PlayMode),
+}
+
+impl Component for Editor {
+    type Message = EditorMsg;
+    type Properties = Props;
+
+    fn create(_: &Context<Editor>) -> Editor {
+        let text = draft::text();
+        Editor { field: NodeRef::default(), parsed: parse(&text), unitless: script::unitless(&text), text }
+    }
+
+    fn update(&mut self, ctx: &Context<Editor>, msg: EditorMsg) -> bool {
+        let changes_text = matches!(msg, EditorMsg::Input(_) | EditorMsg::Load(_));
+        match msg {
+            EditorMsg::Input(text) => self.set_text(text),
+            EditorMsg::Load(number) => {
+                let example =
+                    number.and_then(|number| EXAMPLES.get(number)).map(|&(_, text)| text.to_owned());
+                let Some(text) = example.or_else(draft::previous) else { return false };
+                draft::replace(text.clone());
+                self.insert_undoably(&text);
+                self.set_text(text);
+            }
+            EditorMsg::SelectError(number) => self.select_error(number),
+            EditorMsg::Run(mode) => match &self.parsed {
+                Ok(script) => ctx.props().on.emit(ScriptMsg::Run { script: script.clone(), mode }.into()),
+                Err(_) => self.select_error(0),
+            },
+        }
+        changes_text
+    }
+
+    fn rendered(&mut self, ctx: &Context<Editor>, first: bool) {
+        let Some(field) = self.field().filter(|_| first) else { return };
+        field.set_value(&self.text);
+        if let Some(line) = ctx.props().line {
+            let before = self.text.split('\n').take(line.saturating_sub(1));
+            self.select(before.map(|line| line.encode_utf16().count() + 1).sum::<usize>(), 0);
+        }
+    }
+
+    fn view(&self, ctx: &Context<Editor>) -> Html {
+        html! { <div class="editor">{ self.toolbar(ctx) }{ self.text_area(ctx) }{ self.error_list(ctx) }</div> }
+    }
+}
+
+impl Editor {
+    fn field(&self) -> Option<HtmlTextAreaElement> {
+        self.field.cast()
+    }
+
+    /// The first errors: as many as are shown.
+    fn errors(&self) -> &[ScriptError] {
+        let all = self.parsed.as_ref().err().map(Vec::as_slice).unwrap_or_default();
+        all.get(..Script::MOST_MISTAKES).unwrap_or(all)
+    }
+
+    fn set_text(&mut self, text: String) {
+        let text = self.normalize_line_breaks(text);
+        self.parsed = parse(&text);
+        self.unitless = script::unitless(&text);
+        draft::set(text.clone());
+        self.text = text;
+    }
+
+    /// Turns line separators pasted from a word processor into newlines, in the field too.
+    fn normalize_line_breaks(&self, text: String) -> String {
+        let Cow::Owned(plain) = typed::plain_ends(&text) else { return text };
+        if let Some(field) = self.field() {
+            let cursor = field.selection_end().ok().flatten().unwrap_or_default();
+            field.set_value(&plain);
+            field.set_selection_range(cursor, cursor).ok();
+        }
+        plain
+    }
+
+    /// Replaces the field's text as if it was typed, so that the browser's undo works.
+    fn insert_undoably(&self, text: &str) {
+        let Some(field) = self.field() else { return };
+        field.focus().ok();
+        field.select();
+        let document =
+            web_sys::window().and_then(|window| window.document()?.dyn_into::<HtmlDocument>().ok());
+        let inserted = document.is_some_and(|document| {
+            document.exec_command_with_show_ui_and_value("insertText", false, text) == Ok(true)
+        });
+        if !inserted || field.value() != text {
+            field.set_value(text);
+        }
+        self.select(0, 0);
+    }
+
+    fn select_error(&self, number: usize) {
+        if let Some(mistake) = self.errors().iter().chain(&self.unitless).nth(number) {
+            let (from, to) = editing::selection(&self.text, mistake);
+            self.select(from, to - from);
+        }
+    }
+
+    fn select(&self, from: usize, length: usize) {
+        let Some(field) = self.field() else { return };
+        // A text of more than four thousand million characters fits into no browser.
+        let units = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
+        // Blur and focus make the browser scroll to the cursor.
+        field.blur().ok();
+        field.set_selection_range(units(from), units(from + length)).ok();
+        field.focus().ok();
+    }
+
+    fn toolbar(&self, ctx: &Context<Editor>) -> Html {
+        let link = ctx.link();
+        let run = |mode: PlayMode| link.callback(move |_| EditorMsg::Run(mode));
+        let choose = link.batch_callback(|event: Event| {
+            let list: HtmlSelectElement = event.target_dyn_into()?;
+            let chosen = list.value();
+            list.set_value("");
+            (!chosen.is_empty()).then(|| EditorMsg::Load(chosen.parse().ok()))
+        });
+        html! {
+            <div class="bar">
+                <button type="button" class="main" title={words::WATCH_EXPLAINED} onclick={run(PlayMode::Watch)}>
+                    { words::WATCH }
+                </button>
+                <button type="button" title={words::RUN_EXPLAINED} onclick={run(PlayMode::ToTheEnd)}>{ words::RUN }</button>
+                <select aria-label={words::EXAMPLES} onchange={choose}>
+                    <option value="" selected=true>{ words::EXAMPLES }</option>
+                    if draft::previous().is_some() {
+                        <option value="before">{ words::TEXT_BEFORE }</option>
+                    }
+                    { for EXAMPLES.iter().enumerate().map(|(number, (title, _))| html! {
+                        <option value={number.to_string()}>{ *title }</option>
+                    }) }
+                </select>
+            </div>
+        }
+    }
+
+    fn text_area(&self, ctx: &Context<Editor>) -> Html {
+        let Size { lines, columns } = Size::of(&self.text);
+        let marks = editing::error_marks(&self.text, self.errors());
+        // A hint can be scrolled to, too.
+        let columns = marks.iter().map(ErrorMark::columns).fold(columns, usize::max);
+        let link = ctx.link();
+        let typed = link.batch_callback(|event: InputEvent| {
+            event.target_dyn_into::<HtmlTextAreaElement>().map(|field| EditorMsg::Input(field.value()))
+        });
+        let keys = link.batch_callback(|event: KeyboardEvent| {
+            let press = KeyPress::of(&event)?;
+            (press.key == "Enter" && press.control && !press.repeat).then(|| {
+                event.prevent_default();
+                EditorMsg::Run(if press.shift { PlayMode::ToTheEnd } else { PlayMode::Watch })
+            })
+        });
+        let invalid = !self.errors().is_empty();
+        html! {
+            <div class="sheet">
+                { self.gutter(lines) }
+                <div class="paper">
+                    <pre class="marks" aria-hidden="true">{ for marks.into_iter().map(error_mark) }</pre>
+                    <textarea id="script-text" ref={self.field.clone()} rows={lines.to_string()} cols={(columns + 2).to_string()}
+                        aria-label={words::SCRIPT_TEXT} aria-describedby="script-mistakes"
+                        aria-invalid={invalid.to_string()} placeholder={words::LANGUAGE}
+                        spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" wrap="off"
+                        oninput={typed} onkeydown={keys} />
+                </div>
+            </div>
+        }
+    }
+
+    /// The line numbers; bold for lines with errors.
+    fn gutter(&self, lines: usize) -> Html {
+        let mut parts: Vec<Html> = Vec::new();
+        let mut plain = String::new();
+        let mut errors = self.errors().iter().peekable();
+        for number in 1..=lines {
+            if errors.next_if(|mistake| mistake.line == number).is_some() {
+                parts.push(std::mem::take(&mut plain).into());
+                parts.push(html! { <b>{ number }</b> });
+            } else {
+                plain.push_str(&number.to_string());
+            }
+            plain.push('\n');
+        }
+        parts.push(plain.into());
+        // A label, so that a click focuses the textarea.
+        html! { <label class="numbers" for="script-text" aria-hidden="true">{ for parts }</label> }
+    }
+
+    fn error_list(&self, ctx: &Context<Editor>) -> Html {
+        let errors = self.errors();
+        let count = self.parsed.as_ref().err().map_or(0, Vec::len);
+        let location = |number: usize, mistake: &ScriptError| {
+            html! {
+                <button type="button" class="quiet" onclick={ctx.link().callback(move |_| EditorMsg::SelectError(number))}>
+                    { words::mistake_at(mistake) }
+                </button>
+            }
+        };
+        let unit = |(number, length): (usize, &ScriptError)| {
+            html! { <li key={number}>{ location(errors.len() + number, length) }{ words::unitless(length) }</li> }
+        };
+        let item = |(number, mistake): (usize, &ScriptError)| {
+            html! {
+                <li key={number}>
+                    { location(number, mistake) }
+                    { words::mistake(mistake) }
+                    if let Some(fits) = words::all_that_fits(mistake) {
+                        <details><summary>{ words::ALL_THAT_FITS }</summary>{ fits }</details>
+                    }
+                </li>
+            }
+        };
+        html! {
+            <div class="mistakes" id="script-mistakes">
+                <p role="status">{ if self.text.trim().is_empty() { String::new() } else { words::mistakes(count) } }</p>
+                if !errors.is_empty() {
+                    <ol aria-label={words::MISTAKES}>{ for errors.iter().enumerate().map(item) }</ol>
+                }
+                if !self.unitless.is_empty() {
+                    <ul aria-label={words::UNITS}>{ for self.unitless.iter().take(Script::MOST_MISTAKES).enumerate().map(unit) }</ul>
+                }
+            </div>
+        }
+    }
+}
+
+/// A line of the layer behind the textarea, where only the error's mark and hint are visible.
+fn error_mark(mark: ErrorMark) -> Html {
+    html! { <>{ mark.before }<mark>{ mark.wrong }</mark>{ mark.rest }<i>{ mark.hint }</i></> }
+}
+
+fn parse(text: &str) -> Result<Rc<Script>, Vec<ScriptError>> {
+    Script::parse(text).map(Rc::new)
+}

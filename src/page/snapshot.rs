@@ -1,0 +1,83 @@
+//! The view models of ring, logs and narration, recomputed only when the world has changed.
+
+use super::command_line::CommandStatus;
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::{Digest, Happening, World};
+use raftglass_text::{self as text, Sentence};
+use raftglass_view::kit::views::{self, KvView, LogView, ServerView};
+use std::rc::Rc;
+
+#[derive(Default)]
+pub struct Snapshot {
+    /// The cache key: the digest and the number of actions.
+    made_at: Option<(Digest, usize)>,
+    pub servers: Rc<[ServerView]>,
+    pub logs: Rc<[LogView]>,
+    pub states: Rc<[KvView]>,
+    pub leader: Option<(ServerId, Term)>,
+    pub term: Term,
+    /// The narration, and the number of its event.
+    pub narration: Option<Rc<Sentence>>,
+    narration_number: u64,
+    pub answer: Option<CommandStatus>,
+}
+
+impl Snapshot {
+    pub fn new(world: &World) -> Snapshot {
+        let mut snapshot = Snapshot::default();
+        snapshot.refresh(world, None);
+        snapshot
+    }
+
+    /// Returns whether a view model has changed. In most frames messages only move, and nothing is rendered.
+    pub fn refresh(&mut self, world: &World, event: Option<&Happening>) -> bool {
+        let narration_changed = self.narrate(event);
+        let made_at = Some((world.running_digest(), world.record().actions().len()));
+        if self.made_at == made_at {
+            return narration_changed;
+        }
+        self.made_at = made_at;
+        let leader = views::leader(world);
+        let mut changed = update(&mut self.servers, views::on_the_ring(world));
+        let who = leader.map(|(leader, _)| leader);
+        changed |= update(&mut self.logs, world.servers().map(|server| LogView::new(server, world, who)));
+        changed |= self.refresh_states(world);
+        (self.leader, self.term) = (leader, views::latest_term(world));
+        changed || narration_changed
+    }
+
+    /// Drops the cache, after the language has changed.
+    pub fn invalidate(&mut self) {
+        (self.narration_number, self.made_at, self.states) = (0, None, Rc::default());
+    }
+
+    fn refresh_states(&mut self, world: &World) -> bool {
+        let up_to_date = self.states.len() == world.servers().len()
+            && self
+                .states
+                .iter()
+                .zip(world.servers())
+                .all(|(view, server)| view.is_of(server.incarnation(), server.kv()));
+        if !up_to_date {
+            self.states =
+                world.servers().map(|server| KvView::new(server.incarnation(), server.kv())).collect();
+        }
+        !up_to_date
+    }
+
+    fn narrate(&mut self, event: Option<&Happening>) -> bool {
+        let number = event.map_or(0, |event| event.number);
+        if number == self.narration_number {
+            return false;
+        }
+        self.narration_number = number;
+        self.narration = event.map(|event| Rc::new(text::happening(&event.what)));
+        true
+    }
+}
+
+/// Replaces `old`; `true` if the values differ.
+fn update<T: PartialEq>(old: &mut Rc<[T]>, new: impl Iterator<Item = T>) -> bool {
+    let before = std::mem::replace(old, new.collect());
+    **old != *before
+}

@@ -1,0 +1,99 @@
+//! Animates messages, timers and the clock by writing straight to the DOM in each frame.
+
+mod flights;
+
+use flights::Flights;
+use raftglass_raft::ServerId;
+use raftglass_sim::{MessageId, World};
+use raftglass_text as text;
+use raftglass_view::kit::geometry::Ring;
+use raftglass_view::stage::moving::{WHOLE, timer};
+use web_sys::{Element, MediaQueryList, Window};
+
+/// Finds its elements by their `data-` attributes, once yew has rendered them.
+pub struct Painter {
+    root: Element,
+    clock: Option<Element>,
+    timers: Vec<TimerArc>,
+    flights: Flights,
+    reduced_motion: Option<MediaQueryList>,
+    painted_time: Option<u64>,
+    clock_time: Option<u64>,
+}
+
+/// The attribute of a message that holds its number.
+pub const MESSAGE_ID: &str = "data-id";
+
+pub struct Scene<'a> {
+    pub world: &'a World,
+    pub ring: &'a Ring,
+    /// The end of a message's `transform`, which scales it.
+    pub scale: &'a str,
+    /// The message in the inspector.
+    pub selected: Option<MessageId>,
+    /// Whether to update the clock in this frame.
+    pub clock: bool,
+}
+
+impl Painter {
+    /// `None` unless the stage below `root` is rendered.
+    pub fn new(window: &Window, root: &Element, servers: impl Iterator<Item = ServerId>) -> Option<Painter> {
+        Some(Painter {
+            root: root.clone(),
+            clock: find(root, "[data-clock]"),
+            timers: servers.map(|server| TimerArc { server, element: None, drawn: None }).collect(),
+            flights: Flights::new(&window.document()?, find(root, "[data-flights]")?)?,
+            reduced_motion: window.match_media("(prefers-reduced-motion: reduce)").ok().flatten(),
+            painted_time: None,
+            clock_time: None,
+        })
+    }
+
+    pub fn paint(&mut self, scene: &Scene) {
+        let now = scene.world.now().0;
+        if self.painted_time.replace(now) != Some(now) {
+            self.root.set_attribute("data-time-us", &now.to_string()).ok();
+        }
+        if scene.clock
+            && self.clock_time.replace(now) != Some(now)
+            && let Some(clock) = &self.clock
+        {
+            clock.set_text_content(Some(&text::seconds(now)));
+        }
+        // The setting can change at any time.
+        let reduced_motion = self.reduced_motion.as_ref().is_some_and(MediaQueryList::matches);
+        for arc in &mut self.timers {
+            let exact = timer(scene.world, arc.server);
+            arc.draw(&self.root, if reduced_motion { exact.next_multiple_of(WHOLE / 10) } else { exact });
+        }
+        self.flights.paint(scene, reduced_motion);
+    }
+}
+
+/// The countdown arc around a server.
+struct TimerArc {
+    server: ServerId,
+    /// Looked up on first use: servers may be rendered later than their stage.
+    element: Option<Element>,
+    /// The remainder as drawn, in parts of [`WHOLE`].
+    drawn: Option<u64>,
+}
+
+impl TimerArc {
+    fn draw(&mut self, root: &Element, left: u64) {
+        if self.drawn == Some(left) {
+            return;
+        }
+        if self.element.as_ref().is_none_or(|element| !element.is_connected()) {
+            self.element = find(root, &format!("[data-timer='{}']", self.server));
+        }
+        if let Some(element) = &self.element {
+            element.set_attribute("stroke-dashoffset", &(WHOLE - left).to_string()).ok();
+            self.drawn = Some(left);
+        }
+    }
+}
+
+fn find(root: &Element, selector: &str) -> Option<Element> {
+    root.query_selector(selector).ok().flatten()
+}

@@ -1,0 +1,59 @@
+//! A server on the ring, as a button with its accessible name.
+
+use crate::page::message::{Msg, Selection};
+use crate::page::widgets::part::{Part, on_click, on_press};
+use crate::page::widgets::shapes::shapes;
+use raftglass_text as text;
+use raftglass_view::kit::geometry::Caption;
+use raftglass_view::kit::names::Names;
+use raftglass_view::kit::views::ServerView;
+use raftglass_view::stage::server_shape::ServerShape;
+use yew::{Callback, Html, html};
+
+#[derive(PartialEq)]
+pub struct ServerNode {
+    pub view: ServerView,
+    /// Of its disc, in pixels, as is the radius.
+    pub centre: (i32, i32),
+    pub radius: i32,
+    pub caption: Caption,
+    /// Whether it is the one in the inspector.
+    pub selected: bool,
+    pub names: Names,
+    pub on: Callback<Msg>,
+}
+
+impl Part for ServerNode {
+    fn view(&self) -> Html {
+        let ServerNode { view, centre: (x, y), radius, caption, selected, names, on } = self;
+        let shape = ServerShape { view, radius: *radius, caption: *caption, names };
+        let class = format!("{}{}", shape.class(), if *selected { " selected" } else { "" });
+        let (name, status) =
+            (text::server_name(view.id, view.role(), view.term, view.commit_index), shape.status());
+        let label = names.say(if status.is_empty() { name } else { text::server_name_and(&name, &status) });
+        html! {
+            <g {class} transform={format!("translate({x} {y})")}>
+                <g
+                    class="server-button"
+                    role="button"
+                    tabindex="0"
+                    aria-label={label}
+                    aria-pressed={if *selected { "true" } else { "false" }}
+                    data-server={view.id.to_string()}
+                    data-role={view.class()}
+                    data-term={view.term.to_string()}
+                    data-commit-index={view.commit_index.to_string()}
+                    data-last-index={view.last.index.to_string()}
+                    onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}
+                    onkeydown={on_press(on, Msg::Select(Selection::Server(view.id)))}
+                >
+                    { shapes(&shape.disc()) }
+                    <circle class="timer" r={shape.ring().to_string()} pathLength="1000" stroke-dasharray="1000"
+                        transform="rotate(-90)" data-timer={view.id.to_string()} />
+                </g>
+                // The button's name says all of this.
+                <g class="server-words" aria-hidden="true">{ shapes(&shape.words()) }</g>
+            </g>
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! The light or dark theme. It follows `prefers-color-scheme` until the user chooses one.
+
+use gloo_events::EventListener;
+use raftglass_embed as embed;
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, MediaQueryListEvent};
+
+/// Sets the attribute `data-theme` of the root element.
+pub struct Theme {
+    root: Element,
+    /// `None` once the user has chosen.
+    system_listener: Option<EventListener>,
+}
+
+impl Theme {
+    pub fn new(theme: embed::Theme) -> Option<Theme> {
+        let root = web_sys::window()?.document()?.document_element()?;
+        let mut themed = Theme { root, system_listener: None };
+        themed.choose(theme);
+        Some(themed)
+    }
+
+    pub fn dark(&self) -> bool {
+        self.root.get_attribute("data-theme").as_deref() == Some("dark")
+    }
+
+    /// Toggles between light and dark, and returns the new theme.
+    pub fn switch(&mut self) -> embed::Theme {
+        let other = if self.dark() { embed::Theme::Light } else { embed::Theme::Dark };
+        self.choose(other);
+        other
+    }
+
+    pub fn choose(&mut self, theme: embed::Theme) {
+        self.system_listener = None;
+        match theme {
+            embed::Theme::Auto => self.system_listener = follow_system(&self.root),
+            chosen => set(&self.root, chosen == embed::Theme::Dark),
+        }
+    }
+}
+
+fn follow_system(root: &Element) -> Option<EventListener> {
+    let query = web_sys::window()?.match_media("(prefers-color-scheme: dark)").ok().flatten()?;
+    set(root, query.matches());
+    let changed = root.clone();
+    Some(EventListener::new(&query, "change", move |event| {
+        if let Some(event) = event.dyn_ref::<MediaQueryListEvent>() {
+            set(&changed, event.matches());
+        }
+    }))
+}
+
+fn set(root: &Element, dark: bool) {
+    root.set_attribute("data-theme", if dark { "dark" } else { "light" }).ok();
+}

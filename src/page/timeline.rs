@@ -1,0 +1,219 @@
+//! The timeline component: the strip (a slider over the run), its buttons, and the branches dialog.
+//!
+//! Marks are collected as time passes, and redrawn only when there are more; in each frame only the playhead moves.
+
+mod branches;
+mod comparison;
+mod controls;
+mod dialog;
+mod drawing;
+pub mod labels;
+mod navigation;
+mod painting;
+mod past;
+mod strip;
+
+use crate::page::context::RunState;
+use crate::page::message::Msg;
+use crate::page::message::timeline::TimelineMsg;
+use crate::page::widgets::part::part;
+use comparison::BranchComparison;
+use controls::{Controls, Notice};
+use dialog::BranchesDialog;
+use drawing::Drawing;
+use gloo_timers::callback::Timeout;
+use painting::Painter;
+pub use past::{Past, PastAccess};
+use raftglass_run::Arrival;
+use raftglass_run::travel::Stride;
+use raftglass_sim::{BranchId, Journal, Micros, Place, ReplayEnd};
+use raftglass_view::kit::keys::Command;
+use raftglass_view::timeline::{Track, Tracks, Window};
+use strip::Strip;
+use yew::{AttrValue, Callback, Html, html};
+
+pub struct Timeline {
+    access: PastAccess,
+    journal: Journal,
+    /// Whether a panel reads the journal and needs another slice of background work.
+    reading: bool,
+    tracks: Tracks,
+    /// Each other branch: where it first differs from the viewed one, and its end.
+    others: Vec<(BranchId, Place, Micros)>,
+    /// The width of the strip, in CSS pixels.
+    width: f64,
+    /// `None` shows the whole run.
+    zoom: Option<Window>,
+    drawing: Drawing,
+    /// Whether `drawing` has to be rebuilt.
+    stale: bool,
+    controls: Controls,
+    painter: Painter,
+    dialog: Option<BranchesDialog>,
+    comparison: BranchComparison,
+    notice: Option<Notice>,
+    /// The text of the live region, for screen readers.
+    announcement: AttrValue,
+    /// The active branch and the number of jumps, as last seen in the travel: to detect changes.
+    active: BranchId,
+    jumps: u64,
+    /// Whether the run was playing before the user went into the past.
+    was_playing: bool,
+    work_scheduled: bool,
+    /// The branches and place of a shared run, held until the past is open.
+    arrival: Option<Box<Arrival>>,
+    /// Whether the storage has room for the other branches.
+    branches_fit: bool,
+}
+
+impl Timeline {
+    pub fn new(run: &mut RunState, arrival: Option<Box<Arrival>>) -> Timeline {
+        let mut timeline = Timeline {
+            access: PastAccess::begin(run.session),
+            journal: Journal::default(),
+            reading: false,
+            tracks: Tracks::default(),
+            others: Vec::new(),
+            width: 0.0,
+            zoom: None,
+            drawing: Drawing::default(),
+            stale: true,
+            controls: Controls::default(),
+            painter: Painter::default(),
+            dialog: None,
+            comparison: BranchComparison::default(),
+            notice: None,
+            announcement: AttrValue::default(),
+            active: BranchId(1),
+            jumps: 0,
+            was_playing: false,
+            work_scheduled: false,
+            arrival,
+            branches_fit: true,
+        };
+        timeline.work(run);
+        timeline
+    }
+
+    /// Rewords everything after a change of language; drops the notification.
+    pub fn retranslate(&mut self) {
+        self.stale = true;
+        (self.notice, self.announcement) = (None, AttrValue::default());
+        self.painter.aria_values = None;
+        self.compare_after(self.comparison.later);
+    }
+
+    /// The track of the viewed branch.
+    pub fn track(&self) -> Option<&Track> {
+        self.tracks.of(self.access.viewed())
+    }
+
+    pub fn past_access(&self) -> &PastAccess {
+        &self.access
+    }
+
+    pub fn react(&mut self, run: &mut RunState, msg: &TimelineMsg) {
+        match msg {
+            TimelineMsg::Resize(width) => {
+                self.stale |= self.width != *width;
+                self.width = *width;
+            }
+            TimelineMsg::Pointer { x, pressed } => self.point(run, *x, *pressed),
+            TimelineMsg::Wheel(notches) => self.wheel(run, *notches),
+            TimelineMsg::Zoom { percent, x } => self.zoom(run, *percent, *x),
+            TimelineMsg::ZoomAll => {
+                self.zoom = None;
+                self.stale = true;
+            }
+            TimelineMsg::Step { onward, stride } => self.stride(run, *onward, *stride),
+            TimelineMsg::Page { onward } => self.page(run, *onward),
+            TimelineMsg::Event(events) => {
+                self.seek(run, ReplayEnd::Steps { events: *events, actions: usize::MAX });
+            }
+            TimelineMsg::Place(until) => self.seek(run, *until),
+            TimelineMsg::Moment(at) => self.seek(run, ReplayEnd::Time(*at)),
+            TimelineMsg::Now => self.go_to_now(run),
+            TimelineMsg::Jump { kind, onward } => self.jump(run, *kind, *onward),
+            TimelineMsg::Dismiss => self.notice = None,
+            TimelineMsg::Undo => self.undo(run),
+            TimelineMsg::Redo => self.redo(run),
+            TimelineMsg::Menu(open) => self.set_dialog_open(run, *open),
+            TimelineMsg::Activate(branch) => self.activate(run, *branch),
+            TimelineMsg::Withdraw { begun, left } => self.withdraw(run, *begun, *left),
+            TimelineMsg::Rename(branch) => self.edit_dialog(|dialog| dialog.renaming = *branch),
+            TimelineMsg::SaveName(branch, name) => self.rename(*branch, name),
+            TimelineMsg::Delete(branch) => self.edit_dialog(|dialog| dialog.deleting = *branch),
+            TimelineMsg::ConfirmDelete(branch) => self.delete(run, *branch),
+            TimelineMsg::CompareBranch(side, branch) => self.set_compared_branch(run, *side, *branch),
+            TimelineMsg::CompareAfter(time) => self.compare_after(*time),
+        }
+        self.report_jumps(run);
+    }
+
+    pub fn key(&mut self, run: &mut RunState, command: Command) {
+        match command {
+            Command::Undo => self.undo(run),
+            Command::Redo => self.redo(run),
+            Command::Back => self.step_back(run),
+            Command::PreviousEvent => self.stride(run, false, Stride::Event),
+            Command::PreviousMark => self.jump(run, None, false),
+            Command::NextMark => self.jump(run, None, true),
+            _ => return,
+        }
+        self.report_jumps(run);
+    }
+
+    /// Catches up with the session, which may have changed without the timeline.
+    pub fn refresh(&mut self, run: &mut RunState) {
+        let turn = self.access.open_mut().and_then(|travel| travel.follow(run.session));
+        self.on_switch(run, turn);
+        self.save_branches(run);
+        self.update_tracks(run);
+    }
+
+    /// Updates the view models of the strip, its buttons and the dialog.
+    pub fn update_view_models(&mut self, run: &mut RunState) {
+        self.advance_comparison();
+        if self.stale {
+            self.draw(run);
+        }
+        self.controls = self.controls_state(run);
+        self.update_dialog(run);
+    }
+
+    /// Like [`TimelineMsg::Moment`], but keeps [`Timeline::react`] out of the first wasm program.
+    pub fn visit(&mut self, run: &mut RunState, moment: Micros) {
+        self.seek(run, ReplayEnd::Time(moment));
+        self.report_jumps(run);
+    }
+
+    /// Like [`TimelineMsg::Now`], for the same reason.
+    pub fn return_to_now(&mut self, run: &mut RunState) {
+        self.go_to_now(run);
+        self.report_jumps(run);
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        html! {
+            <>
+                { part(controls::BackButtons { controls: self.controls.clone(), on: on.clone() }) }
+                { part(Strip { drawing: self.drawing.clone(), node: self.painter.strip.clone(), on: on.clone() }) }
+                { part(controls::PlaceControls { controls: self.controls.clone(), on: on.clone() }) }
+                <p class="unseen" role="status">{ self.announcement.clone() }</p>
+                if let Some(dialog) = &self.dialog {
+                    { dialog::view(dialog, &self.comparison, self.painter.dialog.clone(), on) }
+                }
+            </>
+        }
+    }
+
+    pub fn paint(&mut self, run: &mut RunState) {
+        self.painter.paint(run, &self.access, &self.drawing);
+    }
+}
+
+/// Sends a message after the browser's pending work (`setTimeout` 0).
+pub fn soon(on: &Callback<Msg>, msg: impl Into<Msg> + 'static) {
+    let on = on.clone();
+    Timeout::new(0, move || on.emit(msg.into())).forget();
+}

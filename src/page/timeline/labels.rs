@@ -1,0 +1,72 @@
+//! The timeline's labels: names of branches, tooltips of marks, differences between branches.
+
+use raftglass_raft::{Index, ServerId, Term};
+use raftglass_run::travel::{Difference, Title, Travel};
+use raftglass_script::script;
+use raftglass_sim::{BranchId, Record};
+use raftglass_text as words;
+use raftglass_text::{Label, timeline as text};
+use raftglass_view::timeline::{Kind, Mark, MarkTarget, Row};
+
+pub fn branch_name(travel: &Travel, branch: BranchId) -> String {
+    let name = travel.history().branch(branch).map_or("", |branch| branch.name());
+    text::branch_name(name, branch.0)
+}
+
+/// The tooltip of a mark that stands for `count` events.
+pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
+    let what = match (mark.about, mark.kind) {
+        (MarkTarget::Leader(leader, term), _) => text::elected(leader, term),
+        (MarkTarget::Index(index), _) => text::committed_up_to(index),
+        (MarkTarget::Action(number), _) => record
+            .actions()
+            .get(number)
+            .map_or_else(String::new, |placed| script::print_action(&placed.action)),
+        (MarkTarget::Server(server), Kind::Restart) => text::restarted(server),
+        (MarkTarget::Server(server), Kind::Violation) => text::broken(server),
+        (MarkTarget::Server(server), _) => text::stopped(server),
+        (MarkTarget::Nothing, _) => text::BRANCH_LEAVES.to_string(),
+    };
+    text::mark(&what, mark.place.at, count)
+}
+
+/// The sentence that points out the first difference of two worlds; `None` if there is none between their servers.
+pub fn first_difference(rows: &[Row]) -> Option<String> {
+    let (row, differs) = rows.iter().find_map(|row| Some((row, row.differs.first()?)))?;
+    let more = rows.iter().filter(|row| !row.differs.is_empty()).count() - 1;
+    Some(text::differs(&difference(row.server, differs), more))
+}
+
+fn difference(server: ServerId, differs: &Difference) -> String {
+    let between = |what: &str, one: String, other: String| text::value_differs(server, what, &one, &other);
+    match differs {
+        Difference::Runs(one, _) => text::runs_on_one_side(server, *one),
+        Difference::Role(one, other) => text::role_differs(server, title(*one), title(*other)),
+        Difference::Term(Term(one), Term(other)) => {
+            between("currentTerm", one.to_string(), other.to_string())
+        }
+        Difference::Vote(one, other) => between("votedFor", vote(*one), vote(*other)),
+        Difference::Log { from, .. } => text::log_differs(server, *from),
+        Difference::CommitIndex(Index(one), Index(other)) => {
+            between("commitIndex", one.to_string(), other.to_string())
+        }
+        Difference::LastApplied(Index(one), Index(other)) => {
+            between("lastApplied", one.to_string(), other.to_string())
+        }
+        Difference::Disk => text::disk_differs(server),
+        Difference::Service => text::service_differs(server),
+        Difference::Standing => text::standing_differs(server),
+    }
+}
+
+fn title(title: Title) -> Label {
+    match title {
+        Title::Follower => words::FOLLOWER,
+        Title::Candidate => words::CANDIDATE,
+        Title::Leader => words::LEADER,
+    }
+}
+
+fn vote(vote: Option<ServerId>) -> String {
+    vote.map_or_else(|| words::NOT_STORED.to_string(), |server| server.to_string())
+}

@@ -1,0 +1,205 @@
+//! The strip, a slider in SVG, and its pointer and keyboard input. It shows terms as a band, marks above it, and commits and
+//! other branches below.
+
+use super::drawing::Drawing;
+use super::painting::{AHEAD, PLAYHEAD, UNLIVED};
+use crate::page::dom::key_press::KeyPress;
+use crate::page::message::Msg;
+use crate::page::message::timeline::TimelineMsg;
+use crate::page::widgets::part::{Part, on_event};
+use raftglass_run::travel::Stride;
+use raftglass_sim::ReplayEnd;
+use raftglass_text::timeline as text;
+use raftglass_view::kit::views::term_colour;
+use raftglass_view::timeline::{Band, Glyph, Kind, Lane, Sign};
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, HtmlElement};
+use yew::{AttrValue, Callback, Html, KeyboardEvent, NodeRef, PointerEvent, TargetCast as _, html};
+
+#[derive(PartialEq)]
+pub struct Strip {
+    pub drawing: Drawing,
+    pub node: NodeRef,
+    pub on: Callback<Msg>,
+}
+
+/// The top of the band, in CSS pixels.
+const TOP: i32 = 14;
+const HEIGHT: i32 = 14;
+const MIN_WIDTH_FOR_NUMBER: f64 = 22.0;
+const MIN_WIDTH_FOR_LABEL: f64 = 64.0;
+/// Axis labels nearer to an edge than this would be cut off.
+const EDGE: i32 = 20;
+const LANES_TOP: i32 = 35;
+const LANE_GAP: i32 = 4;
+
+impl Part for Strip {
+    fn view(&self) -> Html {
+        let Strip { drawing, node, on } = self;
+        let width = drawing.width.to_string();
+        html! {
+            <div class="tl-strip" ref={node.clone()} role="slider" tabindex="0" aria-label={text::PLACE}
+                aria-valuemin="0" aria-valuenow="0" onpointerdown={on_pointer_down(on)} onpointermove={on_pointer_move(on)}
+                onkeydown={on_key_down(on)}>
+                // Each list has its own group, so that yew keeps the elements that the painter moves.
+                <svg width={width.clone()} height="44" aria-hidden="true">
+                    <g>{ for drawing.scale.iter().map(|mark| axis_tick(mark, drawing.width)) }</g>
+                    <g>{ for drawing.bands.iter().map(band) }</g>
+                    <rect class="tl-unlived" data-tl={UNLIVED} y={(TOP - 1).to_string()} height={(HEIGHT + 2).to_string()} width={width.clone()} />
+                    <path class="tl-commits" d={commits(&drawing.commits)} />
+                    <g>{ for drawing.lanes.iter().map(|lane| branch(lane, drawing)) }</g>
+                    <g>{ for drawing.glyphs.iter().zip(drawing.tooltips.iter()).map(|(glyph, title)| marker(glyph, title)) }</g>
+                    <rect class="tl-ahead" data-tl={AHEAD} height="44" width={width} />
+                    <g class="tl-playhead" data-tl={PLAYHEAD}>
+                        <path class="tl-line" d="M0 2V44" />
+                        <path class="tl-handle" d="M-5 0H5V6L0 12-5 6Z" />
+                    </g>
+                </svg>
+            </div>
+        }
+    }
+}
+
+fn axis_tick((x, label): &(i32, AttrValue), width: i32) -> Html {
+    let (anchor, at) = match *x {
+        x if x < EDGE => ("start", "0"),
+        x if x > width - EDGE => ("end", "0"),
+        _ => ("middle", "1"),
+    };
+    html! {
+        <g class="tl-scale" transform={format!("translate({x} 0)")}>
+            <path d="M.5 14V33" />
+            <text x={at} y="42" text-anchor={anchor}>{ label }</text>
+        </g>
+    }
+}
+
+fn band(band: &Band) -> Html {
+    let led = if band.led { "led" } else { "" };
+    let class = format!("tl-band {led} term-{}", term_colour(band.term));
+    let label = match band.width {
+        width if band.term.0 == 0 || width < MIN_WIDTH_FOR_NUMBER => String::new(),
+        width if width < MIN_WIDTH_FOR_LABEL => band.term.to_string(),
+        _ => text::term(band.term),
+    };
+    html! {
+        <g {class}>
+            <rect x={number(band.x)} y={TOP.to_string()} width={number(band.width)} height={HEIGHT.to_string()} />
+            if !label.is_empty() {
+                <text x={number(band.x + 5.0)} y={(TOP + 11).to_string()}>{ label }</text>
+            }
+        </g>
+    }
+}
+
+fn number(number: f64) -> String {
+    format!("{number:.1}")
+}
+
+fn commits(places: &[i32]) -> String {
+    let bottom = TOP + HEIGHT + 1;
+    places.iter().map(|x| format!("M{x}.5 {bottom}v4")).collect()
+}
+
+/// Another branch: from where it leaves the band to where it ends.
+fn branch(lane: &Lane, drawing: &Drawing) -> Html {
+    let x = |at| drawing.window.x(at, f64::from(drawing.width)).clamp(-10.0, f64::from(drawing.width) + 10.0);
+    let (from, to) = (x(lane.from), x(lane.to));
+    // Rows are few.
+    let y = LANES_TOP + LANE_GAP * lane.row as i32;
+    let d = format!("M{} {} V{} H{}", number(from), TOP + HEIGHT, y, number(to.max(from + 6.0)));
+    html! { <path class="tl-branch" {d} /> }
+}
+
+fn marker(glyph: &Glyph, title: &AttrValue) -> Html {
+    let term = match glyph.sign {
+        Sign::Elected(term) => format!("term-{}", term_colour(term)),
+        Sign::Kind(_) => String::new(),
+    };
+    html! {
+        <g class={format!("tl-sign {} {term}", class(glyph.mark.kind))} transform={format!("translate({} 7)", number(glyph.x))}>
+            <rect class="tl-touch" x="-6" y="-7" width="12" height="14" />
+            <path d={shape(glyph.mark.kind)} />
+            <title>{ title }</title>
+        </g>
+    }
+}
+
+fn class(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Violation => "violation",
+        Kind::Crash => "crash",
+        Kind::Election => "election",
+        Kind::Branch => "branching",
+        Kind::Restart => "restart",
+        Kind::Action => "action",
+        Kind::Commit => "commit",
+    }
+}
+
+/// The path of a kind's icon, centred on the origin: kinds differ in shape, not only in colour.
+fn shape(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Violation => "M0-6 6 0 0 6-6 0ZM0-3V1M0 2.6V3.4",
+        Kind::Crash => "M-4-4 4 4M4-4-4 4",
+        Kind::Election => "M-5 4.5V-3L-2.5 0 0-4.5 2.5 0 5-3V4.5Z",
+        Kind::Branch => "M-3-5V5M-3 3C-3-1 3 1 3-4M0.5-2 3-5 5.5-2",
+        Kind::Restart => "M4-1.5A4.2 4.2 0 1 0 3.4 2.6M4.6-5V-1.2H.8",
+        Kind::Action => "M-3.5-2H3.5L0 4Z",
+        Kind::Commit => "M0-4V4",
+    }
+}
+
+pub fn legend_icon(kind: Kind) -> Html {
+    html! {
+        <svg class="tl-picture" width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
+            <g class={format!("tl-sign term-1 {}", class(kind))}><path d={shape(kind)} /></g>
+        </svg>
+    }
+}
+
+fn on_pointer_down(on: &Callback<Msg>) -> Callback<PointerEvent> {
+    on_event(on, |event: PointerEvent| {
+        let strip = strip_of(&event).filter(|_| event.button() == 0)?;
+        // Fails if the pointer is gone already; then there is no drag.
+        strip.set_pointer_capture(event.pointer_id()).ok();
+        strip.focus().ok();
+        Some(TimelineMsg::Pointer { x: offset_x(&strip, event.client_x()), pressed: true })
+    })
+}
+
+fn on_pointer_move(on: &Callback<Msg>) -> Callback<PointerEvent> {
+    on_event(on, |event: PointerEvent| {
+        let strip = strip_of(&event).filter(|_| event.buttons() & 1 == 1)?;
+        Some(TimelineMsg::Pointer { x: offset_x(&strip, event.client_x()), pressed: false })
+    })
+}
+
+/// Found from the event's target, because yew listens at the root of the page.
+fn strip_of(event: &PointerEvent) -> Option<HtmlElement> {
+    event.target_dyn_into::<Element>()?.closest("[role=slider]").ok()??.dyn_into().ok()
+}
+
+fn offset_x(strip: &Element, client_x: i32) -> f64 {
+    f64::from(client_x) - strip.get_bounding_client_rect().left()
+}
+
+fn on_key_down(on: &Callback<Msg>) -> Callback<KeyboardEvent> {
+    on_event(on, |event: KeyboardEvent| {
+        let press = KeyPress::plain(&event)?;
+        let stride = if press.shift { Stride::Action } else { Stride::Event };
+        let step = |onward: bool| TimelineMsg::Step { onward, stride };
+        let msg = match press.key.as_str() {
+            "ArrowRight" | "ArrowUp" => step(true),
+            "ArrowLeft" | "ArrowDown" => step(false),
+            "PageUp" => TimelineMsg::Page { onward: true },
+            "PageDown" => TimelineMsg::Page { onward: false },
+            "Home" => TimelineMsg::Place(ReplayEnd::Steps { events: 0, actions: 0 }),
+            "End" => TimelineMsg::Now,
+            _ => return None,
+        };
+        // The page's shortcuts ignore a prevented event.
+        event.prevent_default();
+        Some(msg)
+    })
+}

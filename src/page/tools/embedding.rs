@@ -1,0 +1,100 @@
+//! The embed dialog: options, a preview, and the code to copy into a course page.
+
+mod fields;
+mod preview;
+
+use crate::page::context::RunState;
+use crate::page::message::Msg;
+use crate::page::message::tools::EmbedMsg;
+use crate::page::widgets::copy_field::CopyField;
+use crate::page::widgets::dialog::dialog_header;
+use fields::Fields;
+use preview::Preview;
+use raftglass_embed::{Layout, Options, ScriptSource, Speed};
+use raftglass_text::embedding as words;
+use raftglass_view::kit::embedding::{Embedding, Form, Site, Source};
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+#[derive(Default)]
+pub struct EmbeddingTool {
+    /// `None` while the dialog is closed.
+    chosen: Option<Rc<Embedding>>,
+}
+
+/// Some hosts cut URLs with more characters.
+const LONG_URL: usize = 8_000;
+
+impl EmbeddingTool {
+    /// Opens or closes the dialog. `script` is the one that made the run, if any.
+    pub fn open(&mut self, run: &RunState, script: Option<ScriptSource>, open: bool) {
+        self.chosen = open.then(|| Rc::new(suggested(run, script)));
+    }
+
+    pub fn react(&mut self, EmbedMsg(chosen): &EmbedMsg) {
+        if let Some(before) = &mut self.chosen {
+            *before = chosen.clone();
+        }
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let Some(chosen) = &self.chosen else { return Html::default() };
+        let fields = Fields { chosen, on };
+        let address = format!("{}?{}", site().page, chosen.preview());
+        html! {
+            <section class="embedding" aria-labelledby="dialog-title">
+                { dialog_header(words::EMBED, on) }
+                <p class="hint">{ words::ABOUT }</p>
+                <div class="embedding-choices">{ fields.view() }</div>
+                <Preview {address} width={chosen.width} height={chosen.height} language={raftglass_text::language()} />
+                { code_view(&fields) }
+            </section>
+        }
+    }
+}
+
+/// The HTML or link to copy.
+fn code_view(fields: &Fields) -> Html {
+    let form = fields.chosen.form;
+    let code = fields.chosen.code(&site());
+    let length = code.chars().count();
+    let long = length > LONG_URL && form != Form::Element;
+    let hint = match form {
+        Form::Frame => words::FRAME_ABOUT,
+        Form::Element => words::ELEMENT_ABOUT,
+        Form::Link => words::LINK_ABOUT,
+    };
+    let forms = [(Form::Frame, words::FRAME), (Form::Element, words::ELEMENT), (Form::Link, words::LINK)];
+    html! {
+        <section class="embedding-code" aria-label={words::COPY_AS}>
+            { fields.radio_group("embed-form", words::COPY_AS, &forms, form, |it, form| it.form = form) }
+            <p class="hint">{ hint }</p>
+            <CopyField label={words::COPY_AS} text={code} rows=4 copy={words::COPY} class="main" copied={words::COPIED}>
+                <p class={if long { "hint long" } else { "hint" }}>{ words::length(length, long) }</p>
+            </CopyField>
+        </section>
+    }
+}
+
+/// The options that the dialog opens with: the run's current speed, pause and layout.
+fn suggested(run: &RunState, script: Option<ScriptSource>) -> Embedding {
+    let options = Options {
+        speed: Some(run.playback.speed).filter(|speed| *speed != Speed::START),
+        paused: !run.playback.playing,
+        panels: Some(*run.layout).filter(|layout| *layout != Layout::default()),
+        ..Options::default()
+    };
+    Embedding::new(Source::of(run.session.world()).made_by(script), options)
+}
+
+fn site() -> Site {
+    let location = web_sys::window().map(|window| window.location());
+    let origin = location.as_ref().and_then(|location| location.origin().ok()).unwrap_or_default();
+    let path = location.and_then(|location| location.pathname().ok()).unwrap_or_default();
+    let folder = path.rfind('/').map_or("/", |end| &path[..=end]);
+    Site {
+        page: format!("{origin}{path}"),
+        element: format!("{origin}{folder}embed.js"),
+        title: words::TITLE.to_string(),
+    }
+}

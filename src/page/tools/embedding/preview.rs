@@ -1,0 +1,84 @@
+//! The embed dialog's preview: the iframe as a course page would show it, scaled down.
+
+use raftglass_text::{Language, embedding as words};
+use web_sys::HtmlElement;
+use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, html};
+
+/// The likely width of a course page, in CSS pixels.
+const DEFAULT_WIDTH: u32 = 800;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub address: AttrValue,
+    /// In CSS pixels; `None` for the full width.
+    pub width: Option<u32>,
+    pub height: u32,
+    /// Another language renders it again.
+    pub language: Language,
+}
+
+pub struct Preview {
+    container: NodeRef,
+    frame: NodeRef,
+    blocked: bool,
+}
+
+impl Component for Preview {
+    /// The iframe has loaded: whether the browser has blocked it.
+    type Message = bool;
+    type Properties = Props;
+
+    fn create(_: &Context<Preview>) -> Preview {
+        Preview { container: NodeRef::default(), frame: NodeRef::default(), blocked: false }
+    }
+
+    fn update(&mut self, ctx: &Context<Preview>, blocked: bool) -> bool {
+        // The dialog may have been opened after it was drawn, and has a width only now.
+        self.fit(ctx.props());
+        std::mem::replace(&mut self.blocked, blocked) != blocked
+    }
+
+    fn view(&self, ctx: &Context<Preview>) -> Html {
+        let address = &ctx.props().address;
+        let frame = self.frame.clone();
+        let onload = ctx.link().callback(move |_| is_blocked(&frame));
+        html! {
+            <section class="embedding-preview" aria-label={words::PREVIEW} ref={self.container.clone()}>
+                // Another address is another frame: going back in the history does not lead through all of them.
+                <iframe key={address.to_string()} ref={self.frame.clone()} src={address} title={words::PREVIEW} {onload} />
+                if self.blocked {
+                    <p class="hint" role="status">{ words::NO_PREVIEW }</p>
+                }
+            </section>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Preview>, _: bool) {
+        self.fit(ctx.props());
+    }
+}
+
+impl Preview {
+    /// Sizes and scales the iframe, and gives the container the scaled height.
+    fn fit(&self, props: &Props) -> Option<()> {
+        let (container, frame) = (self.container.cast::<HtmlElement>()?, self.frame.cast::<HtmlElement>()?);
+        let (width, height) = (f64::from(props.width.unwrap_or(DEFAULT_WIDTH)), f64::from(props.height));
+        if container.client_width() == 0 {
+            return None;
+        }
+        let scale = (f64::from(container.client_width()) / width).min(1.0);
+        let set = |element: &HtmlElement, name: &str, value: String| {
+            element.style().set_property(name, &value).ok()
+        };
+        set(&container, "height", format!("{:.0}px", height * scale))?;
+        set(&frame, "width", format!("{width}px"))?;
+        set(&frame, "height", format!("{height}px"))?;
+        set(&frame, "transform", format!("scale({scale:.4})"))
+    }
+}
+
+/// A frame that the host's content security policy forbids has no document that the page can read.
+fn is_blocked(frame: &NodeRef) -> bool {
+    let frame = frame.cast::<web_sys::HtmlIFrameElement>();
+    frame.is_some_and(|frame| frame.content_document().is_none())
+}

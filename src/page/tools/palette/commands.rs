@@ -1,0 +1,107 @@
+//! The table of the page's commands in the command palette: name, shortcut, message and synonyms.
+
+use crate::page::message::learning::{LearnMsg, LearnTab};
+use crate::page::message::panels::NetworkMsg;
+use crate::page::message::timeline::TimelineMsg;
+use crate::page::message::tools::PresenterMsg;
+use crate::page::message::{Dialog, Msg};
+use crate::page::open_run::introduction;
+use raftglass_embed::{Panel, Theme};
+use raftglass_practice::QuestionFilter;
+use raftglass_sim::Action;
+use raftglass_text::debugging::DEBUG;
+use raftglass_text::embedding::EMBED;
+use raftglass_text::first_minute::AGAIN;
+use raftglass_text::lessons::{LEARN, LESSONS};
+use raftglass_text::palette::page_commands as names;
+use raftglass_text::questions::QUESTIONS;
+use raftglass_text::write_raft::WRITE_RAFT;
+use raftglass_text::{
+    COMMAND_HINT, Label, Language, challenges, events, finding, palette as text,
+    palette_synonyms as synonyms, picture, practising,
+};
+use raftglass_view::kit::keys::Command;
+use raftglass_view::kit::presenter_keys::Press;
+use raftglass_view::shell::palette::CommandName;
+
+pub struct PageCommand {
+    pub named: CommandName,
+    /// The shortcut as it is shown; empty if there is none.
+    pub key: &'static str,
+    pub msg: Msg,
+}
+
+impl PageCommand {
+    fn synonyms(mut self, words: Label) -> PageCommand {
+        self.named.synonyms = words.say();
+        self
+    }
+}
+
+fn command(name: impl ToString, key: &'static str, msg: impl Into<Msg>) -> PageCommand {
+    PageCommand { named: CommandName::new(name.to_string()), key, msg: msg.into() }
+}
+
+fn learn(named: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
+    PageCommand { named: named.into(), key: "", msg: msg.into() }
+}
+
+pub fn all(playing: bool) -> Vec<PageCommand> {
+    let key = |name: Label, key: &'static str, does: Command| command(name, key, Msg::Command(does));
+    let dialog = |name: Label, key, dialog| command(name, key, Msg::Dialog(Some(dialog)));
+    let back = TimelineMsg::Jump { kind: None, onward: false };
+    let onward = TimelineMsg::Jump { kind: None, onward: true };
+    let mut all = vec![
+        command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
+        command(finding::STEP_ON, ".", Msg::StepToNarration),
+        command(names::STEP, "Shift →", Msg::Step),
+        key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
+        command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
+        command(finding::SETTINGS, "", Msg::Show(Panel::Network)).synonyms(synonyms::SETTINGS),
+        key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
+        key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
+        command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),
+        command(names::REDO, "Ctrl Shift Z", TimelineMsg::Redo),
+        command(names::NEXT_MARK, "L", onward),
+        command(names::MARK_BEFORE, "J", back),
+        key(events::NEXT_DECISION, ">", Command::NextDecision),
+        key(events::DECISION_BEFORE, "<", Command::PreviousDecision),
+        command(names::NOW, "End", TimelineMsg::Now),
+        command(names::BRANCHES, "", TimelineMsg::Menu(true)).synonyms(synonyms::PAST),
+        key(names::LEADER, "0", Command::SelectLeader),
+        key(names::COMMAND_LINE, "/", Command::CommandLine),
+        command(names::PARTITION, "", NetworkMsg::Mode(true)),
+        command(names::HEAL, "", Msg::Act(Action::HealAll)),
+        dialog(names::NEW_RUN, "N", Dialog::NewRun).synonyms(synonyms::NEW_RUN),
+        dialog(names::SHARE, "", Dialog::Share).synonyms(synonyms::SHARE),
+        dialog(picture::MAKE, "", Dialog::Picture),
+        dialog(EMBED, "", Dialog::Embed).synonyms(synonyms::EMBED),
+        command(names::LIGHT, "", Msg::Theme(Some(Theme::Light))),
+        command(names::DARK, "", Msg::Theme(Some(Theme::Dark))),
+        command(names::AUTO, "", Msg::Theme(Some(Theme::Auto))),
+        dialog(LEARN, "", Dialog::Learn).synonyms(synonyms::LEARN),
+        dialog(DEBUG, "", Dialog::Debug).synonyms(synonyms::DEBUG),
+        dialog(WRITE_RAFT, "", Dialog::WriteRaft).synonyms(synonyms::WRITE_RAFT),
+        command(challenges::TITLE, "", LearnMsg::Show(LearnTab::Challenges)),
+        command(practising::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
+            .synonyms(synonyms::PRACTICE),
+        command(AGAIN, "", introduction()).synonyms(synonyms::INTRODUCTION),
+        key(text::PRESENTER, "P", Command::Present),
+        command(text::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
+            .synonyms(synonyms::FULL_SCREEN),
+        dialog(names::KEYS, "?", Dialog::Help).synonyms(synonyms::KEYS),
+    ];
+    all.extend(Language::ALL.map(|one| command(text::speak_in(one), "", Msg::Language(one))));
+    all.extend(LESSONS.iter().map(|lesson| learn(lesson, LearnMsg::Open(lesson, 0))));
+    all.extend(QUESTIONS.iter().map(|question| learn(question, LearnMsg::Answer(question))));
+    all.extend(Panel::EVERY.map(|panel| {
+        let shown = command(text::show_panel(&panel.title()), "", Msg::Show(panel));
+        match panel {
+            Panel::Promises => shown.synonyms(synonyms::SAFETY),
+            Panel::Logs => shown.synonyms(synonyms::LOGS),
+            _ => shown,
+        }
+    }));
+    all.push(dialog(names::PANELS, "", Dialog::Panels));
+    all
+}

@@ -1,0 +1,259 @@
+//! The component of the command palette: a combobox with a status line.
+
+use super::LineResult;
+use super::commands::PageCommand;
+use crate::page::dom::key_press::KeyPress;
+use crate::page::dom::typed_ahead;
+use crate::page::message::Msg;
+use crate::page::message::tools::PaletteMsg;
+use crate::page::widgets::buttons::close_button;
+use crate::page::widgets::icons::{self, icon};
+use raftglass_script::script::{Offer, Sort, Surroundings};
+use raftglass_text::{palette as text, scripts as words};
+use raftglass_view::shell::palette::{KeyResult, Palette, Row, byte_at};
+use std::cell::RefCell;
+use std::rc::Rc;
+use web_sys::{Element, HtmlInputElement};
+use yew::{
+    AttrValue, Callback, Component, Context, Html, InputEvent, KeyboardEvent, MouseEvent, NodeRef,
+    PointerEvent, Properties, TargetCast as _, html,
+};
+
+thread_local! {
+    /// The lines that were run since the page was loaded.
+    static HISTORY: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+}
+
+#[derive(Properties)]
+pub struct Props {
+    /// The servers and messages that completion offers.
+    pub around: Rc<Surroundings>,
+    pub commands: Rc<[PageCommand]>,
+    /// The initial text of the input.
+    pub line: AttrValue,
+    pub result: LineResult,
+    pub on: Callback<Msg>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        self.around == other.around
+            && Rc::ptr_eq(&self.commands, &other.commands)
+            && self.result == other.result
+    }
+}
+
+pub struct PaletteView {
+    palette: Palette,
+    /// Results up to this number are about earlier input, and are not shown.
+    stale_result: u64,
+    field: NodeRef,
+    list: NodeRef,
+}
+
+pub enum Change {
+    /// The new line, and the cursor in UTF-16 units.
+    Typed(String, usize),
+    /// A key was pressed: the method that handles it.
+    Key(fn(&mut Palette, &Surroundings) -> KeyResult),
+    RowClicked(usize),
+}
+
+impl Component for PaletteView {
+    type Message = Change;
+    type Properties = Props;
+
+    fn create(ctx: &Context<PaletteView>) -> PaletteView {
+        let Props { around, commands, line, result, .. } = ctx.props();
+        let history = HISTORY.with_borrow(Vec::clone);
+        let mut palette = Palette::new(&super::names(commands), history, around);
+        let line = line.to_string() + &typed_ahead::take();
+        let end = line.len();
+        palette.typed(line, end, around);
+        PaletteView {
+            palette,
+            stale_result: result.number,
+            field: NodeRef::default(),
+            list: NodeRef::default(),
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<PaletteView>, _: &Props) -> bool {
+        self.palette.refresh(&ctx.props().around);
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<PaletteView>, change: Change) -> bool {
+        let Props { around, commands, result, on, .. } = ctx.props();
+        let done = match change {
+            Change::Typed(line, _) if line == self.palette.line().0 => return false,
+            Change::Typed(line, units) => {
+                let cursor = byte_at(&line, units);
+                self.palette.typed(line, cursor, around);
+                self.stale_result = result.number;
+                KeyResult::Nothing
+            }
+            Change::Key(handle) => handle(&mut self.palette, around),
+            Change::RowClicked(row) => self.palette.take(row, around),
+        };
+        match done {
+            KeyResult::Nothing => {}
+            KeyResult::Changed => self.write_input(),
+            KeyResult::Run(line) => {
+                HISTORY.set(self.palette.history().to_vec());
+                self.stale_result = result.number;
+                on.emit(PaletteMsg::Run(line).into());
+            }
+            KeyResult::Page(number) => {
+                on.emit(Msg::Dialog(None));
+                if let Some(command) = commands.get(number) {
+                    on.emit(command.msg.clone());
+                }
+            }
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<PaletteView>, first: bool) {
+        if first {
+            self.write_input();
+        }
+        let list = self.list.cast::<Element>();
+        let active = list.and_then(|list| list.query_selector("[aria-selected=true]").ok().flatten());
+        if let Some(active) = active {
+            let nearest = web_sys::ScrollIntoViewOptions::new();
+            nearest.set_block(web_sys::ScrollLogicalPosition::Nearest);
+            active.scroll_into_view_with_scroll_into_view_options(&nearest);
+        }
+    }
+
+    fn view(&self, ctx: &Context<PaletteView>) -> Html {
+        let active = self.palette.active().map(|row| format!("pal-{row}"));
+        html! {
+            <div class="pal">
+                <h2 id="dialog-title" class="unseen">{ text::PALETTE }</h2>
+                <div class="pal-line">
+                    { icon(icons::PALETTE) }
+                    <input type="text" ref={self.field.clone()} role="combobox" aria-label={text::PALETTE_LINE}
+                        aria-autocomplete="list" aria-expanded="true" aria-controls="pal-list"
+                        aria-activedescendant={active} aria-describedby="pal-said" placeholder={text::PALETTE_HINT}
+                        maxlength="400" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
+                        oninput={ctx.link().callback(on_input)} onkeydown={ctx.link().batch_callback(on_key_down)} />
+                    { close_button(&ctx.props().on, Msg::Dialog(None)) }
+                </div>
+                { self.status(ctx) }
+                <ul id="pal-list" role="listbox" aria-label={text::PALETTE_LIST} ref={self.list.clone()}>
+                    { for self.palette.rows().iter().enumerate().map(|(place, row)| self.row(ctx, place, row)) }
+                </ul>
+                <p class="pal-keys" aria-hidden="true">
+                    { for text::PALETTE_KEYS.iter().map(|(key, does)| html! {
+                        <span><kbd>{ *key }</kbd>{ *does }</span>
+                    }) }
+                </p>
+            </div>
+        }
+    }
+}
+
+impl PaletteView {
+    fn write_input(&self) {
+        let Some(field) = self.field.cast::<HtmlInputElement>() else { return };
+        let (line, cursor) = self.palette.line();
+        field.set_value(line);
+        let units = line.get(..cursor).unwrap_or(line).encode_utf16().count();
+        let units = u32::try_from(units).unwrap_or(u32::MAX);
+        field.set_selection_range(units, units).ok();
+        field.focus().ok();
+    }
+
+    /// The status line: the line's result, its mistake, or what Enter does.
+    fn status(&self, ctx: &Context<PaletteView>) -> Html {
+        let result = &ctx.props().result;
+        let fresh = result.number > self.stale_result;
+        let (class, sentence) = match self.palette.error() {
+            _ if fresh && result.failed => ("pal-said failed", result.sentence.to_string()),
+            _ if fresh && !result.sentence.is_empty() => ("pal-said holds", result.sentence.to_string()),
+            Some(_) if self.palette.is_no_line() => {
+                ("pal-said failed", text::nothing_found(self.palette.line().0.trim()))
+            }
+            Some(error) => ("pal-said failed", text::in_column(error.error.column, &words::mistake(error))),
+            None if self.palette.is_whole() => ("pal-said", text::PALETTE_WHOLE.to_string()),
+            None if self.palette.line().0.is_empty() => ("pal-said", text::PALETTE_EMPTY.to_string()),
+            None => ("pal-said", text::PALETTE_MORE.to_string()),
+        };
+        html! {
+            <>
+                { self.marked_mistake() }
+                <p id="pal-said" {class} role="status">{ sentence }</p>
+            </>
+        }
+    }
+
+    fn marked_mistake(&self) -> Html {
+        let error = self.palette.error().filter(|_| !self.palette.is_no_line());
+        let Some(error) = error else { return Html::default() };
+        let (line, column) = (self.palette.line().0, error.error.column);
+        let before: String = line.chars().take(column - 1).collect();
+        let wrong: String = line.chars().skip(column - 1).collect();
+        let end = wrong.find(' ').unwrap_or(wrong.len());
+        let (wrong, after) = wrong.split_at(end);
+        let wrong = if wrong.is_empty() { " " } else { wrong };
+        html! { <p class="pal-marked" aria-hidden="true">{ before }<mark>{ wrong }</mark>{ after }</p> }
+    }
+
+    fn row(&self, ctx: &Context<PaletteView>, place: usize, row: &Row) -> Html {
+        let (class, name, about, key) = match row {
+            Row::Offer(offer) => ("pal-word", &*offer.text, description(offer), ""),
+            Row::Page(number) => match ctx.props().commands.get(*number) {
+                Some(PageCommand { named, key, .. }) => ("pal-page", &*named.name, &*named.about, *key),
+                None => return Html::default(),
+            },
+        };
+        let chosen = self.palette.active() == Some(place);
+        let keep_focus = Callback::from(|event: PointerEvent| event.prevent_default());
+        html! {
+            <li id={format!("pal-{place}")} role="option" aria-selected={if chosen { "true" } else { "false" }}
+                onpointerdown={keep_focus} onclick={ctx.link().callback(move |_: MouseEvent| Change::RowClicked(place))}>
+                <span {class}>{ name }</span>
+                if !key.is_empty() {
+                    <kbd>{ key }</kbd>
+                }
+                if !about.is_empty() {
+                    <span class="pal-about">{ about }</span>
+                }
+            </li>
+        }
+    }
+}
+
+fn description(offer: &Offer) -> &'static str {
+    match offer.sort {
+        Sort::Command(word) => text::command_explained(word),
+        Sort::Word(word) => text::word_explained(word),
+        Sort::Setting(name) => text::setting_explained(name),
+        Sort::Server(_) => text::A_SERVER.say(),
+        Sort::Message => text::ON_ITS_WAY.say(),
+        Sort::Value => text::FOR_EXAMPLE.say(),
+    }
+}
+
+fn on_input(event: InputEvent) -> Change {
+    let field = event.target_dyn_into::<HtmlInputElement>();
+    let line = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
+    let cursor = field.and_then(|field| field.selection_start().ok().flatten());
+    let end = line.encode_utf16().count();
+    Change::Typed(line, cursor.map_or(end, |cursor| cursor as usize))
+}
+
+fn on_key_down(event: KeyboardEvent) -> Option<Change> {
+    let press = KeyPress::plain(&event)?;
+    let key = match press.key.as_str() {
+        "ArrowUp" => Palette::up,
+        "ArrowDown" => Palette::down,
+        "Enter" if !press.repeat => Palette::enter,
+        "Tab" if !press.shift => Palette::tab,
+        _ => return None,
+    };
+    event.prevent_default();
+    Some(Change::Key(key))
+}

@@ -1,0 +1,238 @@
+//! Presenter mode: large type, few controls, and steps at the speaker's pace.
+//!
+//! An attribute of the root element says whether it is on, for the style sheets and for the next run.
+
+use crate::page::context::RunState;
+use crate::page::dom::address;
+use crate::page::dom::key_press::{KeyPress, is_field, is_in, is_worked_by_keys, target};
+use crate::page::message::Msg;
+use crate::page::message::timeline::TimelineMsg;
+use crate::page::message::tools::PresenterMsg;
+use crate::page::timeline::Timeline;
+use crate::page::widgets::buttons::Button;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use raftglass_run::Pace;
+use raftglass_sim::Micros;
+use raftglass_text::{palette as text, timeline as words};
+use raftglass_view::kit::presenter_keys::{Press, press};
+use raftglass_view::stage::narration::is_worth_telling;
+use std::cell::Cell;
+use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{Document, Element, Event};
+use yew::{Callback, Html, html};
+
+pub struct Presenter {
+    on: bool,
+    blank: bool,
+    /// Set while time passes up to the next notable event.
+    seeking: Option<Seeking>,
+    seed: u64,
+    _keys: Option<EventListener>,
+}
+
+struct Seeking {
+    pace: Pace,
+    last_happening: u64,
+    end: Micros,
+}
+
+/// A seek gives up after this much of the run without a notable event.
+const SEEK_LIMIT: Micros = Micros::from_millis(1_500);
+
+const PRESENTING: &str = "data-presenting";
+
+thread_local! {
+    /// The URL's `present` counts only for the first run that the page opens.
+    static URL_OPTION_APPLIED: Cell<bool> = const { Cell::new(false) };
+}
+
+impl Presenter {
+    pub fn new(run: &RunState) -> Presenter {
+        if !URL_OPTION_APPLIED.replace(true) && address::options().present {
+            set_presenting(true);
+        }
+        Presenter {
+            on: is_presenting(),
+            blank: false,
+            seeking: None,
+            seed: run.session.world().setup().seed,
+            _keys: listen(run.on),
+        }
+    }
+
+    /// If a script is running (`scripted`), *Next* plays up to its next note.
+    pub fn react(&mut self, run: &mut RunState, timeline: &mut Timeline, scripted: bool, msg: PresenterMsg) {
+        match msg {
+            PresenterMsg::Toggle => self.set(!self.on),
+            PresenterMsg::Press(Press::Leave) => self.set(false),
+            // Any press brings the picture back.
+            PresenterMsg::Press(_) if self.blank => self.blank = false,
+            PresenterMsg::Press(Press::Blank) => self.blank = true,
+            PresenterMsg::Press(Press::FullScreen) => toggle_full_screen(),
+            PresenterMsg::Press(Press::Next) if self.seeking.is_some() => self.stop(run),
+            PresenterMsg::Press(Press::Next) if scripted => run.playback.playing = !run.playback.playing,
+            PresenterMsg::Press(Press::Next) => self.seek(run),
+            PresenterMsg::Press(Press::Back) => {
+                self.stop(run);
+                timeline.react(run, &TimelineMsg::Jump { kind: None, onward: false });
+            }
+        }
+    }
+
+    fn set(&mut self, on: bool) {
+        (self.on, self.blank, self.seeking) = (on, false, None);
+        set_presenting(on);
+        if !on {
+            exit_full_screen();
+        }
+    }
+
+    fn stop(&mut self, run: &mut RunState) {
+        if self.seeking.take().is_some() {
+            run.playback.playing = false;
+        }
+    }
+
+    fn seek(&mut self, run: &mut RunState) {
+        let last_happening = run.session.world().happened();
+        run.session.condone();
+        let end = run.session.now().plus(SEEK_LIMIT);
+        self.seeking = Some(Seeking { pace: Pace::default(), last_happening, end });
+        run.playback.playing = true;
+    }
+
+    /// Advances by a frame, but not past the next notable event; `false` if it is not seeking one.
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
+        let Some(seeking) = &mut self.seeking else { return false };
+        let time = seeking.pace.pass(passed, run.playback.speed.millionths());
+        let moment = run.session.now().plus(time);
+        while run.session.world().next_event_at().is_some_and(|at| at <= moment) {
+            timeline.pass_event(run);
+            let world = run.session.world();
+            let notable =
+                world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
+            seeking.last_happening = world.happened();
+            if notable || run.session.broken() {
+                self.stop(run);
+                return true;
+            }
+        }
+        timeline.pass_to(run, moment);
+        if moment >= seeking.end {
+            self.stop(run);
+            run.notice(text::NOTHING_TO_TELL.to_string());
+        }
+        true
+    }
+
+    pub fn is_on(&self) -> bool {
+        self.on
+    }
+
+    /// Leaves presenter mode; `false` if it was not on.
+    pub fn leave(&mut self) -> bool {
+        let was = self.on;
+        if was {
+            self.set(false);
+        }
+        was
+    }
+
+    /// The toolbar, and the cover of the blank screen.
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        if !self.on {
+            return Html::default();
+        }
+        let button = |word, key, command| {
+            Button { tooltip: key, ..Button::new(word, PresenterMsg::Press(command).into()) }.view(on)
+        };
+        let next = if self.seeking.is_some() { text::PRESENT_STOP } else { text::PRESENT_NEXT };
+        html! {
+            <>
+                <section class="presenter" aria-label={text::PRESENTER}>
+                    { button(text::PRESENT_BACK, "PageUp", Press::Back) }
+                    { Button { class: "main", tooltip: "PageDown", ..Button::new(next, PresenterMsg::Press(Press::Next).into()) }.view(on) }
+                    <p>{ text::seed(self.seed) }</p>
+                    { Button::new(words::NOW, TimelineMsg::Now.into()).view(on) }
+                    { button(text::FULL_SCREEN, "F5", Press::FullScreen) }
+                    { button(text::LEAVE_PRESENTER, "Esc", Press::Leave) }
+                </section>
+                if self.blank {
+                    <div class="blank" aria-hidden="true"></div>
+                }
+            </>
+        }
+    }
+}
+
+fn document() -> Option<Document> {
+    web_sys::window()?.document()
+}
+
+fn root() -> Option<Element> {
+    document()?.document_element()
+}
+
+fn is_presenting() -> bool {
+    root().is_some_and(|root| root.has_attribute(PRESENTING))
+}
+
+fn set_presenting(on: bool) {
+    if let Some(root) = root() {
+        root.toggle_attribute_with_force(PRESENTING, on).ok();
+    }
+}
+
+fn toggle_full_screen() {
+    if !exit_full_screen() {
+        request_full_screen();
+    }
+}
+
+/// Where the browser lacks or forbids it, the page stays as large as it is.
+fn request_full_screen() -> Option<()> {
+    let root = root()?;
+    let request = js_sys::Reflect::get(&root, &"requestFullscreen".into()).ok()?;
+    let promise: js_sys::Promise =
+        request.dyn_ref::<js_sys::Function>()?.call0(&root).ok()?.dyn_into().ok()?;
+    spawn_local(async move { drop(JsFuture::from(promise).await) });
+    Some(())
+}
+
+/// `false` if the page was not in full screen.
+fn exit_full_screen() -> bool {
+    let document = document().filter(|document| document.fullscreen_element().is_some());
+    document.inspect(Document::exit_fullscreen).is_some()
+}
+
+/// Listens in the capture phase, before the page's other shortcuts.
+fn listen(on: &Callback<Msg>) -> Option<EventListener> {
+    let (window, on) = (web_sys::window()?, on.clone());
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
+        let Some(pressed) = KeyPress::plain(event) else { return };
+        if let Some(command) = press_of(event, &pressed) {
+            event.prevent_default();
+            event.stop_propagation();
+            if !pressed.repeat {
+                on.emit(PresenterMsg::Press(command).into());
+            }
+        }
+    }))
+}
+
+/// What a key does in presenter mode, unless the focused control needs it.
+fn press_of(event: &Event, pressed: &KeyPress) -> Option<Press> {
+    let command = press(&pressed.key).filter(|_| is_presenting())?;
+    let target = target(event);
+    let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
+    // Enter presses a button, arrows turn the dial and move along the timeline.
+    let taken = match pressed.key.as_str() {
+        "Enter" => within("button, a, [role=button]") && target.as_ref().is_some_and(is_worked_by_keys),
+        key if key.starts_with("Arrow") => within("input, [role=slider]"),
+        _ => false,
+    };
+    let field = target.as_ref().is_some_and(is_field);
+    (!taken && !field && !within("dialog[open], .menu")).then_some(command)
+}

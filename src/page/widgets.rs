@@ -1,0 +1,13 @@
+//! Small components that several parts of the page share.
+
+pub mod buttons;
+pub mod cited;
+pub mod copy_field;
+pub mod dialog;
+pub mod download;
+pub mod icons;
+pub mod log_marks;
+pub mod part;
+pub mod shapes;
+pub mod table;
+pub mod why;

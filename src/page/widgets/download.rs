@@ -1,0 +1,98 @@
+//! Downloads: files that the page offers to save.
+//!
+//! The page around a frame may forbid that, and the browser tells the frame nothing of it: then a dialog has what is in the
+//! file, to be taken from there.
+
+use crate::page::dom::file::{Content, File};
+use crate::page::message::tools::FileMsg;
+use crate::page::message::{Dialog, Msg};
+use crate::page::widgets::copy_field::CopyField;
+use crate::page::widgets::dialog::dialog_header;
+use gloo_timers::callback::Timeout;
+use js_sys::Array;
+use raftglass_text as text;
+use std::rc::Rc;
+use wasm_bindgen::{JsCast as _, JsValue};
+use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url, Window, window};
+use yew::{Callback, Html, html};
+
+/// How long a browser may take until it begins to read a file that it saves, in milliseconds. Safari asks first.
+const KEPT: u32 = 60_000;
+
+/// Starts a download, and opens the fallback dialog where it may be blocked. `None` if the browser cannot make the file.
+pub fn save(file: File, on: &Callback<Msg>) -> Option<()> {
+    let window = window()?;
+    let blob = match &file.content {
+        Content::Text(text, kind) => {
+            let options = BlobPropertyBag::new();
+            options.set_type(kind);
+            Blob::new_with_str_sequence_and_options(&Array::of1(&JsValue::from_str(text)), &options).ok()?
+        }
+        Content::Picture(blob, _) => blob.clone(),
+    };
+    let url = Url::create_object_url_with_blob(&blob).ok()?;
+    let link = window.document()?.create_element("a").ok()?.dyn_into::<HtmlAnchorElement>().ok()?;
+    link.set_href(&url);
+    link.set_download(&file.name);
+    link.click();
+    Timeout::new(KEPT, move || drop(Url::revoke_object_url(&url))).forget();
+    if !may_save(window) {
+        on.emit(FileMsg(Rc::new(file)).into());
+        on.emit(Msg::Dialog(Some(Dialog::File)));
+    }
+    Some(())
+}
+
+/// Whether the page may save files for certain. A frame may not if it, or one around it, has a sandbox without
+/// `allow-downloads`; of pages of other origins it cannot know.
+fn may_save(mut window: Window) -> bool {
+    loop {
+        match window.parent() {
+            Ok(Some(parent)) if parent != window => {
+                let Ok(Some(frame)) = window.frame_element() else { return false };
+                let sandbox = frame.get_attribute("sandbox");
+                if sandbox.is_some_and(|allowed| !allowed.contains("allow-downloads")) {
+                    return false;
+                }
+                window = parent;
+            }
+            top => return top.is_ok(),
+        }
+    }
+}
+
+/// The fallback dialog, with the content of a download that may be blocked.
+#[derive(Default)]
+pub struct DownloadFallback {
+    file: Option<Rc<File>>,
+}
+
+impl DownloadFallback {
+    pub fn set_file(&mut self, FileMsg(file): &FileMsg) {
+        self.file = Some(file.clone());
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let Some(file) = &self.file else { return Html::default() };
+        html! {
+            <div class="share doubted">
+                { dialog_header(text::SAVE_FILE, on) }
+                { match &file.content {
+                    Content::Text(words, _) => html! {
+                        <>
+                            <p>{ text::text_not_saved(&file.name) }</p>
+                            <CopyField label={file.name.clone()} text={words} rows=8 copy={text::COPY_FILE} class="main"
+                                copied={text::FILE_IS_COPIED} />
+                        </>
+                    },
+                    Content::Picture(_, address) => html! {
+                        <>
+                            <p>{ text::picture_not_saved(&file.name) }</p>
+                            <img src={address} alt={file.name.clone()} />
+                        </>
+                    },
+                } }
+            </div>
+        }
+    }
+}

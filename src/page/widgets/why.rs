@@ -1,0 +1,60 @@
+//! The *Why?* card: the rule behind a decision, and the numbers that were compared.
+
+use super::cited::cited;
+use raftglass_sim::HappeningKind;
+use raftglass_text::events as text;
+use raftglass_view::kit::why::{Card, Compared};
+use yew::{Html, classes, html};
+
+/// The rule behind a decision, beside the sentence that says what was decided; nothing for other events.
+pub fn reason_of(event: &HappeningKind) -> Html {
+    Card::of(event).map_or_else(Html::default, |card| html! { <div class="why-card">{ reason(&card) }</div> })
+}
+
+/// The rule, and what was compared by it.
+pub fn reason(card: &Card) -> Html {
+    html! {
+        <>
+            <p class="why-rule"><b>{ card.server.to_string() }</b><strong>{ card.rule.name }</strong></p>
+            if !card.rule.section.is_empty() {
+                <p class="why-section">{ cited(card.rule.section) }</p>
+            }
+            <p class="why-says">{ card.rule.says }</p>
+            if !card.compared.is_empty() {
+                { comparison(&card.sides, &card.compared) }
+            }
+        </>
+    }
+}
+
+/// Numbers side by side.
+pub fn comparison((one, other): &(String, String), lines: &[Compared]) -> Html {
+    html! {
+        <table class="why-compared">
+            <caption class="unseen">{ text::COMPARED }</caption>
+            <thead><tr><td></td><th scope="col">{ one }</th><td></td><th scope="col">{ other }</th></tr></thead>
+            <tbody>{ for lines.iter().map(line) }</tbody>
+        </table>
+    }
+}
+
+fn line(line: &Compared) -> Html {
+    let Compared { name, one, sign, other, decides } = line;
+    // What has no other side may take its room.
+    let alone = sign.is_empty() && other.is_empty();
+    html! {
+        <tr class={classes!(decides.then_some("decides"))}>
+            <th scope="row">
+                { name }
+                if *decides {
+                    <span class="unseen">{" "}{ text::DECIDED }</span>
+                }
+            </th>
+            if alone {
+                <td colspan="3" class="alone">{ one }</td>
+            } else {
+                <><td>{ one }</td><td class="sign-of">{ *sign }</td><td>{ other }</td></>
+            }
+        </tr>
+    }
+}

@@ -1,0 +1,47 @@
+//! The code editor: a `<textarea>` that `write/editor.js` upgrades once it is loaded.
+
+use raftglass_text::{self as text, Language, write_raft as words};
+use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Response, window};
+use yew::{Callback, Html, InputEvent, NodeRef, html};
+
+const SCRIPT: &str = "write/editor.js";
+/// Tab indents in the editor, so Escape moves the focus out of it, to this selector.
+const LEADS_TO: &str = ".writing .main";
+
+/// Loads the editor's script, once.
+pub fn fetch() {
+    let Some(document) = window().and_then(|window| window.document()) else { return };
+    if matches!(document.query_selector(&format!("script[src=\"{SCRIPT}\"]")), Ok(Some(_))) {
+        return;
+    }
+    let Ok(script) = document.create_element("script") else { return };
+    for (name, value) in [("type", "module"), ("src", SCRIPT)] {
+        script.set_attribute(name, value).ok();
+    }
+    if let Ok(Some(head)) = document.query_selector("head") {
+        head.append_child(&script).ok();
+    }
+}
+
+/// Fetches the starter program in the page's language.
+pub async fn template() -> Option<String> {
+    let folder = if text::language() == Language::English { "" } else { "zh/" };
+    let fetched =
+        JsFuture::from(window()?.fetch_with_str(&format!("write/{folder}my_raft.js"))).await.ok()?;
+    let response: Response = fetched.dyn_into().ok()?;
+    let text = if response.ok() { response.text().ok()? } else { return None };
+    JsFuture::from(text).await.ok()?.as_string()
+}
+
+/// `error` is a line number to mark, with its message.
+pub fn view(program: &str, field: &NodeRef, error: Option<(u32, &str)>, typed: Callback<InputEvent>) -> Html {
+    let line = error.map(|(line, message)| format!("{line} {message}"));
+    html! {
+        <code-editor {line} words={words::editor_words()} leads-to={LEADS_TO}>
+            <textarea ref={field.clone()} aria-label={words::PROGRAM} spellcheck="false" autocapitalize="off"
+                value={program.to_owned()} oninput={typed} />
+        </code-editor>
+    }
+}

@@ -1,0 +1,118 @@
+//! The released paths of `raftglass::text`: the crate `raftglass-text`, and the names of earlier releases.
+
+pub use self::{palette as hand, palette_synonyms as other_words};
+pub use raftglass_text::*;
+
+use raftglass_raft::{Decision, ServerId};
+use raftglass_text::actions::ActionText;
+pub use raftglass_text::{
+    CommandState as Standing, RESET_SETTINGS as AS_IT_BEGAN, Sentence as Told, changed_value as was_and_is,
+    chaos_level_faults as dose_explained, link_button as deed_to_link, link_direction_button as deed_to_way,
+    link_direction_state as way_is, message_button as deed_to_message, run_button as deed_to_run,
+    slow_direction as slow_way, time_since_heard as heard_before,
+};
+
+pub mod tour {
+    pub use raftglass_text::first_minute::{
+        AGAIN as TOUR, BACK as TOUR_BACK, Moment as Sights, Moment as Stop, NEXT as TOUR_NEXT,
+        SKIP as TOUR_END, SKIP as TOUR_SKIP, progress as tour_progress,
+    };
+}
+
+macro_rules! deeds {
+    ($($name:ident)+) => {
+        /// The labels of [`actions`](raftglass_text::actions).
+        pub mod deeds {
+            $(pub const $name: super::Label = raftglass_text::actions::$name.label;)+
+        }
+
+        fn with_label(label: Label) -> Option<ActionText> {
+            [$(actions::$name),+].into_iter().find(|text| text.label == label)
+        }
+    };
+}
+
+deeds! {
+    PROPOSE TIME_OUT CRASH RESTART RELOAD DISCONNECT CONNECT FILL_DISK FREE_DISK WIPE REPAIR DROP HOLD RELEASE
+    DUPLICATE PAUSE RESUME FREEZE THAW SET_TIMER FAIL_DISK SLOW_DISK QUICK_DISK LIE SYNC TRANSFER READ
+}
+
+/// [`ActionText::name`].
+#[must_use]
+pub fn deed_to(label: Label, server: ServerId) -> String {
+    with_label(label).map_or_else(|| format!("{label} {server}"), |text| text.name(server))
+}
+
+/// [`ActionText::tooltip`].
+#[must_use]
+pub fn deed_explained(label: Label) -> &'static str {
+    with_label(label).map_or("", |text| text.tooltip.say())
+}
+
+/// [`LATER_NOT_FETCHED`](raftglass_text::LATER_NOT_FETCHED).
+pub const NOT_FETCHED: Label = raftglass_text::LATER_NOT_FETCHED;
+
+/// [`decision`] for what a cluster decides that has had no faults; `None` for all else.
+#[must_use]
+pub fn usual_decision(server: ServerId, about: &Decision) -> Option<Sentence> {
+    let rare = matches!(
+        about,
+        Decision::AskBeforeCampaign { .. }
+            | Decision::GrantPreVote { .. }
+            | Decision::LoseQuorum { .. }
+            | Decision::HandOver { .. }
+            | Decision::KeepLeadership { .. }
+            | Decision::ServeRead { .. }
+            | Decision::Truncate { .. }
+            | Decision::RefuseEntries { .. }
+            | Decision::BackUp { .. }
+            | Decision::Ignore { .. }
+    );
+    (!rare).then(|| decision(server, about))
+}
+
+/// Does nothing: every sentence is always there.
+#[deprecated]
+pub fn equip() {}
+
+pub mod lessons {
+    pub use raftglass_text::lessons::*;
+
+    #[deprecated = "called `why_wrong`"]
+    pub fn needed(answer: &raftglass_script::script::JudgedAnswer) -> String {
+        raftglass_text::lessons::why_wrong(answer)
+    }
+}
+
+pub mod palette {
+    pub use raftglass_text::palette::*;
+
+    pub mod page_commands {
+        pub use raftglass_text::embedding::{LANGUAGE as CHINESE, LANGUAGE as ENGLISH};
+        pub use raftglass_text::palette::page_commands::*;
+    }
+}
+
+pub mod palette_synonyms {
+    pub use raftglass_text::palette_synonyms::{INTRODUCTION as TOUR, *};
+}
+
+pub mod practice {
+    pub use raftglass_text::practice::*;
+
+    use raftglass_practice::{Answer, Question};
+
+    pub fn reason_for(question: &Question, _: &Answer) -> raftglass_text::Sentence {
+        raftglass_text::practice::reason(question)
+    }
+}
+
+pub mod promises {
+    pub use raftglass_text::promises::{properties_hold as promises_hold, *};
+}
+
+pub mod timeline {
+    pub use raftglass_text::timeline::{
+        branch_button as branch_deed, role_differs as is_and_is, value_differs as one_and_other, *,
+    };
+}

@@ -1,0 +1,220 @@
+//! The released paths of `raftglass::ui`: the crate `raftglass-view`, the entry points of the page, and the names of earlier
+//! releases. A module that is defined here shadows the one of the same name that a glob imports.
+
+pub use self::kit::{embedding, first_things, geometry, glyph, keys, knobs, menu, quorum, views, why};
+pub use self::panels::invariants::promises;
+pub use self::panels::logs::{walk as entry_walk, window as log_window};
+pub use self::panels::network::{partition, timing};
+pub use self::panels::script::{editing, listing};
+pub use self::panels::{clients, diagram, events};
+#[cfg(all(feature = "page", target_arch = "wasm32"))]
+pub use self::shell::page;
+pub use self::shell::{dial, event_follower as ear, palette, presenter, spoken};
+pub use self::stage::narration;
+pub use raftglass_view::*;
+
+pub mod kit {
+    pub use raftglass_view::kit::*;
+
+    pub mod embedding {
+        pub use raftglass_view::kit::embedding::{EmbeddedContent as What, *};
+    }
+
+    pub mod first_things {
+        pub use raftglass_view::kit::first_things::{Checklist as Tried, *};
+    }
+
+    pub mod keys {
+        pub use raftglass_view::kit::keys::{normalized_key as meant, *};
+    }
+
+    pub mod knobs {
+        pub use raftglass_view::kit::knobs::{InvalidNumber as NotTaken, reset_dials as as_it_began, *};
+    }
+
+    pub mod menu {
+        pub use raftglass_view::kit::menu::{MenuPlace as Place, *};
+    }
+
+    pub mod quorum {
+        pub use raftglass_view::kit::quorum::{EntryPresence as Holds, *};
+    }
+
+    pub mod rows {
+        pub use raftglass_view::kit::rows::{VisibleRows as Sight, *};
+    }
+
+    pub mod views {
+        pub use raftglass_view::kit::views::{
+            LinkState as Way, MemoryAndDisk as Line, RoleView as Standing, *,
+        };
+    }
+
+    pub mod names {
+        pub use raftglass_view::kit::names::*;
+
+        pub trait Rename {
+            fn rename(&self, sentence: &str) -> String;
+        }
+    }
+}
+
+pub mod panels {
+    pub mod clients {
+        pub use raftglass_view::panels::clients::{
+            ClientRequest as Asked, CommandEntries as Copies, CommandEntry as Copy, CommandPath as Path,
+            Delivery as Stop, EntryFate as Counted, KeyRow as Pair, WhyAsked as Way, *,
+        };
+    }
+
+    pub mod diagram {
+        pub use raftglass_view::panels::diagram::{
+            ChartBuilder as Gatherer, ChartCache as Weaver, DiagramItem as Thing, DiagramView as Shown,
+            DrawingArea as Place, HitTargets as Targets, LanePiece as Piece, MarkKind as Sign,
+            MergedItem as Drawn, OverviewMark as Spot, Viewport as View, VisibleItems as Sight,
+            tooltip as told, *,
+        };
+    }
+
+    pub mod events {
+        pub use raftglass_view::panels::events::{
+            EventLine as Line, EventWindow as Page, EventWindow as Reader, EventWindow as Window,
+            Occurrence as Told, VisibleRows as Sight, classified as sorted, *,
+        };
+    }
+
+    pub mod invariants {
+        pub mod promises {
+            pub use raftglass_view::panels::invariants::promises::{
+                Highlight as Pointer, SafetyStatus as Promises, ViolatedProperty as Broken, *,
+            };
+        }
+    }
+
+    pub mod logs {
+        pub use raftglass_view::panels::logs::*;
+
+        pub mod window {
+            pub use raftglass_view::panels::logs::window::{ColumnKeys as Elements, *};
+        }
+    }
+
+    pub mod network {
+        pub use raftglass_view::panels::network::*;
+
+        pub mod timing {
+            pub use raftglass_view::panels::network::timing::{
+                TimeoutConflict as Compared, TimingWarning as Hint, *,
+            };
+        }
+    }
+
+    pub mod rules {
+        pub use raftglass_view::panels::rules::{
+            chart::{BAR_WIDTH as WIDTH, Bar, SIZE, bars, export, svg},
+            progress::Progress,
+            *,
+        };
+
+        #[cfg(all(feature = "page", target_arch = "wasm32"))]
+        pub use crate::page::panels::rules::{rules_panel, worker};
+    }
+
+    pub mod script {
+        pub use raftglass_view::panels::script::*;
+
+        pub mod editing {
+            pub use raftglass_view::panels::script::editing::{
+                ErrorMark as Marked, error_marks as marked, *,
+            };
+        }
+
+        pub mod learn {
+            pub use raftglass_view::kit::bookmark::Bookmark;
+            pub use raftglass_view::learn::progress::Progress;
+        }
+    }
+}
+
+pub mod picture {
+    pub use raftglass_view::picture::{Clip as Cut, *};
+}
+
+pub mod shell {
+    pub use raftglass_view::shell::*;
+
+    pub use self::event_follower as ear;
+    pub use super::kit::{embedding, first_things};
+
+    pub mod event_follower {
+        pub use raftglass_view::shell::event_follower::{EventFollower as Ear, FollowedEvent as Sound, *};
+    }
+
+    #[cfg(all(feature = "page", target_arch = "wasm32"))]
+    pub mod page {
+        pub use crate::page::{Mounted, mount, mount_at};
+    }
+
+    pub mod palette {
+        pub use raftglass_view::shell::palette::{CommandName as Named, KeyResult as Done, *};
+    }
+
+    pub mod spoken {
+        pub use raftglass_view::shell::spoken::{EventSummary as Gathered, *};
+    }
+
+    pub mod trace {
+        pub use raftglass_view::shell::trace::*;
+
+        use raftglass_raft::{Index, ServerId, Term};
+        use raftglass_trace::{Event, EventKind, Verdict};
+        pub use raftglass_view::shell::trace::{
+            Divergence as Parting, MessageDiagram as Messages, ReplayScript as Retry, TestTimeline as Course,
+        };
+
+        pub struct Difference {
+            pub at: u64,
+            pub server: ServerId,
+            pub differs: Differs,
+        }
+
+        pub enum Differs {
+            Term(Term, Term),
+            Vote(Term, ServerId, ServerId),
+            Entry(Index, Term, Term),
+            Commit(Index, Index),
+        }
+
+        pub fn is_wrong(verdict: &Verdict) -> bool {
+            matches!(verdict, Verdict::Wrong(_) | Verdict::Follows(_))
+        }
+
+        pub fn asked(event: &Event) -> Option<(ServerId, ServerId, Term)> {
+            if let EventKind::Call(call) = &event.what { call.parties() } else { None }
+        }
+    }
+}
+
+pub mod stage {
+    pub use raftglass_view::stage::*;
+
+    pub use raftglass_view::kit::geometry;
+
+    pub mod moving {
+        pub use raftglass_view::stage::moving::{opacity as seen, *};
+    }
+
+    pub mod narration {
+        pub use raftglass_view::stage::narration::{RecentEvents as Diary, *};
+    }
+}
+
+pub mod timeline {
+    pub use raftglass_view::timeline::*;
+
+    pub use raftglass_sim::{Journal as Scout, Progress as Followed};
+    pub use raftglass_view::timeline::{
+        BranchNode as Twig, HeartbeatDetector as Beats, MarkTarget as About, RoleHistory as Standings,
+        TreeLine as Line,
+    };
+}

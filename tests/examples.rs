@@ -1,0 +1,19 @@
+//! The small examples, as programs. `kv_server` has tests of its own.
+
+use std::process::Command;
+
+#[test]
+fn the_example_counts_on_after_a_restart() {
+    let folder = env!("CARGO_TARGET_TMPDIR");
+    let data = format!("{folder}/raftglass-counter");
+    let _ = std::fs::remove_dir_all(&data);
+    let mut program = std::env::current_exe().expect("a path");
+    program.pop();
+    program.pop();
+    program.push(format!("examples/counter{}", std::env::consts::EXE_SUFFIX));
+    for count in 1..=3 {
+        let run =
+            Command::new(&program).envs([("TMPDIR", folder), ("TMP", folder)]).output().expect("it starts");
+        assert_eq!(String::from_utf8_lossy(&run.stdout), format!("The counter is {count}.\n"));
+    }
+}
