@@ -109,12 +109,14 @@ test("Back shows a moment again, keys lead through, and Escape ends it", async (
   await until(page, /is the leader/);
   const { timeUs } = await cluster.view();
   await until(page, /sends a copy/);
-  const shown = (text) => advanceUntil(introduction(page).locator(".says", { hasText: text }));
+  const says = (text) => introduction(page).locator(".says", { hasText: text });
+  const shown = (text) => advanceUntil(says(text));
+  // Going back needs no time, and a clock that advanced meanwhile would move the run away from the earlier moment.
   await page.keyboard.press("ArrowLeft");
-  await shown("A client wants");
+  await says("A client wants").waitFor();
   await page.keyboard.press("ArrowLeft");
-  await shown("is the leader");
-  assert.ok((await cluster.view()).timeUs < timeUs + 5_000);
+  await says("is the leader").waitFor();
+  await cluster.until((view) => view.timeUs < timeUs + 5_000, "the run to return to the election");
   // From there it goes on as it went.
   await page.keyboard.press("Enter");
   await shown("A client wants");
