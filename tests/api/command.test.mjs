@@ -27,6 +27,6 @@ test("a folder and a file that is too long are refused", async () => {
   await fs.writeFile(join(folder, "long.raft"), "crash S1\n".repeat(1 << 20));
   const { printed, ended } = start(["run", "node_modules", "long.raft"]);
   assert.equal(await ended, 2);
-  assert.equal(printed.errors, "node_modules: error: this is a folder; name the scripts in it\n" +
-    "long.raft: error: it is larger than 4 MB, the limit for a script\n");
+  assert.equal(printed.errors, "node_modules: error: this is a folder; specify the files in it\n" +
+    "long.raft: error: the file exceeds the size limit of 4 MB\n");
 });

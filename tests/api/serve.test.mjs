@@ -108,7 +108,7 @@ for (const [origin, start] of [
       const { printed, address } = await serves(t, start(["check", "--watch", file]));
       assert.equal(printed.errors, "", "the test has not begun");
       const { page } = await visit(t, address);
-      await page.getByText(`There is nothing in ${origin}.grows yet.`, { exact: false }).waitFor();
+      await page.getByText(`${origin}.grows has no data yet.`, { exact: false }).waitFor();
       await fs.writeFile(file, `${lines.slice(0, 14).join("\n")}\n`);
       const trace = page.getByRole("dialog", { name: `${origin}.grows` });
       await trace.getByRole("button", { name: /initial election/ }).click();
@@ -127,8 +127,8 @@ for (const [origin, start] of [
 
     test("a watched trace that grows beyond a limit says so", async (t) => {
       for (const [name, grow, limit] of [
-        ["long", (file) => fs.appendFile(file, "\n".repeat(1_000_000)), /more than 1\D?000\D?000 lines/],
-        ["large", (file) => fs.truncate(file, (128 << 20) + 2), /more than 128 MB/],
+        ["long", (file) => fs.appendFile(file, "\n".repeat(1_000_000)), /exceeds the limit of 1\D?000\D?000 lines/],
+        ["large", (file) => fs.truncate(file, (128 << 20) + 2), /exceeds the limit of 128 MB/],
       ]) {
         const file = join(folder, `${origin}.${name}`);
         await fs.writeFile(file, voteForgotten());

@@ -36,6 +36,6 @@ test("bytes are read as text is, also gzipped", () => {
 
 test("what is no trace is an error of its own", () => {
   assert.equal(thrown(() => readTrace("ok")).name, "TraceError");
-  assert.match(thrown(() => readTrace("000173 VOTE S1 votes for S2")).message, /it has 1 lines of a log in the format of dslogs/);
+  assert.match(thrown(() => readTrace("000173 VOTE S1 votes for S2")).message, /the file has 1 log lines in dslogs format/);
   assert.ok(thrown(() => readTrace(5)) instanceof TypeError);
 });

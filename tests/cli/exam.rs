@@ -10,7 +10,7 @@ fn every_format_can_be_written_into_a_file() {
         let folder = Folder::new();
         let printed = folder.run(&[&options[..], &[format]].concat(), "");
         let written = folder.run(&[&options[..], &[format, "-o", "questions.txt"]].concat(), "");
-        let output = "questions.txt has been written.\n".to_owned();
+        let output = "Wrote questions.txt.\n".to_owned();
         assert_eq!(written, Printed { output, errors: String::new(), status: Some(0) });
         let file = fs::read_to_string(folder.0.join("questions.txt")).expect("it was written");
         assert!(file.len() > 1_000);
@@ -25,7 +25,7 @@ fn answers_to_own_questions_can_be_written_into_a_file() {
     let folder = Folder::new().with("own.json", question);
     let printed = folder.run(&["exam", "--solve", "own.json"], "");
     let written = folder.run(&["exam", "--solve", "own.json", "-o", "answers.txt"], "");
-    assert_eq!((written.output.as_str(), written.status), ("answers.txt has been written.\n", Some(0)));
+    assert_eq!((written.output.as_str(), written.status), ("Wrote answers.txt.\n", Some(0)));
     let file = fs::read_to_string(folder.0.join("answers.txt")).expect("it was written");
     assert!(file.contains("S1: 3, S2: 2, S3: 1"), "{file}");
     assert_eq!(file, printed.output);

@@ -82,7 +82,7 @@ fn what_is_no_script_is_refused_with_the_cause() {
     for (file, cause) in [
         ("picture.png", "This file is not plain text"),
         ("layout.rtf", "This file is not plain text"),
-        ("empty.raft", "there is no script in it"),
+        ("empty.raft", "no script found"),
         ("lessons", "this is a folder"),
         ("lesson.raft", "this file does not exist"),
     ] {
@@ -96,7 +96,7 @@ fn what_is_no_script_is_refused_with_the_cause() {
 fn a_script_without_end_is_stopped() {
     let printed = run("raftglass servers=1\nelect S1\nwait 1000000s\nexpect S1 leader\n");
     assert!(
-        printed.output.starts_with("lesson.raft:3: failed: This script is still running after 5"),
+        printed.output.starts_with("lesson.raft:3: failed: The script did not finish within 5"),
         "{printed:?}"
     );
     assert!(printed.output.ends_with("lesson.raft: failed: stopped at line 3; 0 of 1 expectations met\n"));
@@ -106,9 +106,9 @@ fn a_script_without_end_is_stopped() {
 #[test]
 fn a_file_without_end_is_refused() {
     let printed = run("crash S1\n".repeat(1 << 20));
-    assert_eq!(printed.errors, "lesson.raft: error: it is larger than 4 MB, the limit for a script\n");
+    assert_eq!(printed.errors, "lesson.raft: error: the file exceeds the size limit of 4 MB\n");
     #[cfg(unix)]
-    assert!(Folder::new().run(&["run", "/dev/zero"], "").errors.contains("larger than 4 MB"));
+    assert!(Folder::new().run(&["run", "/dev/zero"], "").errors.contains("size limit of 4 MB"));
 }
 
 #[cfg(target_os = "linux")]

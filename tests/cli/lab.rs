@@ -44,8 +44,7 @@ fn a_failure_comes_back_with_its_seed() {
     let found = folder.run(&["lab", "ManyElections", "--runs", "10", "--", "python3", "raft.py"], "");
     assert_eq!((found.errors.as_str(), found.status), ("", Some(1)));
     let first = trace();
-    let command =
-        found.output.lines().find_map(|line| line.trim().strip_prefix("the same run again: raftglass "));
+    let command = found.output.lines().find_map(|line| line.trim().strip_prefix("to reproduce: raftglass "));
     let words: Vec<&str> = command.expect("the command").split(' ').collect();
     let again = folder.run(&words, "");
     assert_eq!((again.status, trace() == first), (Some(1), true));
@@ -76,10 +75,10 @@ fn a_program_to_start_from_answers_and_elects_nobody() {
     for (language, file, by) in [("python", "my_raft.py", "python3"), ("javascript", "my_raft.js", "node")] {
         let folder = Folder::new();
         let printed = folder.run(&["lab", "--new", language], "");
-        let output = format!("{file} has been written. To test it: raftglass lab elections -- {by} {file}\n");
+        let output = format!("Created {file}. To test it: raftglass lab elections -- {by} {file}\n");
         assert_eq!(printed, Printed { output, errors: String::new(), status: Some(0) });
         let printed = folder.run(&["lab", "InitialElection", "--", by, file], "");
-        assert!(printed.output.contains("no connected server has become leader"), "{printed:?}");
+        assert!(printed.output.contains("no connected server became leader"), "{printed:?}");
         assert_eq!((printed.errors.as_str(), printed.status), ("", Some(1)));
         assert_eq!(folder.run(&["lab", "--new", language], "").status, Some(2), "it overwrites nothing");
     }

@@ -68,9 +68,9 @@ fn codes_of_exam_questions_are_read_one_a_line() {
 #[test]
 fn a_file_that_cannot_be_marked_is_refused_with_the_cause() {
     for (codes, cause) in [
-        (&b"PK\x03\x04\x14\0\0\0"[..], "save it as CSV"),
-        (b"Name,Code\n", "there is no code in it"),
-        (b"Zo\xeb,answers=2.2.2\n", "With -o FILE.csv they stay as they are"),
+        (&b"PK\x03\x04\x14\0\0\0"[..], "Export the spreadsheet as CSV"),
+        (b"Name,Code\n", "no result codes found"),
+        (b"Zo\xeb,answers=2.2.2\n", "Use -o FILE.csv to preserve them"),
     ] {
         let printed = Folder::new().with("codes.csv", codes).run(&["result", "figure-8", "codes.csv"], "");
         assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)));
@@ -82,8 +82,6 @@ fn a_file_that_cannot_be_marked_is_refused_with_the_cause() {
 fn an_unknown_lesson_is_answered_with_those_that_there_are() {
     let printed = Folder::new().run(&["result", "figure-9", "answers=2"], "");
     assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)));
-    assert!(
-        printed.errors.starts_with("figure-9: error: there is no lesson, challenge or file with this name\n")
-    );
+    assert!(printed.errors.starts_with("figure-9: error: no such lesson, challenge or file\n"));
     assert!(printed.errors.contains("figure-7, figure-8, figure-8-e") && printed.errors.contains("elect-s3"));
 }

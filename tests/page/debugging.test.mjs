@@ -53,7 +53,7 @@ test("the next trace opens at its verdict, and Back and a reload do what they do
   // A page of the tester that belongs to another run.
   const data = { Annotations: [{ Start: 1, End: 2, Details: "partition = [0] [1 2]", BackgroundColor: "" }] };
   await dropTrace(page, `<!DOCTYPE html>\n<html><title>Porcupine</title><script>const data = ${JSON.stringify(data)}\n</script></html>`, "porcupine.html");
-  await trace(page).getByRole("alert").filter({ hasText: "of another run" }).waitFor();
+  await trace(page).getByRole("alert").filter({ hasText: "from a different run" }).waitFor();
   await trace(page).getByRole("heading", { name: "The servers just before line 19" }).waitFor();
 
   await page.reload();
@@ -82,7 +82,7 @@ test("an old vote that was counted stands beside the leader without a majority",
   const { page } = await openCluster(t, { query: "?paused&seed=170" });
   await dropTrace(page, lines.toString());
   await trace(page).getByText("S0 acts as the leader of term 2 with 1 of the 2 votes it needs (from S0).").waitFor();
-  await trace(page).getByText(/^S0 has also counted S1's vote of term 1/).waitFor();
+  await trace(page).getByText(/^S0 also counted S1's vote from term 1/).waitFor();
   await trace(page).getByRole("button", { name: "Show this vote" }).click();
   const fields = "term 1, lastLogIndex 0, lastLogTerm 0 → term 1, voteGranted true";
   await soon(() => trace(page).locator(".around-list [aria-current]").innerText(), new RegExp(fields));

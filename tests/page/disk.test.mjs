@@ -161,7 +161,7 @@ test("in a frame without storage the cluster runs from memory, and says that a r
   const cluster = new Cluster(frame);
   await cluster.commit("set x 5");
   await cluster.untilStates(Array(5).fill("x=5"));
-  await frame.getByText(/does not let the page save anything.*a reload starts a new run/).waitFor();
+  await frame.getByText(/storage is blocked.*a reload starts a new run/).waitFor();
 });
 
 test("an embedded cluster does not touch the storage's other runs", async (t) => {

@@ -52,7 +52,7 @@ test("a script that cannot be run is told with its place and what would fit, and
     respondInstead,
     troublesExpected: true,
   });
-  const heading = page.getByRole("heading", { name: "The script in the address cannot be run" });
+  const heading = page.getByRole("heading", { name: "The script in the URL cannot be run" });
   const list = page.locator(".waiting li");
   await heading.waitFor();
   assert.deepEqual((await list.allInnerTexts()).map((text) => text.slice(0, 6)), ["Line 2", "Line 3"]);
@@ -156,7 +156,7 @@ test("a script's run that is kept goes on as it stood, and plays unless it shall
 test("what does not go together is said", async (t) => {
   const { page, cluster } = await openCluster(t, { query: query({ paused: "", script: SCRIPT, servers: 5, persist: "named", hide: "ring", at: "soon" }) });
   const said = await page.getByRole("alert").allInnerTexts();
-  for (const words of ["“servers” in the address was ignored, because “script”", "an id=", "hide=ring", "at=soon"]) {
+  for (const words of ["“servers” in the URL was ignored, because “script”", "an id=", "hide=ring", "at=soon"]) {
     assert.ok(said.some((text) => text.includes(words)), `${words} in ${said}`);
   }
   assert.equal((await cluster.view()).servers.length, 3);

@@ -23,7 +23,7 @@ test("a frame that may not save files has what would be in them", async (t) => {
   await new Cluster(frame).until(({ digest }) => digest, "the digest");
   await saveRun(frame);
   const dialog = frame.getByRole("dialog", { name: "Save to file" });
-  await dialog.getByText(/^No file raftglass-seed-151\.raft/).waitFor();
+  await dialog.getByText(/^raftglass-seed-151\.raft not downloaded\?/).waitFor();
   assert.match(await dialog.getByRole("textbox").inputValue(), /^raftglass engine/m);
   await frame.locator("body").press("Escape");
   await frame.getByRole("button", { name: /PNG/ }).click();
@@ -38,7 +38,7 @@ test("a frame that may save them does, without a word", async (t) => {
   const [download] = await Promise.all([page.waitForEvent("download"), saveRun(frame)]);
   assert.match(await readFile(await download.path(), "utf8"), /^raftglass engine/m);
   await rendered(frame);
-  assert.equal(await frame.getByText(/^No file/).count(), 0);
+  assert.equal(await frame.getByText(/not downloaded\?/).count(), 0);
 });
 
 test("a file can be read for half a minute: Safari asks first", async (t) => {
@@ -121,7 +121,7 @@ test("a dropped script is read however it was saved, and one that cannot be is t
   const { digest } = await cluster.drawn();
   for (const [file, sentence] of [
     ["", "This file is empty."],
-    [Buffer.from("elect S1\n> \xc1\xec\xb5\xbc\n", "latin1"), /not in UTF-8, and line 2 is not clear/],
+    [Buffer.from("elect S1\n> \xc1\xec\xb5\xbc\n", "latin1"), /not in UTF-8, and line 2 cannot be decoded reliably/],
   ]) {
     await dropFile(page, file);
     await page.getByRole("alert").filter({ hasText: sentence }).waitFor();
@@ -142,7 +142,7 @@ test("what is said of a file is gone with the next one, and of several files it 
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   });
   await cluster.until(({ servers }) => servers.length === 3, "the servers of the first file");
-  const several = page.getByRole("alert").filter({ hasText: "The page opens one file at a time. This is one.raft." });
+  const several = page.getByRole("alert").filter({ hasText: "Only one file can be opened at a time. Opening one.raft." });
   await several.waitFor();
   assert.equal(await complaint.count(), 0);
   await dropFile(page, "raftglass servers=6 seed=2\nelect S2\n");

@@ -48,5 +48,5 @@ test("the address says which panels there are, and an empty dock leaves its room
   assert.equal(Math.round(stage.width), page.viewportSize().width);
 
   await page.goto(page.url().replace(/\?.*/, "?panels=logs,loggs"));
-  await page.getByText("panels=logs,loggs in the address was ignored").waitFor();
+  await page.getByText("panels=logs,loggs in the URL was ignored").waitFor();
 });

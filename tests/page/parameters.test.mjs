@@ -50,7 +50,7 @@ test("autoplay=0 does not play either; beside paused the first counts", async (t
   const { page, cluster, url } = await openCluster(t, { query: "?embed&autoplay=0" });
   assert.equal((await cluster.view()).playing, false);
   await page.goto(url.replace("autoplay=0", "autoplay&paused"));
-  await page.getByRole("alert").filter({ hasText: "“paused” in the address was ignored, because “autoplay”" }).waitFor();
+  await page.getByRole("alert").filter({ hasText: "“paused” in the URL was ignored, because “autoplay”" }).waitFor();
   assert.equal((await cluster.view()).playing, true);
 });
 

@@ -185,7 +185,7 @@ for (const [kept, query] of [["saved", ""], ["in memory", "&persist=none"]]) {
     await pastOpen(page);
     host.renewed = true;
     await speak(page, "zh-Hans");
-    const notice = page.getByRole("alert").filter({ hasText: "There is a newer version of this page" });
+    const notice = page.getByRole("alert").filter({ hasText: "A newer version of this page is available" });
     await notice.waitFor();
     assert.equal(await page.getByText("Check your connection").count(), 0);
     host.renewed = false;
@@ -210,7 +210,7 @@ test("a saved run of an older page opens, and a reload brings the newer one", as
   host.renewed = true;
   await page.reload();
   await isThere();
-  const notice = page.locator(".notice").filter({ hasText: "There is a newer version of this page" });
+  const notice = page.locator(".notice").filter({ hasText: "A newer version of this page is available" });
   await notice.waitFor();
   host.renewed = false;
   await notice.getByRole("button", { name: "Reload" }).click();

@@ -109,7 +109,7 @@ test("hostile commands, scripts, files, links and addresses are text wherever th
     [`?script=${encodeURIComponent(HOSTILE)}`, "<img"],
     [`?script-url=${encodeURIComponent("javascript:globalThis.hacked=1")}`, "javascript:globalThis.hacked=1"],
     [`?script-url=${encodeURIComponent("https://elsewhere.example/lesson.raft")}`, "https://elsewhere.example/lesson.raft"],
-    [`#run=${encodeURIComponent(HOSTILE)}`, "This link is not complete"],
+    [`#run=${encodeURIComponent(HOSTILE)}`, "This link is incomplete"],
   ]) {
     await page.goto("about:blank");
     await page.goto(url.split("?")[0] + address);

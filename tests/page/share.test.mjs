@@ -162,10 +162,10 @@ test("what cannot be opened is told, and the page goes on", async (t) => {
   const place = link.length - 30;
   const bad = [
     ["cut short", link.slice(0, -20), /The end of this link is missing \(\d+ of \d+ bytes/],
-    ["tampered with", `${link.slice(0, place)}${link[place] === "A" ? "B" : "A"}${link.slice(place + 1)}`, /has been changed accidentally/],
+    ["tampered with", `${link.slice(0, place)}${link[place] === "A" ? "B" : "A"}${link.slice(place + 1)}`, /link is damaged/],
     ["of a newer page", link.replace("run=1.", "run=2."), /from a newer version/],
     ["huge", `${url}#run=1.${"A".repeat(600_000)}`, /too large/],
-    ["nothing", `${url}#run=hello`, /is not complete/],
+    ["nothing", `${url}#run=hello`, /is incomplete/],
   ];
   await page.close();
   // A visit that begins with one opens the usual run.

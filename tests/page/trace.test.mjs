@@ -149,7 +149,7 @@ test("a file that is dropped right after a reload is not replaced by the trace t
 test("what comes with traces and is none is shown as it is, and other files are what they were", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?paused&seed=162" });
   for (const [file, found, cell] of [
-    ["Test (3A): initial election ...\n00000173 RAFT VOTE S1 votes for S2\nPASS\n", "3 lines of a log in the format of dslogs", /VOTE S1 votes for S2$/],
+    ["Test (3A): initial election ...\n00000173 RAFT VOTE S1 votes for S2\nPASS\n", "3 log lines in dslogs format", /VOTE S1 votes for S2$/],
     ["Test (3A): initial election (reliable network)...\n  ... Passed --  time  3.5s\nPASS\n", "3 printed lines", /^PASS$/],
     [testerPage(1, 2), "the tester's checks, cuts and crashes: 1", "partition = [0] [1 2]"],
   ]) {
@@ -157,14 +157,14 @@ test("what comes with traces and is none is shown as it is, and other files are 
     const notes = opened(page);
     await notes.getByText(found).waitFor();
     await notes.getByRole("cell", { name: cell }).waitFor();
-    await notes.getByText(/^Nothing here can be judged/).waitFor();
+    await notes.getByText(/^Nothing can be judged/).waitFor();
     await notes.getByRole("button", { name: "Back to the cluster" }).click();
     await notes.waitFor({ state: "detached" });
   }
   for (const [file, sentence] of [
     ["", "This file is empty."],
     [Buffer.from([0, 1, 2, 255, 0]), /^This file is not plain text/],
-    ["Results\nThe third group has finished 12 experiments.\n", /no messages or prints of a Raft\. .*how to record a trace/],
+    ["Results\nThe third group has finished 12 experiments.\n", /or a Raft trace or log\. To record a trace/],
   ]) {
     await dropTrace(page, file);
     await page.getByRole("alert").filter({ hasText: sentence }).waitFor();

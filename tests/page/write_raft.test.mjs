@@ -75,7 +75,7 @@ test("a student begins with the empty program, is told what is missing, and find
   await soon(() => writing.text(), FIRST);
   assert.deepEqual(await violations(page, "dialog"), []);
   await writing.run(/^InitialElection/);
-  await writing.found(/0 of 1 tests passed\s+InitialElection\s+No connected server has become leader.*The servers sent no messages/);
+  await writing.found(/0 of 1 tests passed\s+InitialElection\s+No connected server became leader.*The servers sent no messages/);
   assert.deepEqual(await violations(page, ".writing-results"), []);
   await writing.code.click();
   await page.keyboard.press("Control+Home");
@@ -121,7 +121,7 @@ test("a program with an error is stopped, and the line is marked until it is cha
   const mark = () => writing.dialog.locator("code-editor").getAttribute("line");
   await writing.put(FIRST.replace(START, "for (;;);"));
   await writing.run();
-  await writing.found(/Line \d+: This function does not end/);
+  await writing.found(/Line \d+: This function did not return/);
   assert.match(await mark(), /^\d+ Line/);
   await writing.put(FIRST.replace(START, 'console.error("got", 5); return event.a.b;'));
   assert.equal(await mark(), null);

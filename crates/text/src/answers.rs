@@ -98,7 +98,7 @@ fn command_error(error: &ParseError) -> String {
             t!("“{verb}” needs {missing}", verb = verb.name(), missing = argument(missing))
         }
         ParseError::Extra { verb, found, column } => t!(
-            "“{verb}” does not take “{found}” (column {column}); put double quotes around a value with spaces",
+            "“{verb}” does not accept “{found}” (column {column}); put double quotes around a value with spaces",
             verb = verb.name(),
             found,
             column

@@ -9,32 +9,32 @@ pub const HELP: Label = label!(
   raftglass run FILE...     run scripts and print which expectations are met; - is standard input
   raftglass check FILE...   find the first step in a trace of your own Raft that breaks the paper's rules
   raftglass lab -- PROGRAM  run the tests of the MIT 6.5840 Raft lab with your own Raft, in any language
-  raftglass search          find a short run that breaks when a rule of the paper is off
-  raftglass exam            make a Raft exam with its key, to print or for Moodle
+  raftglass search          find a short run that breaks when one of the paper's rules is off
+  raftglass exam            generate a Raft exam and its answer key, to print or for Moodle
   raftglass picture FILE    draw a script or saved run as an animated SVG, for READMEs and slides
   raftglass serve [PORT]    serve the page at http://127.0.0.1:8080, or at another port
   raftglass result NAME CODE...
-                            check the codes of students' results for a lesson or challenge; or NAME FILE.csv [-o FILE]
+                            check students' result codes for a lesson or challenge; or NAME FILE.csv [-o FILE]
   raftglass scorm NAME [-o FILE.zip]
-                            pack a lesson or challenge for Moodle and other learning platforms
+                            package a lesson or challenge for Moodle and other learning platforms
 
   -q, --quiet      with run: print only failures, and one line for each script
       --json       with check and lab: print the outcome as JSON
       --open       with check: show the trace on the page, at the first error
-      --watch      with check: the same, and read on while a test writes it
-      --list       with lab: name the tests; put one or its part before --, and also --runs N, --seed N, --open
-      --new python with lab: write a program to start from; or --new javascript
+      --watch      with check: like --open, and follow the file while a test writes it
+      --list       with lab: list the tests. Before --, put a test or part to run, --runs N, --seed N or --open
+      --new python with lab: create a template program; or --new javascript
       --off RULE   with search: switch off a rule, such as commit-only-current-term
       --runs N     with search: stop after N runs (default 20000)
       --servers N  with search: the number of servers (default 3)
       --seed N     with search: the random seed (default 1)
       --questions N  with exam: the number of questions (default 10); also --versions N, --level N (1 to 3), --kinds A,B, --seed N
       --moodle     with exam: Moodle XML; or --gift, --json; -o FILE saves it
-      --solve FILE with exam: answer your own questions, and find wrong answers in them
-      --trace FILE with exam: ask about a run of your own Raft; or --study: the quiz of the Raft user study
-      --ask LINES  with search: count the runs, of 1000, in which all these lines of a script succeed
+      --solve FILE with exam: solve your own questions, and report wrong answers in the file
+      --trace FILE with exam: generate questions from a trace of your own Raft; or --study: the quiz of the Raft user study
+      --ask LINES  with search: count in how many of 1000 runs all these script lines succeed
       --csv        with search --ask: print a line for each run: its seed, its answer, and the time of the answer
-      --from TIME  with picture: where it begins (0s); --to TIME (the end), --speed S (1/50), --title TEXT, -o FILE.svg
+      --from TIME  with picture: start time (default 0s); also --to TIME (the end), --speed S (1/50), --title TEXT, -o FILE.svg
   -h, --help       print this help
   -V, --version    print the version
 
@@ -63,24 +63,24 @@ With several scripts, the exit status of run is the highest.
 
 /// `run` without a file.
 pub const NO_SCRIPT: Label =
-    label!("Name the script to run: raftglass run FILE.raft, or - for standard input.");
+    label!("No script given. Usage: raftglass run FILE.raft, or - for standard input.");
 /// `check` without a file.
-pub const NO_TRACE: Label = label!("Name the trace to check: raftglass check FILE, or - for standard input.");
+pub const NO_TRACE: Label = label!("No trace given. Usage: raftglass check FILE, or - for standard input.");
 /// `check --open` with several files.
-pub const ONE_TRACE: Label = label!("The page shows one trace: name a single file with --open or --watch.");
+pub const ONE_TRACE: Label = label!("--open and --watch accept only one trace file.");
 /// `serve` of a program that has no page.
 pub const NO_PAGE: Label = label!(
-    "This program was built without the page. In a clone of Raftglass, ./dev serve shows it. To have it in this program, run \
+    "This build of raftglass does not include the page. In a clone of Raftglass, run ./dev serve. To include the page, run \
      ./dev build there, then cargo install --path . --features serve, or npm install --global ./dist/api."
 );
 /// `result` without a script or a code.
 pub const NO_CODE: Label = label!(
-    "Name the lesson or challenge, and the codes to check or a file with them: raftglass result figure-8 CODE..., or \
+    "Expected a lesson or challenge, then result codes or a CSV file. Usage: raftglass result figure-8 CODE..., or \
             raftglass result figure-8 FILE.csv -o FILE.csv."
 );
 /// `scorm` without a lesson.
 pub const NO_UNIT: Label = label!(
-    "Name a lesson, a challenge or your own script: raftglass scorm figure-8, or raftglass scorm FILE.raft -o FILE.zip."
+    "Expected a lesson, challenge or script. Usage: raftglass scorm figure-8, or raftglass scorm FILE.raft -o FILE.zip."
 );
 /// In a SCORM package, until a learning platform answers.
 pub const UNREPORTED: Label = label!("No learning platform was found. Your result is not reported.");
@@ -91,12 +91,11 @@ pub const UNSAVED: Label =
     label!("The learning platform did not save your result. Send this code to your teacher:");
 /// Follows a file's name, like the other texts in lower case.
 pub const MISSING: Label = label!("this file does not exist");
-pub const FOLDER: Label = label!("this is a folder; name the scripts in it");
-pub const FORBIDDEN: Label = label!("you are not allowed to read it");
-pub const EMPTY: Label = label!("there is no script in it: every line is empty or a comment");
-pub const FOREIGN: Label = label!(
-    "there is neither a script nor a saved run in it. If your own Raft has written it, try raftglass check FILE"
-);
+pub const FOLDER: Label = label!("this is a folder; specify the files in it");
+pub const FORBIDDEN: Label = label!("permission denied");
+pub const EMPTY: Label = label!("no script found: every line is empty or a comment");
+pub const FOREIGN: Label =
+    label!("not a script or a saved run. If it is a trace of your own Raft, try raftglass check FILE");
 
 /// After the errors of one of several files.
 pub const NOT_CHECKED: Label = label!("could not be checked");
@@ -106,37 +105,34 @@ pub fn output_lost(why: &str) -> String {
 }
 
 pub fn endless(events: u64) -> String {
-    t!("This script is still running after {events} events. Wait for less.", events = grouped(events))
+    t!("The script did not finish within {events} events. Shorten its waits.", events = grouped(events))
 }
 
 pub fn no_command(word: &str) -> String {
     t!(
-        "There is no command “{word}”. To run a script: raftglass run FILE. To see the page: raftglass serve. For more: raftglass --help.",
+        "Unknown command “{word}”. Use raftglass run FILE to run a script, raftglass serve to serve the page, or see raftglass --help.",
         word
     )
 }
 
 pub fn no_option(word: &str) -> String {
-    t!(
-        "There is no option “{word}”. raftglass --help lists the options; put -- before a file with such a name.",
-        word
-    )
+    t!("Unknown option “{word}”. See raftglass --help. If it is a file name, put -- before it.", word)
 }
 
 pub fn too_much(word: &str) -> String {
-    t!("serve takes only a port, not “{word}” as well: raftglass serve [PORT].", word)
+    t!("Unexpected argument “{word}”. Usage: raftglass serve [PORT].", word)
 }
 
 pub fn no_port(word: &str) -> String {
-    t!("“{word}” is not a port. Name a number up to 65535, or 0 for any free port.", word)
+    t!("Invalid port “{word}”. Use a number up to 65535, or 0 for any free port.", word)
 }
 
 pub fn too_long(bytes: usize) -> String {
-    t!("it is larger than {megabytes} MB, the limit for a script", megabytes = bytes >> 20)
+    t!("the file exceeds the size limit of {megabytes} MB", megabytes = bytes >> 20)
 }
 
 pub fn refused(why: &str) -> String {
-    t!("it cannot be read: {why}", why)
+    t!("cannot read the file: {why}", why)
 }
 
 /// The result of a script. `holds`: no safety property is violated; `stopped`: the line that failed.
@@ -164,9 +160,9 @@ pub fn opened(file: &str, address: &str) -> String {
 /// `taken`: the port is in use; otherwise `why` is the system's error.
 pub fn not_served(port: u16, taken: bool, why: &str) -> String {
     if taken {
-        t!("Port {port} is in use. Name another one, or none to take the next free port.", port)
+        t!("Port {port} is in use. Choose another port, or omit it to use the next free one.", port)
     } else {
-        t!("The page cannot be served at port {port}: {why}", port, why)
+        t!("Cannot serve the page on port {port}: {why}", port, why)
     }
 }
 
@@ -175,7 +171,7 @@ pub fn packed(file: &str, title: &str) -> String {
 }
 
 pub fn not_written(file: &str, why: &str) -> String {
-    t!("{file}: it cannot be written: {why}", file, why)
+    t!("{file}: cannot write the file: {why}", file, why)
 }
 
 pub fn goals_reached(points: usize, of: usize) -> String {
@@ -190,17 +186,16 @@ pub fn solved_with(actions: usize) -> String {
     }
 }
 
-pub const NOT_A_SCRIPT: Label = label!("it is not a script, or has errors. raftglass run lists them");
-pub const NO_MARK: Label =
-    label!("there is nothing to mark in it: it has neither questions with answers nor goals");
-pub const NO_SUCH_NAME: Label = label!("there is no lesson, challenge or file with this name");
+pub const NOT_A_SCRIPT: Label = label!("not a valid script. Use raftglass run to list its errors");
+pub const NO_MARK: Label = label!("nothing to mark: the script has no questions with answers and no goals");
+pub const NO_SUCH_NAME: Label = label!("no such lesson, challenge or file");
 pub const NEITHER_CODE_NOR_FILE: Label =
-    label!("this is neither a code nor a file. Codes begin with answers=, run= or practice=");
-pub const NO_TABLE: Label = label!("this is not a text file. In the spreadsheet, save it as CSV");
-pub const NO_CODES: Label = label!("there is no code in it. Codes begin with answers=, run= or practice=");
+    label!("not a result code or an existing file. Codes begin with answers=, run= or practice=");
+pub const NO_TABLE: Label = label!("not a text file. Export the spreadsheet as CSV");
+pub const NO_CODES: Label = label!("no result codes found. Codes begin with answers=, run= or practice=");
 /// A CSV file whose encoding is ambiguous.
 pub const LEGACY_TABLE: Label = label!(
-    "it is not in Unicode, so its names could be misspelled here. With -o FILE.csv they stay as they are"
+    "the file is not in Unicode, so names could be garbled when printed. Use -o FILE.csv to preserve them"
 );
 /// This and the next two head the columns that `raftglass result` adds to a CSV file.
 pub const POINTS: Label = label!("points");

@@ -25,7 +25,7 @@ pub const FOLD_ABOUT: Label =
     label!("Hide heartbeats and their replies; a notch in the leader's bar marks each round");
 pub const SAVE_SVG: Label = label!("Save as SVG");
 pub const SAVE_PNG: Label = label!("Save as PNG");
-pub const NOT_SAVED: Label = label!("The PNG could not be made. Save it as SVG instead.");
+pub const NOT_SAVED: Label = label!("The PNG could not be created. Save it as SVG instead.");
 pub const GATHERING: Label = label!("Replaying earlier events…");
 /// Shown while the pointer is over nothing.
 pub const HINT: Label =

@@ -51,7 +51,7 @@ pub const LINK_ABOUT: Label = label!("For places that do not allow frames.");
 pub const COPY: Label = label!("Copy the code");
 pub const COPIED: Label = label!("Code copied.");
 pub const COPY_BY_HAND: Label =
-    label!("This browser does not let the page copy. The code is selected: press Ctrl+C, or ⌘C.");
+    label!("This browser blocks clipboard access. The code is selected: press Ctrl+C, or ⌘C.");
 /// The `title` of the iframe.
 pub const TITLE: Label = label!("Raft cluster simulation");
 
@@ -59,8 +59,8 @@ pub const TITLE: Label = label!("Raft cluster simulation");
 pub fn length(characters: usize, long: bool) -> String {
     if long {
         t!(
-            "{characters} characters: some sites cut off addresses this long. Put the script in a file \
-             next to this page and name the file in script-url.",
+            "{characters} characters: some sites cut off URLs this long. Put the script in a file next to \
+             this page and set script-url to that file.",
             characters
         )
     } else {

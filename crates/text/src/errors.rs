@@ -42,19 +42,19 @@ pub(super) fn fits(expected: Expected) -> String {
             return t!("an entry of term {min} or later", min);
         }
         Expected::Escape => return t!("an escape: {escapes}", escapes = r#"\\ \" \n \r \t \u{HEX}"#),
-        Expected::Once(name) => return t!("{name}=… once", name),
+        Expected::Once(name) => return t!("{name}=… only once", name),
         Expected::Duration => t!("a duration like 50ms, 2s or 300us"),
         Expected::Range => t!("two durations like 150..300ms"),
         Expected::Server => t!("a server like S1"),
-        Expected::Quoted => t!("a text in double quotes"),
+        Expected::Quoted => t!("a string in double quotes"),
         Expected::ClosingQuote => t!("a closing double quote"),
-        Expected::Text => t!("a word, or a text in double quotes"),
+        Expected::Text => t!("a word, or a string in double quotes"),
         Expected::Entry => t!("an entry like 1:a, 2:\"set x 5\" or 2:noop"),
         Expected::Wait => t!("a duration like 50ms, 3 events, until CONDITION or for EVENT"),
         Expected::Comparison => t!("a number, or one of =, !=, <, <=, >, >= and a number"),
         Expected::PlainText => t!("text without control characters"),
-        Expected::SetupFirst => t!("another command: this line can only be the first"),
-        Expected::Question => t!("a question (? …) in the line before"),
+        Expected::SetupFirst => t!("another command: this one is allowed only on the first line"),
+        Expected::Question => t!("a question (? …) on the previous line"),
         Expected::Step => t!("a question such as “wait until leader within 300ms”"),
         Expected::Setting => t!("a setting like seed=7"),
         Expected::Space => t!("a space"),
@@ -77,16 +77,18 @@ pub(super) fn setup_error(error: &SetupError) -> String {
             t!("{found} clients, but there can only be up to {most}", found, most = ClientSettings::MOST)
         }
         SetupError::IdleClients => {
-            t!("clients that send nothing: attempts and commands per second must be at least 1").to_owned()
+            t!("the clients’ attempts and commands per second must be at least 1").to_owned()
         }
         SetupError::Dial { dial, found, shortest } => t!(
-            "{dial} is {found}, but must go from a lower to a higher value between {shortest} and {longest}",
+            "{dial} is {found}, but must be an ascending range between {shortest} and {longest}",
             dial = dial_name(*dial),
             found,
             shortest,
             longest = Setup::LONGEST
         ),
-        SetupError::Loss { found } => t!("{found} of 1000000 messages lost or duplicated", found),
+        SetupError::Loss { found } => {
+            t!("a loss or duplication rate of {found} per million is over 100%", found)
+        }
     }
 }
 
@@ -143,11 +145,11 @@ pub fn refused(error: &ActionError) -> String {
         }
         ActionError::Paused { server } => t!("{server} is paused; resume it first.", server),
         ActionError::NotAPeer { server } => {
-            t!("Name two different servers, not {server} twice.", server)
+            t!("Specify two different servers, not {server} twice.", server)
         }
         #[allow(deprecated)]
         ActionError::NotHere => String::new(),
-        ActionError::AsBefore => t!("That is already the case.").to_string(),
+        ActionError::AsBefore => t!("This action would change nothing.").to_string(),
         ActionError::OutOfBounds(error) => t!("Not possible: {why}.", why = setup_error(error)),
     }
 }

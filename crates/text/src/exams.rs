@@ -60,22 +60,23 @@ pub fn at_line(names: &Trace, test: &Test, event: &Event) -> String {
 pub const JUST_BEFORE: Label = label!("These were your servers' logs just before. Assume from there:");
 
 pub const NO_MOMENT: Label = label!(
-    "There is no moment to ask about in this trace. It needs the messages of 3 to 9 servers from their first start on, and no error at the beginning."
+    "Cannot generate questions from this trace. It must have the messages of 3 to 9 servers since their first start, and no error at the beginning."
 );
 
 pub fn few_moments(questions: usize) -> String {
-    t!("This trace has moments for {questions} questions only.", questions)
+    t!("This trace yields only {questions} questions.", questions)
 }
 
 pub fn not_together(option: &str, other: &str) -> String {
     t!("{option} cannot be used together with {other}.", option, other)
 }
 
-pub const NO_TRACE: Label = label!("--trace needs the name of a file after it, such as /tmp/trace.");
+pub const NO_TRACE: Label = label!("--trace needs a file name, such as /tmp/trace.");
 
-pub const NO_FILE: Label = label!("-o needs the name of a file after it, such as exam.html.");
+pub const NO_FILE: Label = label!("-o needs a file name, such as exam.html.");
 /// For a build without a source of random numbers.
-pub const NO_SEED: Label = label!("Name a seed for the exam: raftglass exam --seed 48392017465512.");
+pub const NO_SEED: Label =
+    label!("No random seed is available. Specify one: raftglass exam --seed 48392017465512.");
 
 pub fn written(sheet: &str, key: &str) -> String {
     t!("{sheet}: the exam to print. {key}: the key, which has the seed.", sheet, key)
@@ -90,11 +91,11 @@ pub fn each_version(sheets: &str) -> String {
 }
 
 pub fn saved(file: &str) -> String {
-    t!("{file} has been written.", file)
+    t!("Wrote {file}.", file)
 }
 
 pub fn out_of_range(option: &str, most: usize) -> String {
-    t!("{option} takes a number from 1 to {most}.", option, most)
+    t!("{option} needs a number from 1 to {most}.", option, most)
 }
 
 pub fn newer_seed(seed: u64) -> String {
@@ -110,5 +111,5 @@ pub fn unwanted(unwanted: &FilterError) -> String {
 
 pub fn no_kind(word: &str) -> String {
     let kinds: Vec<&str> = Kind::ALL.iter().map(|kind| kind.name()).collect();
-    t!("There are no questions of the kind “{word}”. The kinds are: {kinds}.", word, kinds = kinds.join(", "))
+    t!("Unknown question kind “{word}”. The kinds are: {kinds}.", word, kinds = kinds.join(", "))
 }

@@ -10,12 +10,12 @@ use raftglass_sim::Micros;
 /// Why a test has failed, or what it warns of.
 pub fn failure(failure: &Failure) -> String {
     match failure {
-        Failure::NoLeader => t!("no connected server has become leader within 5 seconds").to_owned(),
+        Failure::NoLeader => t!("no connected server became leader within 5 seconds").to_owned(),
         Failure::TwoLeaders(one, other, term) => {
             t!("{one} and {other} are both leaders in term {term}", one, other, term)
         }
         Failure::LeaderWithoutMajority(server) => {
-            t!("{server} says that it leads, but nobody can reach a majority", server)
+            t!("{server} claims to be leader, but no server can reach a majority", server)
         }
         Failure::TermsDiffer(terms) => {
             let terms = terms.iter().map(Term::to_string).collect::<Vec<_>>().join(", ");
@@ -23,22 +23,22 @@ pub fn failure(failure: &Failure) -> String {
         }
         Failure::TermZero => t!("there is a leader in term 0; the first election is in term 1").to_owned(),
         Failure::TermChanged(before, after) => t!(
-            "the term changed from {before} to {after} although nothing failed: are heartbeats often enough, and election timeouts longer?",
+            "the term changed from {before} to {after} without any failure: check that heartbeats are frequent enough and election timeouts long enough",
             before,
             after
         ),
-        Failure::TermChangesTooOften => t!("no leader stays for the length of the test").to_owned(),
+        Failure::TermChangesTooOften => t!("the term changed too often to complete the test").to_owned(),
         Failure::NoAgreement(command) => {
-            t!("the servers do not agree on command “{command}” in time", command = short(command))
+            t!("the servers did not agree on command “{command}” in time", command = short(command))
         }
         Failure::TooFewApplied { index, servers, wanted } => {
-            t!("of {wanted} servers that should apply index {index}, {servers} did", wanted, index, servers)
+            t!("expected {wanted} servers to apply index {index}, but {servers} did", wanted, index, servers)
         }
         Failure::AppliedBeforeCommands => {
             t!("an entry was applied before a client sent a command").to_owned()
         }
         Failure::AppliedWithoutMajority(servers) => {
-            t!("an entry without a majority was applied; servers that did: {servers}", servers)
+            t!("an entry was applied without a majority; servers that applied it: {servers}", servers)
         }
         Failure::WrongIndex { index, expected: (first, last) } if first == last => {
             t!("the command is at index {index}, but should be at {first}", index, first)
@@ -52,11 +52,15 @@ pub fn failure(failure: &Failure) -> String {
             )
         }
         Failure::Refused(server, command) => {
-            t!("{server} leads, but did not take command “{command}”", server, command = short(command))
+            t!(
+                "{server} is the leader, but did not accept command “{command}”",
+                server,
+                command = short(command)
+            )
         }
         Failure::NotAt { index, command } => {
             t!(
-                "command “{command}” was not applied at index {index}, which its leader named",
+                "command “{command}” was not applied at index {index}, which the leader returned for it",
                 command = short(command),
                 index
             )
@@ -66,7 +70,7 @@ pub fn failure(failure: &Failure) -> String {
         }
         Failure::Lost { index, command } => {
             t!(
-                "command “{command}” was applied at index {index}, and later it was not there",
+                "command “{command}” was applied at index {index}, but was later lost",
                 command = short(command),
                 index
             )
@@ -77,7 +81,7 @@ pub fn failure(failure: &Failure) -> String {
             t!("{server} applied index {index} first, but logs begin with index 1", server, index)
         }
         Failure::OutOfOrder { server, index, after } => {
-            t!("{server} applied index {index} right after {after}", server, index, after)
+            t!("{server} applied index {index} directly after index {after}", server, index, after)
         }
         Failure::Noop(server, index) => {
             t!(
@@ -94,10 +98,15 @@ pub fn failure(failure: &Failure) -> String {
             before = short(before)
         ),
         Failure::LeaderLacks(server, term, index) => {
-            t!("{server} leads term {term}, but lacks the committed entry {index}", server, term, index)
+            t!(
+                "{server} is the leader of term {term}, but lacks committed entry {index}",
+                server,
+                term,
+                index
+            )
         }
         Failure::Program(failure) => program_failure(failure),
-        Failure::TooLong => t!("it takes longer than 120 seconds of virtual time").to_owned(),
+        Failure::TooLong => t!("the test timed out after 120 seconds of virtual time").to_owned(),
     }
 }
 
@@ -105,17 +114,17 @@ fn too_much(what: Counted, got: u64, limit: u64) -> String {
     let (got, limit) = (grouped(got), grouped(limit));
     match what {
         Counted::Bytes => {
-            t!("the messages for ten commands have {got} bytes; {limit} are allowed", got, limit)
+            t!("the messages for ten commands total {got} bytes; the limit is {limit}", got, limit)
         }
         Counted::FirstElection => {
-            t!("the first election takes {got} requests; {limit} are allowed", got, limit)
+            t!("the first election took {got} requests; the limit is {limit}", got, limit)
         }
-        Counted::TenCommands => t!("ten commands take {got} requests; {limit} are allowed", got, limit),
+        Counted::TenCommands => t!("ten commands took {got} requests; the limit is {limit}", got, limit),
         Counted::IdleSecond => {
-            t!("a second without commands takes {got} requests; {limit} are allowed", got, limit)
+            t!("{got} requests were sent in one idle second; the limit is {limit}", got, limit)
         }
         Counted::Requests => {
-            t!("the servers have sent {got} requests: does one repeat its own without waiting?", got)
+            t!("the servers sent {got} requests: check for a retry loop without a delay", got)
         }
     }
 }
@@ -130,25 +139,21 @@ fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> Str
                 seconds
             ),
             Silence::HalfALine(_, seconds) => {
-                t!(
-                    "{server} began an answer, but did not end the line within {seconds} seconds",
-                    server,
-                    seconds
-                )
+                t!("{server} did not end its answer with a newline within {seconds} seconds", server, seconds)
             }
             Silence::Unasked(_) => t!(
-                "{server} printed more than one line for an event. To print anything else, use standard error",
+                "{server} printed more than one line for an event. Print debug output to standard error",
                 server
             ),
             Silence::Ended(how) => t!("the program of {server} ended ({how})", server, how),
             Silence::Memory(megabytes) => {
-                t!("{server} took more than {megabytes} MB of memory", server, megabytes)
+                t!("{server} used more than {megabytes} MB of memory", server, megabytes)
             }
             Silence::Length(megabytes) => {
-                t!("an answer of {server} is longer than {megabytes} MB", server, megabytes)
+                t!("an answer from {server} exceeds {megabytes} MB", server, megabytes)
             }
             Silence::Patience(seconds) => {
-                t!("the programs took longer than {seconds} seconds for this test", seconds)
+                t!("the test timed out after {seconds} seconds of real time", seconds)
             }
         },
         ProgramFault::Mistake(_, mistake) => mistake_of(&server.to_string(), mistake),
@@ -157,44 +162,43 @@ fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> Str
 
 fn mistake_of(server: &str, mistake: &Mistake) -> String {
     match mistake {
-        Mistake::NoObject => t!(
-            "the answer of {server} is not an object of JSON. To print anything else, use standard error",
-            server
-        ),
+        Mistake::NoObject => {
+            t!("the answer from {server} is not a JSON object. Print debug output to standard error", server)
+        }
         Mistake::More => t!("{server} answered with more than one object on a line", server),
         Mistake::UnknownField(field) => {
-            t!("the answer of {server} has an unknown field “{field}”", server, field = short(field))
+            t!("the answer from {server} has an unknown field “{field}”", server, field = short(field))
         }
         Mistake::Lacks(place, field) => {
-            t!("in the answer of {server}, “{place}” lacks “{field}”", server, place, field)
+            t!("in the answer from {server}, “{place}” is missing the field “{field}”", server, place, field)
         }
         Mistake::Not(field, kind) => {
             let kind = match kind {
-                Kind::Number => t!("a whole number from 0 on"),
-                Kind::Index => t!("a whole number from 1 on: the first entry has index 1"),
-                Kind::Millis => t!("a number of milliseconds from 1 on"),
+                Kind::Number => t!("a non-negative integer"),
+                Kind::Index => t!("a positive integer: the first entry has index 1"),
+                Kind::Millis => t!("a number of milliseconds, at least 1"),
                 Kind::YesOrNo => t!("true or false"),
-                Kind::Text => t!("a text"),
+                Kind::Text => t!("a string"),
                 Kind::Object => t!("an object"),
-                Kind::List => t!("a list"),
+                Kind::List => t!("an array"),
             };
-            t!("in the answer of {server}, “{field}” has to be {kind}", server, field, kind)
+            t!("in the answer from {server}, “{field}” must be {kind}", server, field, kind)
         }
         Mistake::NoServer(to) => {
             t!("{server} sent a message to server {to}, which is not one of its peers", server, to)
         }
         Mistake::TooManyMessages(messages) => t!(
-            "{server} sent {messages} messages in one answer; {most} are allowed",
+            "{server} sent {messages} messages in one answer; the limit is {most}",
             server,
             messages = grouped(*messages as u64),
             most = grouped(MOST_MESSAGES as u64)
         ),
-        Mistake::NoReply => t!("{server} got a request, but its answer has no “reply”", server),
+        Mistake::NoReply => t!("{server} received a request, but its answer has no “reply”", server),
         Mistake::ReplyToNobody => {
-            t!("the answer of {server} has a “reply”, but the event is not a request", server)
+            t!("the answer from {server} has a “reply”, but the event is not a request", server)
         }
         Mistake::NoIndex => t!(
-            "{server} leads and got a command, but its answer has no “index”: where the command is in its log",
+            "{server} is the leader and received a command, but its answer has no “index” (the command's log index)",
             server
         ),
     }
@@ -207,34 +211,35 @@ fn short(text: &str) -> String {
 
 /// `lab` without a program.
 pub const NO_PROGRAM: Label = label!(
-    "Name the program of a server after --, for example: raftglass lab -- python3 my_raft.py. raftglass lab --new python writes \
-     one to start from."
+    "No program given. Put it after --, for example: raftglass lab -- python3 my_raft.py. For a template, run raftglass lab --new \
+     python."
 );
 /// `lab --new` with something else than a language.
-pub const NO_LANGUAGE: Label = label!("Name the language: raftglass lab --new python, or --new javascript.");
+pub const NO_LANGUAGE: Label =
+    label!("--new needs a language: raftglass lab --new python, or --new javascript.");
 pub const NO_PROCESSES: Label = label!(
-    "The program of the npm package cannot start your servers. Get the one of a release, or run cargo install --path . in a clone \
-     of Raftglass."
+    "The npm package cannot start your servers. Use a release binary, or run cargo install --path . in a clone of Raftglass."
 );
 pub const NO_MESSAGES: Label = label!("the servers sent no messages");
 /// For a failed run in whose trace no error is found.
-pub const NOTHING_WRONG: Label =
-    label!("no message breaks Figure 2 in this run: look at the timers, and at what is applied and when");
-pub const PRINTED: Label = label!("its last lines on standard error:");
+pub const NOTHING_WRONG: Label = label!(
+    "no message breaks Figure 2 in this run: check the timers, and which entries are applied and when"
+);
+pub const PRINTED: Label = label!("last lines of standard error:");
 
 pub fn no_test(word: &str) -> String {
     t!(
-        "There is no test or part “{word}”. raftglass lab --list names the tests; the parts are elections, agreement and persistence.",
+        "Unknown test or part “{word}”. raftglass lab --list lists the tests; the parts are elections, agreement and persistence.",
         word
     )
 }
 
 pub fn exists(file: &str) -> String {
-    t!("{file} exists already. Rename it, or go to another folder.", file)
+    t!("{file} already exists. Rename it, or use another folder.", file)
 }
 
 pub fn begun(file: &str, by: &str) -> String {
-    t!("{file} has been written. To test it: raftglass lab elections -- {by} {file}", file, by)
+    t!("Created {file}. To test it: raftglass lab elections -- {by} {file}", file, by)
 }
 
 pub fn progress(done: u64, all: u64, failed: u64) -> String {
@@ -246,7 +251,7 @@ pub fn passed(passed: usize, all: usize) -> String {
 }
 
 pub fn left_out(tests: usize) -> String {
-    t!("{tests} tests with restarts were left out, because the program has no disk", tests)
+    t!("{tests} tests with restarts were skipped, because the program has no disk", tests)
 }
 
 /// For a test that passed all its runs.
@@ -283,49 +288,49 @@ pub fn questions_about(trace: &str) -> String {
 }
 
 pub fn repeat(command: &str) -> String {
-    t!("the same run again: {command}", command)
+    t!("to reproduce: {command}", command)
 }
 
 /// The input line that a program failed on.
 pub fn given(time: &str, line: &str) -> String {
-    t!("it was given, after {time}: {line}", time, line)
+    t!("input at {time}: {line}", time, line)
 }
 
 /// The program's reply to that line.
 pub fn answer(line: &str) -> String {
-    t!("it answered: {line}", line)
+    t!("answer: {line}", line)
 }
 
 /// A test's description; empty for an unknown name.
 pub fn about(test: &str) -> &'static str {
     match test {
-        "InitialElection" => t!("a leader is elected, and stays"),
+        "InitialElection" => t!("a leader is elected and remains leader"),
         "ReElection" => t!("a new leader when the old one is cut off, and none without a majority"),
-        "ManyElections" => t!("seven servers, of which three are cut off again and again"),
+        "ManyElections" => t!("seven servers, three of which are repeatedly cut off"),
         "BasicAgree" => t!("three commands reach all servers"),
         "RPCBytes" => t!("each command is sent to each server once"),
         "FollowerFailure" => t!("the followers are cut off one after the other"),
         "LeaderFailure" => t!("the leaders are cut off one after the other"),
-        "FailAgree" => t!("a follower misses entries, comes back and gets them"),
+        "FailAgree" => t!("a follower misses entries, reconnects and catches up"),
         "FailNoAgree" => t!("nothing is committed while three of five are cut off"),
         "ConcurrentStarts" => t!("five commands at the same time"),
-        "Rejoin" => t!("an old leader comes back with entries that nobody else has"),
-        "Backup" => t!("logs that differ by 50 entries and more become equal quickly"),
-        "Count" => t!("not too many requests"),
+        "Rejoin" => t!("an old leader reconnects with entries that no other server has"),
+        "Backup" => t!("logs that differ by 50 or more entries converge quickly"),
+        "Count" => t!("the number of requests stays within limits"),
         "Persist1" => t!("all servers restart, then the leader, then a follower"),
         "Persist2" => t!("majorities that have only one server in common"),
         "Persist3" => t!("a leader restarts with a follower that has missed an entry"),
         "Figure8" => t!("leaders crash before and after they commit, as in Figure 8"),
-        "UnreliableAgree" => t!("250 commands while messages are lost and late"),
-        "Figure8Unreliable" => t!("leaders are cut off while replies come late and in any order"),
-        "ReliableChurn" => t!("servers crash and come back while three clients work"),
-        "UnreliableChurn" => t!("the same while messages are lost and late"),
+        "UnreliableAgree" => t!("250 commands while messages are lost and delayed"),
+        "Figure8Unreliable" => t!("leaders are cut off while replies are delayed and reordered"),
+        "ReliableChurn" => t!("servers crash and restart while three clients send commands"),
+        "UnreliableChurn" => t!("the same while messages are lost and delayed"),
         _ => "",
     }
 }
 
 pub fn not_started(why: &str) -> String {
-    t!("the program cannot be started: {why}", why)
+    t!("cannot start the program: {why}", why)
 }
 
 pub fn seconds_of(done: u64, all: u64) -> String {
@@ -333,7 +338,7 @@ pub fn seconds_of(done: u64, all: u64) -> String {
 }
 
 pub fn answered(commands: usize) -> String {
-    t!("{commands} commands were answered, as a single store would", commands)
+    t!("{commands} commands were answered, and the history is linearizable", commands)
 }
 
 /// Why a run of Maelstrom nodes has failed, if it has.
@@ -341,7 +346,7 @@ pub fn node_run(found: &maelstrom::Outcome) -> Option<String> {
     let nodes = |failure: &NodeFailure| match failure {
         NodeFailure::NotThere(node) => t!("{node} did not answer init within 15 seconds", node = name(*node)),
         NodeFailure::NoMessage(node, line) => t!(
-            "{node} printed “{line}”, which is not a message. To print anything else, use standard error",
+            "{node} printed “{line}”, which is not a message. Print debug output to standard error",
             node = name(*node),
             line = short(line)
         ),
@@ -349,7 +354,7 @@ pub fn node_run(found: &maelstrom::Outcome) -> Option<String> {
     };
     let why = found.failure.as_ref().map(nodes);
     let key = found.evidence.as_ref().and_then(|evidence| Some(evidence.operations.first()?.command.key()));
-    let why = why.or_else(|| key.map(|key| t!("the answers about key {key} are not linearizable: no order of the commands explains the last one", key)));
+    let why = why.or_else(|| key.map(|key| t!("the answers for key {key} are not linearizable: no order of the commands explains the last answer", key)));
     let none = match found.answered {
         (0, _) => Some(t!("no command was answered")),
         (_, 0) => Some(t!("no command was answered in the 10 seconds after the last fault")),

@@ -369,7 +369,7 @@ pub fn questions_right(points: usize, of: usize) -> String {
 pub const RESULT_CODE: Label = label!("Result code");
 pub const RESULT_CODE_ABOUT: Label = label!("Copy this code if your teacher asks for your result.");
 pub const LINK_IS_CUT: Label = label!(
-    "The end of this link is missing, so some of your progress has not arrived. Copy the whole link, and open it again."
+    "The end of this link is missing, so some of your progress was not imported. Copy the whole link, and open it again."
 );
 pub const TAKE_ALONG: Label = label!("Continue on another device");
 pub const TAKE_ALONG_ABOUT: Label = label!(

@@ -52,18 +52,18 @@ pub fn last(millis: u64) -> String {
 }
 
 /// The command `picture` without a file.
-pub const NO_SCRIPT: Label = label!("Name the script or saved run to draw: raftglass picture FILE.");
-pub const ONE_SCRIPT: Label = label!("picture draws one file at a time.");
+pub const NO_SCRIPT: Label = label!("No script or saved run given. Usage: raftglass picture FILE.");
+pub const ONE_SCRIPT: Label = label!("raftglass picture accepts only one file.");
 /// `--title` or `-o` at the end of the line.
 pub fn no_value(option: &str) -> String {
-    t!("{option} needs a value after it.", option)
+    t!("{option} needs a value.", option)
 }
 /// `--from` or `--to` without a time.
 pub fn no_time(option: &str) -> String {
-    t!("{option} needs a time with its unit after it, such as 200ms or 1.5s.", option)
+    t!("{option} needs a time with a unit, such as 200ms or 1.5s.", option)
 }
 /// `--speed` without a speed.
-pub const NO_SPEED: Label = label!("--speed needs a speed from 1/1000 to 10 after it, such as 1/50.");
+pub const NO_SPEED: Label = label!("--speed needs a value from 1/1000 to 10, such as 1/50.");
 
 pub fn written(file: &str, size: &str, title: &str) -> String {
     t!("{file}: {size}. In Markdown: ![{title}]({file})", file, size, title)

@@ -8,19 +8,15 @@ use raftglass_run::{HeaderError, HeaderLine, Unreadable};
 use raftglass_sim::{Micros, SetupError};
 
 pub fn unknown_parameter(name: &str, known: &[&str]) -> String {
-    t!(
-        "The address has an unknown parameter “{name}”. Known parameters: {known}.",
-        name,
-        known = known.join(LISTED.say())
-    )
+    t!("Unknown URL parameter “{name}”. Known parameters: {known}.", name, known = known.join(LISTED.say()))
 }
 
 pub fn repeated_parameter(name: &str) -> String {
-    t!("The address has “{name}” more than once. The first one is used.", name)
+    t!("The URL has “{name}” more than once. The first value is used.", name)
 }
 
 pub fn bad_parameter(name: &str, value: &str, fits: &str) -> String {
-    t!("{name}={value} in the address was ignored: {fits}.", name, value, fits)
+    t!("{name}={value} in the URL was ignored: {fits}.", name, value, fits)
 }
 
 /// [`bad_parameter`] for a call of a host page.
@@ -29,11 +25,11 @@ pub fn bad_value(name: &str, value: &str, fits: &str) -> String {
 }
 
 pub fn beside_parameter(name: &str, with: &str) -> String {
-    t!("“{name}” in the address was ignored, because “{with}” already sets it.", name, with)
+    t!("“{name}” in the URL was ignored, because “{with}” already sets it.", name, with)
 }
 
 pub fn needs_id(persist: &str) -> String {
-    t!("The run is not saved: persist={persist} in the address also needs an id=….", persist)
+    t!("The run is not saved: persist={persist} in the URL also needs an id=….", persist)
 }
 
 /// What `servers` may be.
@@ -47,7 +43,7 @@ pub fn fits_seed(max: u64) -> String {
 }
 
 /// What `script` and `script-url` may be.
-pub const FITS_SCRIPT: Label = label!("it must be a script, or the address of one");
+pub const FITS_SCRIPT: Label = label!("it must be a script, or the URL of a script");
 
 /// What `at` may be.
 pub fn fits_at(max: Micros) -> String {
@@ -60,7 +56,7 @@ pub fn fits_at(max: Micros) -> String {
 
 /// What `hide` may be.
 pub fn fits_hide(known: &[&str]) -> String {
-    t!("it must be a list of parts of the page, with commas: {known}", known = known.join(LISTED.say()))
+    t!("it must be a comma-separated list of parts of the page: {known}", known = known.join(LISTED.say()))
 }
 
 /// What `persist` may be.
@@ -73,7 +69,7 @@ pub const FITS_ID: Label = label!("a name has 1 to 40 characters: a–z, 0–9 a
 pub const FITS_SPEED: Label = label!("a speed is a number from 0.001 to 10, or a fraction such as 1/50");
 
 /// What `paused` and `embed` may be.
-pub const FITS_SWITCH: Label = label!("it has no value, or 1 or 0");
+pub const FITS_SWITCH: Label = label!("it must be 1, 0 or empty");
 
 /// What `lang` may be.
 pub const FITS_LANGUAGE: Label = label!("a language is a tag like en or zh");
@@ -84,8 +80,8 @@ pub const LANGUAGE_NOT_FETCHED: Label =
 /// What `panels` may be.
 pub fn fits_panels(known: &[&str]) -> String {
     t!(
-        "it must list the panels at the side, a semicolon, and the panels at the bottom, with a star after \
-         each open one, such as details,events*;logs. The panels are {known}",
+        "it must list the side panels, a semicolon, then the bottom panels, with * after each open one, such \
+         as details,events*;logs. The panels are {known}",
         known = known.join(LISTED.say())
     )
 }
@@ -119,8 +115,8 @@ pub const FROM_DISKS: Label =
 // The browser's storage.
 
 pub const STORAGE_BLOCKED: Label = label!(
-    "This browser does not let the page save anything (a private window, or a frame without its own \
-     storage). Everything works, but a reload starts a new run."
+    "Browser storage is blocked (a private window, or a frame without its own storage). Everything works, \
+     but a reload starts a new run."
 );
 
 pub const STORAGE_FULL: Label =
@@ -137,7 +133,7 @@ pub fn refused_disks(servers: ServerSet) -> String {
 }
 
 pub fn storage_failed(said: &str) -> String {
-    t!("This browser’s storage does not work ({said}). The run continues, but is no longer saved.", said)
+    t!("This browser’s storage failed ({said}). The run continues, but is no longer saved.", said)
 }
 
 pub const STILL_FULL: Label = label!("This browser’s storage is still full. Delete old runs to make space.");
@@ -160,7 +156,7 @@ pub const NOT_FETCHED_TITLE: Label = label!("This run could not be opened");
 pub const LATER_NOT_FETCHED: Label =
     label!("This part of the page could not be loaded. Check your connection and try again.");
 pub const OUTDATED: Label =
-    label!("There is a newer version of this page. Reload to get it; the run is kept.");
+    label!("A newer version of this page is available. Reload to update; the run is kept.");
 pub const RELOAD: Label = label!("Reload");
 pub const TRY_AGAIN: Label = label!("Try again");
 pub const OPEN_DISKS: Label = label!("Start from its disks");
@@ -221,7 +217,7 @@ fn header_line(line: &HeaderLine) -> String {
     example.to_owned()
 }
 
-pub const IMPOSSIBLE_TITLE: Label = label!("This cluster is not possible");
+pub const IMPOSSIBLE_TITLE: Label = label!("Invalid cluster settings");
 
 pub fn impossible(error: &SetupError) -> String {
     t!("The settings are not valid: {error}.", error = setup_error(error))

@@ -36,19 +36,19 @@ pub fn found_after(runs: u64) -> String {
 }
 
 pub fn no_rule(word: &str) -> String {
-    t!("There is no rule “{word}”. The rules are: {rules}.", word, rules = names())
+    t!("Unknown rule “{word}”. The rules are: {rules}.", word, rules = names())
 }
 
 pub fn names_no_rule() -> String {
-    t!("--off needs the name of a rule after it. The rules are: {rules}.", rules = names())
+    t!("--off needs a rule name. The rules are: {rules}.", rules = names())
 }
 
 pub fn no_number(option: &str) -> String {
-    t!("{option} needs a whole number after it.", option)
+    t!("{option} needs a whole number.", option)
 }
 
 /// `search --runs 0`.
-pub const NO_RUNS: Label = label!("--runs needs a number from 1 on after it.");
+pub const NO_RUNS: Label = label!("--runs must be at least 1.");
 
 fn names() -> String {
     RULES.map(|rule| rule.setting).join(", ")
@@ -86,11 +86,10 @@ pub const ASK: Label = label!("Run 1000 clusters");
 /// The chart's caption.
 pub const TIMES: Label =
     label!("Runs by the time of their answer, in milliseconds: filled for yes, outlined for no");
-pub const NO_QUESTION: Label =
-    label!("--ask needs a question after it, such as \"wait until leader within 300ms\".");
+pub const NO_QUESTION: Label = label!("--ask needs a question, such as \"wait until leader within 300ms\".");
 
 /// `--csv` without a question.
-pub const NO_ANSWERS: Label = label!("--csv prints the answers to a question: add --ask and its lines.");
+pub const NO_ANSWERS: Label = label!("--csv can only be used with --ask.");
 pub const SAVE_CSV: Label = label!("Save as CSV");
 pub const SAVE_CHART: Label = label!("Save the chart");
 

@@ -85,7 +85,7 @@ pub fn mistake(mistake: &ScriptError) -> String {
     match (mistake.error.nearest(), mistake.error.expected) {
         (Some(nearest), _) => t!("{found}: did you mean {nearest}?", found, nearest),
         (None, Expected::End) => t!("{found}: the line should end here.", found),
-        (None, fits) if is_long(fits) => t!("{found}: something else is expected here.", found),
+        (None, fits) if is_long(fits) => t!("{found}: not valid here.", found),
         (None, expected) => t!("{found}: expected {fits}.", found, fits = fits(expected)),
     }
 }
@@ -162,8 +162,8 @@ pub fn failure(failure: &Failure) -> String {
 
 /// For a failed `elect`: a leader that crashes right away leaves entries that only some servers have.
 const ELECTABLE: Label = label!(
-    " A server is elected only if its log is as up-to-date as those of a majority. Elect another one, or wait before the leader \
-     crashes, until all have its entries."
+    " A server is elected only if its log is as up-to-date as those of a majority. Elect another server, or let the leader \
+     replicate its entries before it crashes."
 );
 
 fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
@@ -184,7 +184,7 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
             from
         ),
         Some(Cause::HeartbeatTaken { line, nth }) => t!(
-            " Line {line} took a heartbeat. The entries were sent after it: to take them instead, add nth={nth} to that line.",
+            " Line {line} matched a heartbeat. The entries were sent after it: to match them instead, add nth={nth} to that line.",
             line,
             nth
         ),
@@ -215,7 +215,7 @@ fn why_failed(why: &WhyFailed) -> String {
             } else {
                 t!(" Found: {observed}.", observed = list(observed))
             };
-            t!("This did not happen in time: {step}.{instead}", step, instead)
+            t!("Timed out: {step}.{instead}", step, instead)
         }
         WhyFailed::NoSuchMessage { name, in_flight } => {
             t!(
@@ -268,17 +268,14 @@ pub const LYING_DISK: Label = label!("A disk with fake fsync");
 
 // A script from the URL.
 
-pub const UNSCRIPTED: Label = label!("The script in the address cannot be run");
+pub const UNSCRIPTED: Label = label!("The script in the URL cannot be run");
 
 pub fn script_elsewhere(url: &str) -> String {
-    t!(
-        "{url} is on another host. Put the script on the host of this page, or write it into the address.",
-        url
-    )
+    t!("{url} is on another host. Put the script on the host of this page, or include it in the URL.", url)
 }
 
 pub fn script_not_fetched(url: &str, said: &str) -> String {
-    t!("{url} could not be loaded ({said}). Check the address, and that the file exists.", url, said)
+    t!("{url} could not be loaded ({said}). Check the URL, and that the file exists.", url, said)
 }
 
 pub fn script_too_long(most: usize) -> String {

@@ -26,7 +26,7 @@ pub fn result_error(why: &Uncheckable) -> String {
 pub fn share_error(error: &ShareError) -> String {
     match error {
         ShareError::NotALink => {
-            t!("This link is not complete. Copy all of it again, or ask for the run as a file.").to_owned()
+            t!("This link is incomplete. Copy the whole link, or ask for the run as a file.").to_owned()
         }
         ShareError::NotRead => t!("This file could not be read.").to_owned(),
         ShareError::NotText => {
@@ -35,8 +35,8 @@ pub fn share_error(error: &ShareError) -> String {
             .to_owned()
         }
         ShareError::OldEncoding { line } => t!(
-            "This file is not in UTF-8, and line {line} is not clear. Open the file in your editor and \
-             save it as UTF-8.",
+            "This file is not in UTF-8, and line {line} cannot be decoded reliably. Save the file as \
+             UTF-8 in your editor.",
             line
         ),
         ShareError::Empty => t!("This file is empty.").to_owned(),
@@ -55,16 +55,15 @@ pub fn share_error(error: &ShareError) -> String {
             own = ENGINE
         ),
         ShareError::CutShort { found, expected } => t!(
-            "The end of this link is missing ({found} of {expected} bytes). Copy all of it again, or ask for the run as a file.",
+            "The end of this link is missing ({found} of {expected} bytes). Copy the whole link, or ask for the run as a file.",
             found,
             expected
         ),
         ShareError::Damaged => {
-            t!("This link has been changed accidentally. Copy it again, or ask for the run as a file.")
-                .to_owned()
+            t!("This link is damaged. Copy it again, or ask for the run as a file.").to_owned()
         }
         ShareError::TooLarge => t!(
-            "This run is too large. The limit is {megabytes} MB of text, {branches} branches and {events} events in all of them.",
+            "This run is too large. The limits are {megabytes} MB of text, {branches} branches and {events} events across all branches.",
             megabytes = LONGEST_FILE >> 20,
             branches = grouped(MOST_BRANCHES as u64),
             events = grouped(MOST_EVENTS)
@@ -83,7 +82,7 @@ pub fn share_error(error: &ShareError) -> String {
             t!("Line {line} is not valid in a saved run: “{found}”.", line, found = truncated(found, 60))
         }
         ShareError::NoSetup => {
-            t!("The settings of the cluster are missing: a line that begins with “raftglass”.").to_owned()
+            t!("The cluster settings are missing: expected a line that begins with “raftglass”.").to_owned()
         }
         ShareError::Impossible(error) => {
             t!("This run cannot be replayed: {error}.", error = replay_error(error))
@@ -151,7 +150,7 @@ pub const COPIED_LINK: Label = label!("Copied");
 /// For screen readers.
 pub const LINK_IS_COPIED: Label = label!("Link copied.");
 pub const COPY_BY_HAND: Label =
-    label!("This browser does not let the page copy. The link is selected: press Ctrl+C, or ⌘C.");
+    label!("This browser blocks clipboard access. The link is selected: press Ctrl+C, or ⌘C.");
 pub const DELETE_BRANCHES: Label = label!("To share it, delete branches that you do not need.");
 pub const FILE: Label = label!("File");
 pub const FILE_ABOUT: Label = label!(
@@ -163,7 +162,7 @@ pub const FILE_IS_COPIED: Label = label!("Text copied.");
 pub const OPEN_FILE: Label = label!("Open file…");
 pub const DROP_HERE: Label = label!("Drop the file to open it");
 pub fn one_file(name: &str) -> String {
-    t!("The page opens one file at a time. This is {name}.", name)
+    t!("Only one file can be opened at a time. Opening {name}.", name)
 }
 
 pub const ARRIVING: Label = label!("Opening the shared run…");
@@ -188,14 +187,14 @@ pub fn link_length(characters: usize, long: bool) -> String {
 
 pub fn text_not_saved(name: &str) -> String {
     t!(
-        "No file {name}? The page around this one may block downloads. Copy the text into a file instead.",
+        "{name} not downloaded? The embedding page may block downloads. Copy the text into a file instead.",
         name
     )
 }
 
 pub fn picture_not_saved(name: &str) -> String {
     t!(
-        "No file {name}? The page around this one may block downloads. Right-click or long-press the \
+        "{name} not downloaded? The embedding page may block downloads. Right-click or long-press the \
          picture to save or copy it.",
         name
     )
@@ -221,7 +220,7 @@ pub fn arrived(agreement: &Agreement) -> String {
 pub fn not_kept(error: &StorageError) -> String {
     match error {
         StorageError::Full => t!("The run was not saved: this browser’s storage is full.").to_owned(),
-        _ => t!("The run was not saved: this browser does not let the page save anything.").to_owned(),
+        _ => t!("The run was not saved: browser storage is blocked.").to_owned(),
     }
 }
 

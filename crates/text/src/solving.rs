@@ -5,7 +5,7 @@ use raftglass_practice::Kind;
 use raftglass_raft::{Index, ServerId};
 
 pub const NOT_TEXT: Label = label!("This is not a text file.");
-pub const NO_QUESTION: Label = label!("There is no question in this file.");
+pub const NO_QUESTION: Label = label!("This file contains no questions.");
 /// No option is right.
 pub const NONE: Label = label!("none");
 pub const YES: Label = label!("Yes");
@@ -15,16 +15,16 @@ pub const IMPOSSIBLE_MESSAGE: Label =
 pub const EXPLANATION: Label =
     label!("Explanations cannot be checked. Ask for servers, entries, a number, or for yes or no.");
 pub const NO_STATE: Label = label!(
-    "There is no state in this question on which it could be tried out. Add “servers” with their logs, as in “servers”: {“S1”: [1, 1, 2], “S2”: [1, 1]}. Questions about Raft in general are not answered."
+    "This question has no cluster state to evaluate. Add “servers” with their logs, as in “servers”: {“S1”: [1, 1, 2], “S2”: [1, 1]}. General questions about Raft are not supported."
 );
 pub const POSSIBLE_COMMIT: Label = label!(
-    "“Can be committed” could mean two things. Write “is committed” for what is committed now, or “can still be committed” for what may \
-     be committed later."
+    "“Can be committed” is ambiguous. Write “is committed” for what is committed now, or “can still be committed” for what may be \
+     committed later."
 );
 /// Stands for a sender that the question does not name.
 pub const SENDER: Label = label!("the sender");
 pub const NO_FILE: Label =
-    label!("Name the file with the questions: raftglass exam --solve FILE.json, or - for standard input.");
+    label!("No question file given. Usage: raftglass exam --solve FILE.json, or - for standard input.");
 
 pub fn not_json(line: usize) -> String {
     t!("Line {line} is not valid JSON.", line)
@@ -77,7 +77,7 @@ pub fn no_field(name: &str) -> String {
 /// The file answers with yes or no, but the question was understood as one of another kind.
 pub fn other_answer(found: &str, stated: &str) -> String {
     t!(
-        "It is not clear what is asked: the answer found is “{found}”, the one in the file “{stated}”. Add “kind”, or “options” to choose from.",
+        "The question is ambiguous: the computed answer is “{found}”, but the file has “{stated}”. Add “kind”, or “options” to choose from.",
         found,
         stated
     )
@@ -89,20 +89,20 @@ pub fn no_argument(name: &str) -> String {
 
 pub fn no_kind_told<'a>(kinds: impl Iterator<Item = &'a str>) -> String {
     t!(
-        "It is not clear what is asked. Add “kind”, one of {kinds}.",
+        "Cannot determine the kind of question. Add “kind”, one of {kinds}.",
         kinds = kinds.collect::<Vec<_>>().join(", ")
     )
 }
 
 pub fn unanswered(kind: Kind) -> String {
     t!(
-        "Questions of the kind “{kind}” are answered only as raftglass exam --json prints them.",
+        "Questions of the kind “{kind}” are supported only in the format of raftglass exam --json.",
         kind = kind.name()
     )
 }
 
 pub fn unread_question(text: &str) -> String {
-    t!("It is not clear what is true or false here: “{text}”", text)
+    t!("Cannot interpret this true-or-false question: “{text}”", text)
 }
 
 pub fn unread_option(letter: char, text: &str) -> String {
@@ -119,7 +119,7 @@ pub fn commit_without_entry(name: &str, commit: u64, length: u64) -> String {
 
 pub fn uncommitted(server: ServerId, commit: Index) -> String {
     t!(
-        "The logs shown contradict {server}'s commitIndex, {commit}: a majority and all later leaders must have what is committed.",
+        "The logs shown contradict {server}'s commitIndex, {commit}: a majority and all later leaders must have every committed entry.",
         server,
         commit
     )
@@ -163,7 +163,7 @@ pub fn answer(answer: &str) -> String {
 }
 
 pub fn wrong(stated: &str) -> String {
-    t!("The file has another answer: {stated}", stated)
+    t!("The file has a different answer: {stated}", stated)
 }
 
 /// With its section.

@@ -35,7 +35,8 @@ pub fn nothing_wrong(events: usize, unsure: usize) -> String {
     }
 }
 
-pub const PACKED: Label = label!("this is a packed file. Unpack it first; only gzip is read as it is");
+pub const PACKED: Label =
+    label!("unsupported archive format. Extract the file first; only gzip is read directly");
 
 /// Lines that begin like those of a trace but cannot be read.
 pub fn torn(lines: usize) -> String {
@@ -48,34 +49,30 @@ pub fn torn(lines: usize) -> String {
 
 pub fn missing(calls: u64) -> String {
     if calls == 1 {
-        t!("the line of 1 call is missing").to_owned()
+        t!("1 call is missing from the trace").to_owned()
     } else {
-        t!("the lines of {calls} calls are missing", calls)
+        t!("{calls} calls are missing from the trace", calls)
     }
 }
 
-pub const LACKS_COMMANDS: Label =
-    label!("the trace has only the number of entries, so their commands are not compared");
+pub const LACKS_COMMANDS: Label = label!("the trace has only entry counts, so commands are not compared");
 
 /// As a clause; [`not_read`] is the sentence.
 pub fn unreadable(why: Unreadable) -> String {
     match why {
         Unreadable::TooLarge => {
             t!(
-                "it has more than {megabytes} MB, the most that a trace may have; run fewer tests at once (go test -run Figure8)",
+                "the trace exceeds the limit of {megabytes} MB; run fewer tests at once (go test -run Figure8)",
                 megabytes = LARGEST >> 20
             )
         }
         Unreadable::TooManyLines => {
-            t!(
-                "it has more than {lines} lines, the most that a trace may have",
-                lines = grouped(MOST_LINES as u64)
-            )
+            t!("the trace exceeds the limit of {lines} lines", lines = grouped(MOST_LINES as u64))
         }
         Unreadable::NoTrace => {
             t!(
-                "it has no messages of a Raft: no line with {begin} and {rpc}, as the hook writes them, and no print \
-                 that names a server. docs/debug.md says how to record a trace",
+                "no Raft messages found: no line has {begin} and {rpc}, as written by the hook, and no printed line \
+                 names a server. See docs/debug.md to record a trace",
                 begin = "\"t\":",
                 rpc = "\"rpc\":"
             )
@@ -87,7 +84,7 @@ pub fn unreadable(why: Unreadable) -> String {
 pub fn found(notes: &Notes) -> String {
     let lines = grouped(notes.notes.len() as u64);
     match notes.source {
-        Source::Dslogs => t!("{lines} lines of a log in the format of dslogs", lines),
+        Source::Dslogs => t!("{lines} log lines in dslogs format", lines),
         Source::Prints if notes.notes.len() == 1 => t!("one printed line").to_owned(),
         Source::Prints => t!("{lines} printed lines", lines),
         Source::TesterPage => t!("the tester's checks, cuts and crashes: {lines}", lines),
@@ -96,18 +93,17 @@ pub fn found(notes: &Notes) -> String {
 
 pub fn no_messages(notes: &Notes) -> String {
     t!(
-        "it has {found}, but no messages between servers; docs/debug.md says how to record them",
+        "the file has {found}, but no messages between servers; see docs/debug.md to record them",
         found = found(notes)
     )
 }
 
-pub const RECORD_MESSAGES: Label = label!(
-    "Nothing here can be judged, because the messages between the servers are missing. A trace has them."
-);
+pub const RECORD_MESSAGES: Label =
+    label!("Nothing can be judged without the messages between the servers. Record a trace to get them.");
 pub const LAY_UNDER: Label =
     label!("If you open the trace first and then this page, the tester's notes appear below the run.");
 pub const OF_ANOTHER_RUN: Label = label!(
-    "This page of the tester is of another run: no test of the open trace has the same cuts and crashes."
+    "This tester page is from a different run: no test in the open trace has the same cuts and crashes."
 );
 pub const TESTER: Label = label!("tester");
 
@@ -125,8 +121,7 @@ pub fn notes_in_sight(first: usize, last: usize, all: usize) -> String {
 }
 
 pub const NOT_KNOWN: Label = label!(
-    "This is neither a saved run nor a script, and has no messages or prints of a Raft. “Debug your own Raft” under Share shows how \
-     to record a trace."
+    "This is not a saved run, a script or a Raft trace or log. To record a trace, see “Debug your own Raft” under Share."
 );
 
 pub fn not_read(why: Unreadable) -> String {
@@ -134,7 +129,7 @@ pub fn not_read(why: Unreadable) -> String {
 }
 
 pub fn not_written_yet(file: &str) -> String {
-    t!("There is nothing in {file} yet. It opens here once your test writes it.", file)
+    t!("{file} has no data yet. It opens here once your test writes to it.", file)
 }
 
 pub const READING: Label = label!("Reading the trace…");
@@ -333,8 +328,8 @@ pub fn retried(other: Option<(ServerId, &str)>) -> String {
 pub fn old_vote(trace: &Trace, vote: &OldVote) -> String {
     let OldVote { voter, candidate, term: old, current, .. } = *vote;
     trace.rename(&t!(
-        "{candidate} has also counted {voter}'s vote of term {old}, which came when {candidate} was already in term {current}. A \
-         vote counts only in its own term: ignore replies to requests of an earlier term.",
+        "{candidate} also counted {voter}'s vote from term {old}, which arrived when {candidate} was already in term {current}. A \
+         vote counts only in its own term: ignore replies to requests from an earlier term.",
         candidate,
         voter,
         old,

@@ -27,7 +27,7 @@ pub const PREPARING: Label = label!("Preparing the tests…");
 pub const NOT_RUN: Label =
     label!("The tests could not be loaded. Check your connection, and run them again.");
 pub const NO_WORKER: Label =
-    label!("This browser cannot run the tests in this frame. Open the page by itself.");
+    label!("This browser cannot run the tests in this frame. Open the page in its own tab.");
 pub const SHOW: Label = label!("Show this run");
 pub const PRINTED: Label = label!("What your program printed");
 
@@ -42,10 +42,10 @@ pub const RUNNING: Label = label!("running");
 pub const PASSED: Label = label!("passed");
 pub const FAILED: Label = label!("failed");
 
-pub const ENDLESS: Label = label!("This function does not end: it was stopped after a second.");
-pub const MEMORY_FULL: Label = label!("The servers have filled their memory of 128 MB.");
+pub const ENDLESS: Label = label!("This function did not return within 1 second and was stopped.");
+pub const MEMORY_FULL: Label = label!("The servers exceeded the memory limit of 128 MB.");
 pub const NO_ANSWER: Label = label!(
-    "The program prints no answer. It has to print a line with console.log for each line that it reads."
+    "The program printed no answer. It must print one line with console.log for each line that it reads."
 );
 
 pub fn in_line(line: u32, why: &str) -> String {

@@ -18,12 +18,12 @@ fn at_third(line: &str) -> String {
 #[ignore = "needs Python"]
 fn each_gets_a_sentence_with_the_line_that_it_was_given() {
     for (line, said) in [
-        ("print('got 3 votes')", "the answer of S1 is not an object of JSON."),
+        ("print('got 3 votes')", "the answer from S1 is not a JSON object."),
         ("sys.exit(3)", "the program of S1 ended (exit status: 3)"),
         ("raise ValueError('no such entry')", "    ValueError: no such entry"),
         (
             "print('{\"send\":[', end='', flush=True); time.sleep(99)",
-            "S1 began an answer, but did not end the line within 5 seconds",
+            "S1 did not end its answer with a newline within 5 seconds",
         ),
         (
             "time.sleep(99)",
@@ -36,18 +36,18 @@ fn each_gets_a_sentence_with_the_line_that_it_was_given() {
         ),
         (
             "print(json.dumps({'send': [{'to': 2, 'rpc': 'A', 'args': {}}] * 5000})); continue",
-            "S1 sent 5\u{202f}000 messages in one answer; 1\u{202f}000 are allowed",
+            "S1 sent 5\u{202f}000 messages in one answer; the limit is 1\u{202f}000",
         ),
         (
             "print('{\"term\":\"one\"}'); continue",
-            "in the answer of S1, “term” has to be a whole number from 0 on",
+            "in the answer from S1, “term” must be a non-negative integer",
         ),
         (
             "print('{\"apply\":[{\"index\":0,\"command\":\"x\"}]}'); continue",
-            "in the answer of S1, “index” has to be a whole number from 1 on",
+            "in the answer from S1, “index” must be a positive integer",
         ),
-        ("print('{\"timeout\":100}'); continue", "the answer of S1 has an unknown field “timeout”"),
-        ("big = ['x' * 10**7 for _ in range(10**4)]", "S1 took more than 1024 MB of memory"),
+        ("print('{\"timeout\":100}'); continue", "the answer from S1 has an unknown field “timeout”"),
+        ("big = ['x' * 10**7 for _ in range(10**4)]", "S1 used more than 1024 MB of memory"),
     ] {
         let printed = lab(&["InitialElection"], &at_third(line));
         // A machine that is busy may take longer to fill the memory than to lose its patience.
@@ -58,7 +58,7 @@ fn each_gets_a_sentence_with_the_line_that_it_was_given() {
         };
         assert!(printed.output.contains(said), "{line}: {printed:?}");
         assert!(
-            printed.output.contains("it was given, after 0.200 s: {\"event\":\"timer\",\"time\":200,"),
+            printed.output.contains("input at 0.200 s: {\"event\":\"timer\",\"time\":200,"),
             "{line}: {printed:?}"
         );
         assert_eq!((printed.errors.as_str(), printed.status), ("", Some(1)), "{line}");
@@ -73,7 +73,7 @@ fn a_program_that_never_answers_stops_the_lab_at_once() {
     assert!(printed.errors.contains("the program of S1 ended (exit status: 1)\n"), "{printed:?}");
     assert!(printed.errors.contains("    cannot open my_raft.conf\n"), "{printed:?}");
     let missing = Folder::new().run(&["lab", "--", "./no-such-program"], "");
-    assert!(missing.errors.starts_with("the program cannot be started: "), "{missing:?}");
+    assert!(missing.errors.starts_with("cannot start the program: "), "{missing:?}");
 }
 
 /// Ctrl-C ends a program that never ends by itself, with what it has started.

@@ -139,7 +139,7 @@ fn files_are_read_as_people_save_them() {
 fn what_is_missing_is_named() {
     let one = |text: &str| solve(text.as_bytes()).map(|mut all| all.remove(0).map(|one| one.answer));
     for (text, why) in [
-        ("", "There is no question in this file."),
+        ("", "This file contains no questions."),
         ("{\"kind\":\"elected\",\n\"servers\" []}", "Line 2 is not valid JSON."),
         ("\"elected\"", "Line 1 is not valid JSON."),
     ] {
@@ -147,31 +147,31 @@ fn what_is_missing_is_named() {
     }
     for (text, why) in [
         (r#"{"kind":"elected"}"#, "“servers” is missing."),
-        (r#"{"kind":"elections"}"#, "There are no questions of the kind “elections”."),
+        (r#"{"kind":"elections"}"#, "Unknown question kind “elections”."),
         (r#"{"kind":"elected","servers":[{"id":"S1"}]}"#, "“log” is missing for S1"),
         (r#"{"kind":"elected","servers":{"S1":"x"}}"#, "The log of S1 must be a list of terms"),
         (r#"{"kind":"elected","servers":{"S1":[1],"s1":[1]}}"#, "Two servers have the name s1."),
         (r#"{"kind":"committed","question":"commitIndex?","servers":{"S1":[1]}}"#, "“leader” is missing."),
         (
             r#"{"kind":"story","question":"What is in the logs?"}"#,
-            "Questions of the kind “story” are answered only",
+            "Questions of the kind “story” are supported only",
         ),
-        (r#"{"servers":{"S1":[1]}}"#, "It is not clear what is asked."),
+        (r#"{"servers":{"S1":[1]}}"#, "Cannot determine the kind of question."),
         (
             r#"{"question":"S2 leads. What is in S1's log then?","servers":{"S1":[1],"S2":[1,2]}}"#,
-            "It is not clear what is asked.",
+            "Cannot determine the kind of question.",
         ),
         (
             r#"{"question":"Who can win?","servers":{"S1":[1],"S2":[1,2]},"answer":"3 3 5"}"#,
-            "It is not clear what is asked: the answer found is “S2”",
+            "The question is ambiguous: the computed answer is “S2”",
         ),
         (
             r#"{"question":"A nextIndex is corrupted. Is that safe?","answer":"yes"}"#,
-            "There is no state in this question",
+            "This question has no cluster state",
         ),
         (
             r#"{"question":"What is the highest index that can be committed?","servers":{"S1":[1]}}"#,
-            "“Can be committed” could mean two things.",
+            "“Can be committed” is ambiguous.",
         ),
         (
             r#"{"question":"Who can win?","servers":[{"id":"S1","log":[1],"commit":2}]}"#,

@@ -9,7 +9,7 @@ pub const OTHER_REASONS: Label = label!(
      long."
 );
 const NO_ENTRY: Label =
-    label!("The test failed, and no leader has sent an entry: does Start append the command?");
+    label!("The test failed, and no leader sent an entry. Check that Start appends the command.");
 
 /// What to look for if a test has not passed, but no step in it is wrong.
 pub fn why_failed(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {

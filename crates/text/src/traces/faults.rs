@@ -33,7 +33,8 @@ pub fn fault_here(fault: &Fault) -> Sentence {
             t!("Figure 2"),
             t!(
                 "{server} replies to {asked_by}'s request of term {term} with term 0: the reply's term was never \
-                 filled in, or before {server} moved to term {term}. It should be {server}'s current term.",
+                 filled in, or was filled in before {server} moved to term {term}. It should be {server}'s current \
+                 term.",
                 server,
                 asked_by,
                 term
@@ -120,7 +121,7 @@ pub fn fault_here(fault: &Fault) -> Sentence {
         Fault::ChangedEntry { server, entry } => Sentence::new(
             "§5.3",
             t!(
-                "{server} sends an entry with index {index} and term {term}, but another command than before.",
+                "{server} sends an entry with index {index} and term {term}, but with a different command than before.",
                 server,
                 index = entry.index,
                 term = entry.term
@@ -182,9 +183,9 @@ pub fn fault_here(fault: &Fault) -> Sentence {
         Fault::NobodyLeads { candidate, quiet, .. } => Sentence::new(
             "§5.2",
             t!(
-                "After this, no leader is heard. {candidate} asks for votes again and again. {quiet} is right to refuse, \
-                 because its own log is more up-to-date, but then it has to start an election itself: a request that it \
-             refuses must not reset its election timer.",
+                "After this, no leader sends a message. {candidate} repeatedly asks for votes. {quiet} is right to refuse, \
+                 because its log is more up-to-date, but must then start an election itself: refusing a vote must not \
+                 reset its election timer.",
                 candidate,
                 quiet
             ),

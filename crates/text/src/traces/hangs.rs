@@ -10,21 +10,21 @@ pub fn hang(trace: &Trace, hang: &Hang) -> String {
     if !waits.for_lock {
         return match &waits.holds_since {
             Some(since) => t!(
-                "{server} hangs: {method} waits at {at} ({code}), while it holds the lock that it took at {since}.",
+                "{server} hangs: {method} is blocked at {at} ({code}) while holding the lock acquired at {since}.",
                 server,
                 method,
                 at,
                 code,
                 since
             ),
-            None => t!("{server} hangs: {method} waits at {at} ({code}).", server, method, at, code),
+            None => t!("{server} hangs: {method} is blocked at {at} ({code}).", server, method, at, code),
         };
     }
     let holders = hang.held.iter().filter_map(|holder| Some((holder, holder.holds_since.as_ref()?)));
     let holders: Vec<String> = holders
         .map(|(holder, since)| {
             t!(
-                "The lock was taken at {since}, and is held while {at} waits: {code}",
+                "The lock was acquired at {since}, and its holder is blocked at {at}: {code}",
                 since,
                 at = holder.at,
                 code = holder.code
@@ -33,7 +33,7 @@ pub fn hang(trace: &Trace, hang: &Hang) -> String {
         .collect();
     let waits = t!("{server} hangs: {method} waits for the lock at {at}.", server, method, at);
     if holders.is_empty() {
-        let nobody = t!("No goroutine that holds it was found: look for a return without Unlock.");
+        let nobody = t!("No goroutine holding the lock was found: look for a return without Unlock.");
         return format!("{waits} {nobody}");
     }
     format!("{waits} {}", holders.join(". "))
@@ -42,8 +42,8 @@ pub fn hang(trace: &Trace, hang: &Hang) -> String {
 /// A leader that sends commands only with its heartbeats.
 pub fn pace(trace: &Trace, pace: &Pace) -> String {
     t!(
-        "{leader} sent {commands} commands in a row only with its heartbeats, one every {each} ms. Lab 4 allows 33 ms for each: send \
-         AppendEntries as soon as Start has appended a command.",
+        "{leader} sent {commands} commands in a row only with its heartbeats, one every {each} ms. Lab 4 allows 33 ms per command: \
+         send AppendEntries as soon as Start appends a command.",
         leader = trace.name_of(pace.leader),
         commands = grouped(pace.commands as u64),
         each = pace.each / 1_000

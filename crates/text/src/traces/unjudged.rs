@@ -5,7 +5,7 @@ use crate::{Label, Sentence};
 use raftglass_trace::{Judgement, Test, Trace, Unread};
 
 const NOTHING_JUDGED: Label =
-    label!("no reply in this test can be judged: the trace does not show enough of what came before");
+    label!("no reply in this test can be judged: the trace lacks the earlier events");
 
 /// Why a test without an error cannot be called right, if so.
 pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
@@ -18,15 +18,15 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
         let (line, Sentence { sentence, .. }) = (test.events.get(*event)?.line, fault(trace, doubt));
         if test.blur > 0 {
             return Some(t!(
-                "line {line} is wrong, unless a call before it is missing here, or calls with the same time came in another order. \
-                 Number your calls and write their times in microseconds (n and t in docs/trace.md) to make sure. {sentence}",
+                "line {line} is wrong, unless an earlier call is missing, or calls with the same timestamp were reordered. To be \
+                 sure, number your calls and record times in microseconds (n and t in docs/trace.md). {sentence}",
                 line,
                 sentence
             ));
         }
         Some(t!(
-            "line {line} is wrong, unless a call before it is missing here or was not understood. Number your calls (n in \
-             docs/trace.md) to make sure. {sentence}",
+            "line {line} is wrong, unless an earlier call is missing or could not be parsed. To be sure, number your calls \
+             (n in docs/trace.md). {sentence}",
             line,
             sentence
         ))
@@ -42,26 +42,26 @@ fn unread(why: &Unread, test: &Test) -> String {
         )
         .to_owned(),
         Unread::NoAnswer => t!(
-            "this test has no replies of servers, so nothing can be judged. Build the program that runs your servers \
-             again, with the hook in it: in the lab since 2026, make RUN=\"-run 3B\" raft1 builds it and runs the test"
+            "this test has no server replies, so nothing can be judged. Rebuild your server program with the hook: in \
+             the lab since 2026, make RUN=\"-run 3B\" raft1 builds it and runs the test"
         )
         .to_owned(),
         Unread::MixedNames => t!(
-            "the servers have other names in \"at\" than in their requests, so nothing can be judged. Write the same \
-             name or number in both"
+            "the server names in \"at\" differ from those in the requests, so nothing can be judged. Use the same name \
+             or number in both"
         )
         .to_owned(),
         Unread::TermZero => t!(
-            "a server asks for votes in term 0, so nothing can be judged. In Figure 2, currentTerm begins with 0 and \
-             increases before each election"
+            "a server asks for votes in term 0, so nothing can be judged. In Figure 2, currentTerm starts at 0 and is \
+             incremented before each election"
         )
         .to_owned(),
         Unread::Rpc { name, fields } if fields.is_empty() => t!(
-            "the arguments and the reply of {name} are missing: \"args\" and \"reply\" in docs/trace.md",
+            "the arguments and reply of {name} are missing: see \"args\" and \"reply\" in docs/trace.md",
             name
         ),
         Unread::Rpc { name, fields } => t!(
-            "it is not clear which fields of {name} are those of Figure 2, so nothing can be judged. It has {fields}",
+            "cannot match the fields of {name} to those of Figure 2, so nothing can be judged. Fields found: {fields}",
             name,
             fields = fields.join(", ")
         ),
