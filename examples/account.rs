@@ -24,8 +24,8 @@ impl TypedStateMachine for Account {
 
     fn run(&mut self, command: Command) -> Result<u64, String> {
         self.0 = match command {
-            Command::Deposit { cents } => self.0.checked_add(cents).ok_or("too much")?,
-            Command::Withdraw { cents } => self.0.checked_sub(cents).ok_or("not enough")?,
+            Command::Deposit { cents } => self.0.checked_add(cents).ok_or("balance overflow")?,
+            Command::Withdraw { cents } => self.0.checked_sub(cents).ok_or("insufficient funds")?,
         };
         Ok(self.0)
     }
@@ -36,7 +36,7 @@ impl TypedStateMachine for Account {
 }
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let id = ServerId::new(1).ok_or("no server has this number")?;
+    let id = ServerId::new(1).ok_or("invalid server ID")?;
     let settings = Settings::new(id, "127.0.0.1:0", [], env::temp_dir().join("raftglass-account"));
     let server = Server::start(settings, Replicated::new(Json(Account(0))))?;
     let servers = [server.address().to_string()];

@@ -194,7 +194,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let before = in_use();
     for seconds in std::env::args().skip(1) {
         let seconds: u64 = seconds.parse()?;
-        let wrong = "the run went wrong";
+        let wrong = "the run failed";
         with(|lived| lived.live(seconds)).ok_or(wrong)?;
         let costs = with(|lived| lived.costs(before)).ok_or(wrong)?;
         let seeks: Option<Vec<f64>> = (0..TIMES).map(seek).collect();

@@ -35,7 +35,7 @@ impl StateMachine for Locks {
                 "free".into()
             }
             ["unlock", ..] => "not yours".into(),
-            _ => "say `lock NAME WHO` or `unlock NAME WHO`".into(),
+            _ => "expected `lock NAME WHO` or `unlock NAME WHO`".into(),
         }
     }
 
@@ -67,6 +67,6 @@ fn main() -> Result<(), Box<dyn Error>> {
             println!("{answer}");
             Ok(())
         }
-        _ => Err("say `serve NUMBER ADDRESS,… FOLDER` or `ask ADDRESS,… COMMAND`".into()),
+        _ => Err("usage: `serve NUMBER ADDRESS,… FOLDER` or `ask ADDRESS,… COMMAND`".into()),
     }
 }

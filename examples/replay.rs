@@ -33,7 +33,7 @@ fn run() -> Result<(), Box<dyn Error>> {
     let until = match arguments.as_slice() {
         [] => end_of(&record),
         [at, events] => Place { at: Micros(number(at, '@')?), events: number(events, '#')? },
-        _ => return Err("give no place, or one as @1234567 '#890'".into()),
+        _ => return Err("expected no arguments, or a position like @1234567 '#890'".into()),
     };
     print(&record.replay(until)?);
     Ok(())
@@ -41,7 +41,7 @@ fn run() -> Result<(), Box<dyn Error>> {
 
 fn number(argument: &str, before: char) -> Result<u64, String> {
     let digits = argument.strip_prefix(before).and_then(|digits| digits.parse().ok());
-    digits.ok_or_else(|| format!("`{argument}`, where {before} and a number would fit"))
+    digits.ok_or_else(|| format!("found `{argument}`, expected {before} and a number"))
 }
 
 /// The place of the last action.

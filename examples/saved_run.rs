@@ -34,9 +34,9 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<(), Box<dyn Error>> {
-    let argument = std::env::args().nth(1).ok_or("say how many commands the logs are to hold")?;
+    let argument = std::env::args().nth(1).ok_or("missing argument: number of commands in the log")?;
     let storage = Shared::default();
-    let run = RunId::new("bench").ok_or("a run cannot have this name")?;
+    let run = RunId::new("bench").ok_or("invalid run name")?;
     remember(&mut storage.clone(), &run);
     let setup = Setup::new(SEED, SERVERS);
     let mut session = Opening::begin(storage.clone(), run, setup, Box::new(Alone))
@@ -76,7 +76,7 @@ fn elected(session: &mut Session<Shared>) -> Result<ServerId, &'static str> {
         }
         pass(session, Micros::from_millis(10));
     }
-    Err("nobody was elected within ten seconds of virtual time")
+    Err("no leader was elected within ten seconds of virtual time")
 }
 
 fn pass(session: &mut Session<Shared>, time: Micros) {

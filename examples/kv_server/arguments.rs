@@ -15,29 +15,29 @@ pub const HELP: &str = "\
 A key-value store on Raft. Each server is a process.
 
 kv_server --id N --listen ADDRESS --peers N=ADDRESS,... --data DIRECTORY [OPTION...]
-    Runs a server. It can be killed at any moment; started again with the same directory, it continues.
-    --id N                    the server's number, 1 to 63
-    --listen ADDRESS          its address for servers and clients: HOST:PORT, or :PORT on this machine; port 0
-                              takes a free port
+    Runs a server. It can be killed at any moment; restarted with the same directory, it recovers.
+    --id N                    server ID, 1 to 63
+    --listen ADDRESS          address for servers and clients: HOST:PORT, or :PORT on this machine; port 0
+                              picks a free port
     --peers N=ADDRESS,...     all other servers of the cluster; without this option, it is the only server
-    --data DIRECTORY          its disk, for this server only; created if it does not exist
-    --existing                do not start in a directory without a disk, even if no other server knows this one
-    --replace                 the server's disk is lost for good: start with an empty directory, while all others run
+    --data DIRECTORY          data directory, for this server only; created if it does not exist
+    --existing                refuse to start without existing data, even if no other server knows this one
+    --replace                 rejoin with an empty directory after permanent data loss; all others must be up
     --election-timeout A..B   range of the random election timeout in milliseconds (500..1000)
     --heartbeat MILLISECONDS  time between heartbeats (100, or half of a shorter election timeout)
-    --trace FILE              appends what the server answers, for `raftglass check FILE`; all servers of a machine
+    --trace FILE              append the server's replies, for `raftglass check FILE`; all servers on one machine
                               can share the file
 
 kv_server client --servers ADDRESS,... [--timeout SECONDS] COMMAND
-    Sends one command, and retries until it gets a reply. ADDRESS,... are all servers; S1 first finds the leader
+    Sends one command, and retries until it gets a reply. List all servers; in ID order, the leader is found
     sooner.
-    --timeout SECONDS         gives up after this time (10); the outcome of the command may then be unknown
+    --timeout SECONDS         give up after this time (10); the outcome of the command may then be unknown
     COMMAND                   set KEY VALUE, get KEY, del KEY, incr KEY, cas KEY OLD NEW, or
                               status: the state of each server
-    It ends with 0; 1 without an answer, 2 if the command line is wrong, 3 if the key is not there.
+    Exit status: 0 on success, 1 if there is no reply, 2 on a usage error, 3 if the key is not found.
 
 kv_server copy --data DIRECTORY --servers ADDRESS,... [--timeout SECONDS]
-    Stores all pairs of a stopped server in another cluster, which then has a short log.
+    Copies all key-value pairs of a stopped server to another cluster, which then has a short log.
 ";
 
 /// What is to be done.
@@ -85,7 +85,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Arguments, Mis
     };
     let words = words.into_iter().map(text).collect::<Result<Vec<String>, Mistake>>()?;
     let (verb, flags) = match words.split_first() {
-        None => return mistake("there are no arguments"),
+        None => return mistake("no arguments given"),
         Some((first, rest)) if ["client", "copy"].contains(&first.as_str()) => (first.as_str(), rest),
         Some(_) => ("", &*words),
     };
@@ -132,7 +132,7 @@ impl<'a> Flags<'a> {
             let (value, rest) = match rest.split_first() {
                 _ if SWITCHES.contains(&name.as_str()) => ("", rest),
                 Some((value, rest)) => (value.as_str(), rest),
-                None => return mistake(format!("{name} needs a value")),
+                None => return mistake(format!("{name} requires a value")),
             };
             if flags.values.insert(name, value).is_some() {
                 return mistake(format!("{name} is given twice"));
@@ -149,7 +149,7 @@ impl<'a> Flags<'a> {
     /// A flag's value, read; or what it is without the flag.
     fn or<T>(&self, name: &str, default: T, read: impl Fn(&str) -> Option<T>) -> Result<T, Mistake> {
         let Some(text) = self.values.get(name) else { return Ok(default) };
-        read(text).map_or_else(|| mistake(format!("{name} cannot be `{text}`")), Ok)
+        read(text).map_or_else(|| mistake(format!("invalid value `{text}` for {name}")), Ok)
     }
 }
 
@@ -170,18 +170,20 @@ fn serve(words: &[String]) -> Result<Serve, Mistake> {
         return mistake(format!("unexpected argument `{word}`"));
     }
     let id = flags.needed("--id")?;
-    let Some(id) = server_id(id) else { return mistake(format!("--id cannot be `{id}`")) };
+    let Some(id) = server_id(id) else { return mistake(format!("invalid value `{id}` for --id")) };
     let listen = flags.needed("--listen")?;
     let timeout = flags.or("--election-timeout", 500..=1000, range)?;
-    let Some(listen) = address(listen) else { return mistake(format!("--listen cannot be `{listen}`")) };
+    let Some(listen) = address(listen) else {
+        return mistake(format!("invalid value `{listen}` for --listen"));
+    };
     let peers = flags.or("--peers", BTreeMap::new(), peers)?;
     if peers.contains_key(&id) {
-        return mistake(format!("{id} is this server: --peers lists the others"));
+        return mistake(format!("{id} is this server: --peers must list only the others"));
     }
     let heartbeat = flags.or("--heartbeat", 100.min(timeout.start() / 2).max(1), positive)?;
     if heartbeat >= *timeout.start() {
         return mistake(
-            "--heartbeat is not shorter than --election-timeout: followers would replace a healthy leader",
+            "--heartbeat must be shorter than --election-timeout, or followers would replace a healthy leader",
         );
     }
     let mut settings = Settings::new(id, listen, peers, flags.needed("--data")?);
@@ -197,7 +199,7 @@ fn serve(words: &[String]) -> Result<Serve, Mistake> {
 fn asked(flags: &Flags) -> Result<(Vec<String>, Duration), Mistake> {
     let servers = flags.needed("--servers")?;
     let Some(servers) = servers.split(',').map(address).collect() else {
-        return mistake(format!("--servers cannot be `{servers}`"));
+        return mistake(format!("invalid value `{servers}` for --servers"));
     };
     Ok((servers, Duration::from_secs(flags.or("--timeout", 10, positive)?)))
 }

@@ -16,7 +16,7 @@ use std::time::Duration;
 pub fn copy(data: &Path, servers: Vec<String>, timeout: Duration) -> Result<usize, Box<dyn Error>> {
     // It would be made otherwise.
     if !data.join("log").exists() {
-        return Err(format!("{} holds no log", data.display()).into());
+        return Err(format!("{} contains no log", data.display()).into());
     }
     let mut kv = KvStore::default();
     for (index, entry) in LogFile::open(data)?.recover()?.log().iter_from(Index(1)) {

@@ -80,7 +80,7 @@ fn start(serve: Serve) -> Result<Server<Store>, String> {
     }
     Server::start(settings, Store::default()).map_err(|failure| match failure {
         Failure::NoDisk(_) => {
-            format!("{failure} To start a new server there, empty it and leave --existing out.")
+            format!("{failure} To start a new server there, empty the directory and omit --existing.")
         }
         failure => said(&failure),
     })

@@ -23,22 +23,22 @@ extern "C" {
 
 /// A length of virtual time in milliseconds.
 pub(super) fn length(value: &JsValue) -> Result<Micros, JsValue> {
-    let millis = value.as_f64().ok_or_else(|| wrong_type("a length of time is a number of milliseconds"))?;
+    let millis = value.as_f64().ok_or_else(|| wrong_type("duration must be a number of milliseconds"))?;
     if (0.0..=LONGEST).contains(&millis) {
         Ok(micros(millis))
     } else {
-        Err(out_of_range(&format!("a length of time is from 0 to {LONGEST} milliseconds, not {millis}")))
+        Err(out_of_range(&format!("duration must be from 0 to {LONGEST} milliseconds, not {millis}")))
     }
 }
 
 /// A moment of virtual time in milliseconds.
 pub(super) fn moment(value: &JsValue) -> Result<Micros, JsValue> {
-    let millis = value.as_f64().ok_or_else(|| wrong_type("a moment is a number of milliseconds"))?;
+    let millis = value.as_f64().ok_or_else(|| wrong_type("time must be a number of milliseconds"))?;
     // Beyond what a double holds exactly in microseconds, no moment is meant.
     if (0.0..=9e12).contains(&millis) {
         Ok(micros(millis))
     } else {
-        Err(out_of_range(&format!("a moment is a number of milliseconds from 0 on, not {millis}")))
+        Err(out_of_range(&format!("time must be from 0 to 9e12 milliseconds, not {millis}")))
     }
 }
 
@@ -47,11 +47,11 @@ pub(super) fn runs(value: &JsValue) -> Result<Option<u64>, JsValue> {
     if value.is_undefined() || value.is_null() {
         return Ok(None);
     }
-    let runs = value.as_f64().ok_or_else(|| wrong_type("the runs to search are a number"))?;
+    let runs = value.as_f64().ok_or_else(|| wrong_type("runs must be a number"))?;
     if (1.0..=f64::from(u32::MAX)).contains(&runs) && runs.fract() == 0.0 {
         Ok(Some(runs as u64))
     } else {
-        Err(out_of_range(&format!("the runs to search are a whole number from 1 on, not {runs}")))
+        Err(out_of_range(&format!("runs must be a positive 32-bit integer, not {runs}")))
     }
 }
 
@@ -66,7 +66,7 @@ pub(super) fn file(value: &JsValue) -> Result<Vec<u8>, JsValue> {
     let most = LONGEST_FILE as u32 + 1;
     let bytes = value.dyn_ref::<Uint8Array>().map(|bytes| bytes.subarray(0, most).to_vec());
     let file = bytes.or_else(|| value.as_string().map(String::into_bytes));
-    file.ok_or_else(|| wrong_type("a script, a saved run or a link is a string, or the bytes of a file"))
+    file.ok_or_else(|| wrong_type("a script, saved run or link must be a string or a Uint8Array"))
 }
 
 /// The trace of another Raft: a text, or the bytes of a file.
@@ -74,7 +74,7 @@ pub(super) fn trace(value: &JsValue) -> Result<Vec<u8>, JsValue> {
     let length = match (value.dyn_ref::<Uint8Array>(), value.dyn_ref::<JsString>()) {
         (Some(bytes), _) => bytes.length(),
         (_, Some(text)) => text.length(),
-        _ => return Err(wrong_type("a trace is a string, or the bytes of a file")),
+        _ => return Err(wrong_type("trace must be a string or a Uint8Array")),
     };
     // Before it is copied: each character has a byte at least.
     if length as usize > LARGEST {
@@ -86,7 +86,7 @@ pub(super) fn trace(value: &JsValue) -> Result<Vec<u8>, JsValue> {
 
 /// Lines of the script language: one text, or an array of texts.
 pub(super) fn lines(value: &JsValue) -> Result<String, JsValue> {
-    let wrong = || wrong_type("lines are a string, or an array of strings");
+    let wrong = || wrong_type("lines must be a string or an array of strings");
     let parts = if value.is_string() { vec![value.clone()] } else { items(value)?.ok_or_else(wrong)? };
     let parts: Option<Vec<&JsString>> = parts.iter().map(JsCast::dyn_ref).collect();
     let parts = parts.ok_or_else(wrong)?;
@@ -103,9 +103,7 @@ fn fitting(length: u64) -> Result<(), JsValue> {
         return Ok(());
     }
     let [found, most] = [length, most].map(|bytes| bytes.div_ceil(1 << 20));
-    Err(out_of_range(&format!(
-        "one call does up to {most} MB of lines, and these are {found} MB: do them in parts"
-    )))
+    Err(out_of_range(&format!("lines are too large: {found} MB (limit {most} MB); split them across calls")))
 }
 
 /// What an array holds; `None` if it is none.
@@ -116,20 +114,20 @@ fn items(value: &JsValue) -> Result<Option<Vec<JsValue>>, JsValue> {
     let Some(length) = Reflect::get(value, &"length".into())?.as_f64() else { return Ok(None) };
     // No script has more lines.
     if !(0.0..=1e6).contains(&length) {
-        return Err(out_of_range("that array is too long"));
+        return Err(out_of_range("array is too long"));
     }
     (0..length as u32).map(|index| Reflect::get_u32(value, index)).collect::<Result<_, _>>().map(Some)
 }
 
 /// A language, by its tag.
 pub(super) fn language(value: &JsValue) -> Result<Language, JsValue> {
-    let tag = value.as_string().ok_or_else(|| wrong_type("a language is a string"))?;
-    Language::of_tag(&tag).ok_or_else(|| out_of_range("a language is a tag like `en` or `zh`"))
+    let tag = value.as_string().ok_or_else(|| wrong_type("language must be a string"))?;
+    Language::of_tag(&tag).ok_or_else(|| out_of_range("language must be a tag like `en` or `zh`"))
 }
 
 /// A function.
 pub(super) fn function(value: JsValue) -> Result<Function, JsValue> {
-    value.dyn_into().map_err(|_| wrong_type("what is subscribed is a function"))
+    value.dyn_into().map_err(|_| wrong_type("listener must be a function"))
 }
 
 /// The names that an object has of its own, as somebody writes it: `{ servers: 3 }`. An array is none, nor is what keeps
@@ -158,7 +156,7 @@ fn is_plain(value: &JsValue) -> Result<bool, JsValue> {
 pub(super) fn setup(value: &JsValue) -> Result<Setup, JsValue> {
     let mut options = Vec::new();
     if !value.is_undefined() {
-        let wanted = "options are an object like { servers: 3 }; Cluster.from opens scripts and links";
+        let wanted = "options must be an object like { servers: 3 }; Cluster.from opens scripts and links";
         for name in names(value, wanted)? {
             let given = Reflect::get(value, &name.as_str().into())?;
             if !given.is_undefined() {
@@ -169,8 +167,8 @@ pub(super) fn setup(value: &JsValue) -> Result<Setup, JsValue> {
     let setup = super::options::setup(&options).map_err(|bad| bad_option(&bad))?;
     for (name, _) in options.iter().filter(|(name, value)| lacks_unit(name, value)) {
         warn(&format!(
-            "raftglass: option {name} is a string without a unit, so it is in microseconds, or in millionths of all messages, \
-             as in a script. A number is in milliseconds, or a share from 0 to 1."
+            "raftglass: option {name} is a string without a unit, so it is read as microseconds or parts per million, \
+             as in a script. Pass a number for milliseconds or a fraction from 0 to 1."
         ));
     }
     Ok(setup)
@@ -189,7 +187,9 @@ fn option(name: &str, given: &JsValue) -> Result<OptionValue, JsValue> {
     let pair = items(given)?.unwrap_or_default();
     match pair.iter().map(JsValue::as_f64).collect::<Vec<_>>()[..] {
         [Some(min), Some(max)] => Ok(OptionValue::Range(min, max)),
-        _ => Err(wrong_type(&format!("option {name} is a boolean, a number, a string or [number, number]"))),
+        _ => Err(wrong_type(&format!(
+            "option {name} must be a boolean, a number, a string or [number, number]"
+        ))),
     }
 }
 
@@ -198,25 +198,25 @@ pub(super) fn window(value: &JsValue) -> Result<Window, JsValue> {
     if value.is_undefined() {
         return Ok(Window::USUAL);
     }
-    let wanted = "a window is an object: { from, count }";
+    let wanted = "window must be an object { from, count }";
     let names = names(value, wanted)?;
     let whole = |name: &str, least: f64| {
         let given = Reflect::get(value, &name.into())?;
         if given.is_undefined() {
             return Ok(None);
         }
-        let number = given.as_f64().ok_or_else(|| wrong_type(&format!("{name} of a window is a number")))?;
+        let number = given.as_f64().ok_or_else(|| wrong_type(&format!("window.{name} must be a number")))?;
         let fits = number.fract() == 0.0 && (least..=4e9).contains(&number);
         // In the bounds of u32.
         fits.then_some(Some(number as u32)).ok_or_else(|| {
-            out_of_range(&format!("{name} of a window is a whole number from {least} on, not {number}"))
+            out_of_range(&format!("window.{name} must be an integer from {least} to 4e9, not {number}"))
         })
     };
     let (from, count) = (whole("from", 1.0)?, whole("count", 0.0)?);
     if let (Some(other), None, None) =
         (names.iter().find(|name| !["from", "count"].contains(&name.as_str())), from, count)
     {
-        return Err(out_of_range(&format!("{wanted}, and has no {other}")));
+        return Err(out_of_range(&format!("{wanted}; unknown key {other}")));
     }
     Ok(Window { from: from.map(u64::from), count: count.map_or(Window::USUAL.count, |count| count as usize) })
 }

@@ -238,8 +238,8 @@ impl Cluster {
     fn begin(&self) -> Result<Moving<'_>, JsValue> {
         if self.moving.replace(true) {
             return Err(refused(
-                "this cluster is in the middle of a call that lets time pass: a listener may look at it, but let it go on \
-                 only after that call",
+                "this cluster is already advancing time: a listener may read it, but can advance it \
+                 only after the current call returns",
             ));
         }
         Ok(Moving(&self.moving))

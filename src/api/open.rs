@@ -30,7 +30,7 @@ impl fmt::Display for CannotOpen {
             CannotOpen::Other { same_until, other_from } => {
                 write!(
                     f,
-                    "this run becomes another than it was: the same until {same_until}, not at {other_from}"
+                    "the replay diverges from the saved run: identical until {same_until}, different at {other_from}"
                 )
             }
             CannotOpen::Setup(error) => error.fmt(f),

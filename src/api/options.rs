@@ -40,7 +40,7 @@ const MILLION: f64 = 1e6;
 const LENGTH: &str = "a number of milliseconds, or a string with its unit like \"50ms\"";
 const RANGE: &str =
     "a number of milliseconds, two of them in an array, or a string with its unit like \"150..300ms\"";
-const SHARE: &str = "a share from 0 to 1";
+const SHARE: &str = "a fraction from 0 to 1";
 
 impl fmt::Display for BadOption {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -108,7 +108,7 @@ fn written(option: &str, value: &OptionValue) -> Result<String, BadOption> {
         }
         OptionValue::Number(number) if number.fract() != 0.0 => return Err(wrong("a whole number")),
         OptionValue::Number(number) => {
-            whole(*number).ok_or_else(|| wrong("a whole number from 0 on"))?.to_string()
+            whole(*number).ok_or_else(|| wrong("a non-negative whole number"))?.to_string()
         }
         OptionValue::Range(..) => return Err(wrong("a single value")),
         OptionValue::Text(text) if is(&LENGTHS) => without_spaces(text),
@@ -232,8 +232,8 @@ mod tests {
             ("Servers", Number(3.0), "servers"),
             ("servers", Number(1.5), "a whole number"),
             ("servers", Number(f64::NAN), "a whole number"),
-            ("servers", Number(-1.0), "a whole number from 0 on"),
-            ("servers", Number(1e300), "a whole number from 0 on"),
+            ("servers", Number(-1.0), "a non-negative whole number"),
+            ("servers", Number(1e300), "a non-negative whole number"),
             ("servers", Number(256.0), "NUMBER from 0 to 255"),
             ("servers", Text("5 seed=3".into()), "one word"),
             ("servers", Range(1.0, 2.0), "a single value"),
@@ -241,9 +241,9 @@ mod tests {
             ("electionTimeout", Range(1.0, f64::INFINITY), "a number of milliseconds"),
             ("heartbeat", Text("50 apples".into()), "a duration"),
             ("latency", Text("15..5msms".into()), "two durations"),
-            ("loss", Number(1.5), "a share from 0 to 1"),
-            ("loss", Text("0.2".into()), "a share from 0 to 1"),
-            ("loss", Text("20%".into()), "a share from 0 to 1"),
+            ("loss", Number(1.5), "a fraction from 0 to 1"),
+            ("loss", Text("0.2".into()), "a fraction from 0 to 1"),
+            ("loss", Text("20%".into()), "a fraction from 0 to 1"),
             ("noop", Text("maybe".into()), "on"),
             ("noop", Number(1.0), "on"),
             ("seed", Switch(true), "NUMBER"),

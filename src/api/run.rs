@@ -193,7 +193,7 @@ pub enum Backwards {
 impl fmt::Display for Backwards {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Backwards::NotYet => f.write_str("that moment has not come yet"),
+            Backwards::NotYet => f.write_str("that time is in the future"),
             Backwards::Replay(error) => error.fmt(f),
         }
     }

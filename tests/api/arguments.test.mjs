@@ -68,7 +68,7 @@ test("a cluster can be in the state of a framework that observes it", () => {
 
 test("options are an object with names, and nothing that only looks like one", () => {
   for (const value of [new Map([["servers", 3]]), new Date(), new Set(), [], [5], "servers=3", 5, null, () => {}, Promise.resolve()]) {
-    assert.match(said(() => new Cluster(value)), /^TypeError: options are an object like \{ servers: 3 \}/);
+    assert.match(said(() => new Cluster(value)), /^TypeError: options must be an object like \{ servers: 3 \}/);
   }
   class Options {
     servers = 3;
@@ -89,7 +89,7 @@ test("a number is in milliseconds, and a string has its unit", () => {
   assert.ok(same({ latency: 10 }, { latency: [10, 10] }, { latency: "10ms" }));
   assert.ok(!same({ latency: 0 }, {}));
   assert.match(said(() => new Cluster({ server: 3 })), /^RangeError: option server: found 3, expected servers$/);
-  for (const loss of ["0.2", "20%"]) assert.match(said(() => new Cluster({ loss })), /a share from 0 to 1/);
+  for (const loss of ["0.2", "20%"]) assert.match(said(() => new Cluster({ loss })), /a fraction from 0 to 1/);
 });
 
 test("a string without a unit means what it always has, and the console says so", (t) => {
@@ -111,8 +111,8 @@ test("a string without a unit means what it always has, and the console says so"
 
 test("a window names what it shows", () => {
   const cluster = new Cluster();
-  for (const value of [[], [1, 2], new Date(), null, 5, "x"]) assert.match(said(() => cluster.view(value)), /^TypeError: a window is an object: \{ from, count \}/);
-  assert.match(said(() => cluster.view({ last: 5 })), /^RangeError: .*\{ from, count \}, and has no last/);
+  for (const value of [[], [1, 2], new Date(), null, 5, "x"]) assert.match(said(() => cluster.view(value)), /^TypeError: window must be an object \{ from, count \}/);
+  assert.match(said(() => cluster.view({ last: 5 })), /^RangeError: .*\{ from, count \}; unknown key last/);
   assert.equal(cluster.view({}).servers.length, 5);
 });
 
@@ -132,7 +132,7 @@ test("what a long log holds instead is in the error, and its message can be read
 test("more lines than one call does are refused at once", () => {
   const cluster = new Cluster();
   for (const lines of ["expect no leader\n".repeat(600_000), Array(600_000).fill("expect no leader")]) {
-    assert.match(said(() => cluster.run(lines)), /^RangeError: one call does up to 4 MB of lines, and these are 10 MB/);
+    assert.match(said(() => cluster.run(lines)), /^RangeError: lines are too large: 10 MB \(limit 4 MB\)/);
   }
   assert.equal(cluster.run("expect no leader\n".repeat(1_000)), 1_000);
 });

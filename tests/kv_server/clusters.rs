@@ -32,7 +32,9 @@ fn a_server_with_a_wrong_port_in_its_list_is_refused_and_named_on_both_sides() {
     let refusal = format!(
         "a message for S2 from S1 of S1 S2 S3 in cluster {mine} has reached S2 of S1 S2 S3 in cluster {theirs}"
     );
-    cluster.process(1).says(&format!("S1: S2 is not at {}: {refusal}", cluster.cable(1, 2).address));
+    cluster
+        .process(1)
+        .says(&format!("S1: handshake with S2 at {} failed: {refusal}", cluster.cable(1, 2).address));
     other.process(2).says(&refusal);
     // Both go on, each by itself.
     for cluster in [&cluster, &other] {
@@ -58,7 +60,10 @@ fn what_another_cluster_answers_is_no_answer() {
     let get = || Command::Get { key: "x".into() };
     for command in [set(2), get()] {
         let refused = asking.ask(command, Duration::from_secs(2)).unwrap_err().to_string();
-        assert!(refused.contains("is of cluster") && refused.contains("and this client's is"), "{refused}");
+        assert!(
+            refused.contains("belongs to cluster") && refused.contains(", expected cluster"),
+            "{refused}"
+        );
     }
     assert_eq!(other.ask(get(), PATIENCE).as_deref(), Ok("8"));
     ours.restart(1);

@@ -35,27 +35,30 @@ fn help_names_every_flag() {
 #[test]
 fn a_mistake_is_told_with_what_is_wrong() {
     for (arguments, what) in [
-        ("", "there are no arguments"),
+        ("", "no arguments given"),
         ("--id 1", "--listen is missing"),
-        ("--id 64 --listen x --data x", "--id cannot be `64`"),
+        ("--id 64 --listen x --data x", "invalid value `64` for --id"),
         ("--id 1 --id 2", "--id is given twice"),
-        ("--id", "--id needs a value"),
+        ("--id", "--id requires a value"),
         ("--ids 1", "unknown option --ids"),
         ("--id 1 --listen :1 --data x more", "unexpected argument `more`"),
         ("--id 1 --listen :1 --data x --existing yes", "unexpected argument `yes`"),
-        ("--id 1 --listen x --data x", "--listen cannot be `x`"),
+        ("--id 1 --listen x --data x", "invalid value `x` for --listen"),
         ("--id 1 --listen :1 --data x --peers 1=:2", "S1 is this server"),
-        ("--id 1 --listen :1 --data x --peers 2=:2,2=:3", "--peers cannot be"),
-        ("--id 1 --listen :1 --data x --peers y", "--peers cannot be `y`"),
-        ("--id 1 --listen :1 --data x --peers 2=nonsense", "--peers cannot be `2=nonsense`"),
-        ("--id 1 --listen :1 --data x --election-timeout 9..1", "--election-timeout cannot be"),
-        ("--id 1 --listen :1 --data x --heartbeat 500", "--heartbeat is not shorter"),
+        ("--id 1 --listen :1 --data x --peers 2=:2,2=:3", "invalid value `2=:2,2=:3` for --peers"),
+        ("--id 1 --listen :1 --data x --peers y", "invalid value `y` for --peers"),
+        ("--id 1 --listen :1 --data x --peers 2=nonsense", "invalid value `2=nonsense` for --peers"),
+        (
+            "--id 1 --listen :1 --data x --election-timeout 9..1",
+            "invalid value `9..1` for --election-timeout",
+        ),
+        ("--id 1 --listen :1 --data x --heartbeat 500", "--heartbeat must be shorter"),
         ("client get x", "--servers is missing"),
-        ("client --servers x get x", "--servers cannot be `x`"),
+        ("client --servers x get x", "invalid value `x` for --servers"),
         ("client --servers :1 sett x 5", "found `sett`"),
         ("client --servers :1 set x", "VALUE"),
         ("copy --servers :1", "--data is missing"),
-        ("--id 1 --listen :1 --data x --election-timeout 1..2", "--heartbeat is not shorter"),
+        ("--id 1 --listen :1 --data x --election-timeout 1..2", "--heartbeat must be shorter"),
     ] {
         let words: Vec<&str> = arguments.split_whitespace().collect();
         let (code, _, said) = run(&words);
@@ -96,7 +99,7 @@ fn a_client_prints_the_answer_and_keeps_quoted_texts_whole() {
     assert!(code == Some(1) && status.contains("S1 leader term "), "{status}");
     // A port that a stopped server has given back may be another test's server by now.
     let (code, _, said) = run(&["client", "--servers", "127.0.0.1:1", "--timeout", "1", "incr", "n"]);
-    assert!(code == Some(1) && said.contains("not done"), "{said}");
+    assert!(code == Some(1) && said.contains("not executed"), "{said}");
 }
 
 #[test]
@@ -117,7 +120,7 @@ fn a_new_cluster_gets_the_pairs_of_a_stopped_server_without_its_log() {
     let mut asking = client(&server, 1);
     assert_eq!(asking.ask(kv::Command::Get { key: "a key".into() }, PATIENCE).as_deref(), Ok("a text\\"));
     let (code, _, said) = run(&["copy", "--data", "nowhere", "--servers", &address]);
-    assert_eq!((code, said.as_str()), (Some(1), "nowhere holds no log\n"));
+    assert_eq!((code, said.as_str()), (Some(1), "nowhere contains no log\n"));
 }
 
 /// A device that is always full stands for a disk.

@@ -86,7 +86,7 @@ fn a_client_that_does_not_know_the_leader_s_address_is_told_who_leads() {
     let follower = cluster.addresses().remove(leader % 3);
     let outcome = Client::new(ClientId(1), vec![follower]).ask(set(1), Duration::from_millis(500));
     let said = outcome.expect_err("a follower takes no command").to_string();
-    assert!(said.contains("leads, and was not reached"), "{said}");
+    assert!(said.contains("cannot reach the leader, S"), "{said}");
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_command_is_one_line_of_a_limited_length() {
     let alone = Alone::new("lines");
     let server = alone.start();
     let mut asking = client(&server, 1);
-    for (value, why) in [("1\nset y 2".to_owned(), "line end"), ("x".repeat(20_000), "more than 16383")] {
+    for (value, why) in [("1\nset y 2".to_owned(), "line break"), ("x".repeat(20_000), "(limit 16383)")] {
         let refused = asking.ask(Command::Set { key: "x".into(), value }, PATIENCE).unwrap_err().to_string();
         assert!(refused.contains(why), "{refused}");
     }

@@ -56,7 +56,7 @@ fn a_server_whose_log_is_gone_does_not_start() {
 
     fs::remove_dir_all(alone.data()).expect("it is there");
     let server = alone.start();
-    server.says("a new server starts");
+    server.says("starting as a new server");
     assert_eq!(get(&server), "not found", "as was wanted");
 }
 
@@ -77,7 +77,7 @@ fn a_server_does_not_start_with_the_log_of_another() {
     let mine = fs::read(&log).expect("its own");
     fs::copy(other.join("log"), &log).expect("a copy");
     let said = alone.refusal();
-    assert!(said.contains(&format!("{} is a copy of S2's", log.display())), "{said}");
+    assert!(said.contains(&format!("{} belongs to S2.", log.display())), "{said}");
     fs::write(&log, mine).expect("it can be written");
     assert_eq!(get(&alone.start()), "1");
 }
@@ -126,7 +126,7 @@ fn a_server_whose_directory_is_gone_does_not_begin_as_a_new_one() {
     cluster.restart(3);
     let said = cluster.refusal(2);
     assert!(
-        said.contains("holds no disk, but S3 has worked with this server before. Is it mounted"),
+        said.contains("contains no Raft state, but S3 already knows this server. Is it mounted"),
         "{said}"
     );
 
@@ -137,7 +137,7 @@ fn a_server_whose_directory_is_gone_does_not_begin_as_a_new_one() {
     cluster.restart(1);
     let value = asking.ask(Command::Get { key: "x".into() }, PATIENCE);
     assert!(["2", "3"].contains(&&*value.expect("an answer")), "nothing that was acknowledged is lost");
-    cluster.process(2).says("has caught up with its new disk, and votes again");
+    cluster.process(2).says("caught up after replacement; voting again");
     cluster.converged();
     cluster.kill(1);
     asking.ask(set(4), PATIENCE).expect("S2 votes");
@@ -168,7 +168,7 @@ fn a_server_that_starts_for_the_first_time_later_than_the_others_joins_them() {
         cluster.restart(server);
     }
     cluster.restart(3);
-    cluster.process(3).says("a new server starts");
+    cluster.process(3).says("starting as a new server");
     cluster.converged();
 }
 
@@ -226,7 +226,7 @@ fn a_directory_with_nothing_but_its_member_file_has_lost_its_disk() {
     }
     for _ in 0..2 {
         let said = alone.refusal();
-        assert!(said.contains("holds no disk, but this server has run before"), "{said}");
+        assert!(said.contains("contains no Raft state, but this server has run before"), "{said}");
     }
 }
 

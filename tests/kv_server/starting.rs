@@ -116,7 +116,7 @@ fn a_directory_belongs_to_one_server_of_one_cluster() {
     alone.start().kill();
     fs::remove_dir_all(alone.data()).unwrap();
     fs::write(alone.data(), "").unwrap();
-    assert!(alone.refusal().contains("has to be a directory"));
+    assert!(alone.refusal().contains("expected a directory"));
 }
 
 /// The shell's limit on the size of files stands for a disk without room.

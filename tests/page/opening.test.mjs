@@ -187,7 +187,7 @@ test("of two resets of a host in one go the second is done, and the first is tol
     globalThis.second = two;
     return one.then(({ servers }) => `${servers} servers`, ({ message }) => message);
   }, [RESET(3, "a"), RESET(4, "b")]);
-  assert.match(first, /it was reset again/);
+  assert.match(first, /superseded by another reset/);
   await frame.evaluate(() => globalThis.letGo());
   assert.equal((await page.evaluate(() => globalThis.second)).servers, 4);
   await new Cluster(frame).untilStates(Array(4).fill("who=b"));
@@ -201,7 +201,7 @@ test("of two resets in one go without a place in the storage, the second is done
     return came.map(({ reason, value }) => reason?.message ?? value.servers);
   }, [RESET(3, "a"), RESET(4, "b")]);
   // The first run opens at once, so it may be there before the second call is heard.
-  if (told[0] !== 3) assert.match(String(told[0]), /it was reset again/);
+  if (told[0] !== 3) assert.match(String(told[0]), /superseded by another reset/);
   assert.equal(told[1], 4);
   await new Cluster(await frameOf("#one")).untilStates(Array(4).fill("who=b"));
 });

@@ -50,7 +50,7 @@ impl<M: Member> Cluster<M> {
     /// Every server has applied every command, in order: each service has compared them as they came.
     pub fn check_all_applied(&self, commands: u64) {
         for service in &self.services {
-            assert_eq!(service.applied(), commands, "all have applied all");
+            assert_eq!(service.applied(), commands, "all servers applied all entries");
         }
     }
 

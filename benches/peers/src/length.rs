@@ -17,7 +17,7 @@ const REPEATS: usize = 5;
 pub fn print(rounds: usize) {
     eprintln!("logs of 1,000 to 1,000,000 entries …");
     println!(
-        "\nRaftglass at the length that the log already has: {SERVERS} servers, one command of {COMMAND_BYTES} bytes at \
+        "\nRaftglass by existing log length: {SERVERS} servers, one command of {COMMAND_BYTES} bytes at \
          a time.\n"
     );
     let grown = LENGTHS.map(grown);
@@ -27,7 +27,7 @@ pub fn print(rounds: usize) {
             nanos.push(time(cluster.copy()));
         }
     }
-    head(&["entries", "ns a commit (quarter to three quarters)"]);
+    head(&["entries", "ns per commit (interquartile range)"]);
     for (length, nanos) in LENGTHS.iter().zip(nanos) {
         let Spread { low, median, high } = Spread::quarters(nanos);
         line(&[length.to_string(), format!("{median:.0} ({low:.0}–{high:.0})")]);

@@ -54,7 +54,7 @@ fn once(commits: u64, only: &str) -> Result<(), Box<dyn Error>> {
         |place: usize, otherwise: usize| env::args().nth(place).map_or(Ok(otherwise), |it| it.parse());
     let case = Case { servers: number(3, 3)?, batch: 1, command_bytes: number(4, 16)? };
     let library = Library::ALL.into_iter().find(|library| library.name() == only);
-    let nanos = library.ok_or_else(|| format!("there is no library {only}"))?.time(case, commits);
-    println!("{only}: {nanos:.0} ns a commit");
+    let nanos = library.ok_or_else(|| format!("unknown library {only}"))?.time(case, commits);
+    println!("{only}: {nanos:.0} ns per commit");
     Ok(())
 }

@@ -12,10 +12,10 @@ in the order that its library prescribes.
 * Every server's disk copies each entry's bytes into a buffer before the sync that makes it durable; raft and raft-io
   keep their log in the memory log that comes with them, Raftglass in its own. After every batch, what the leader has
   committed is durable on a majority, or the run fails.
-* Every server's service compares each command that it is handed with the one that was proposed, byte by byte and in
-  order; at a run's end all servers have applied all.
-* The loop takes little itself: a server has no turn when nothing has come for it, a disk's buffer stays in the
-  processor's cache, and a command is put together a turn before it is read.
+* Every server's service compares each command that it applies with the one that was proposed, byte by byte and in
+  order; at the end of a run, all servers have applied all commands.
+* The loop has little overhead: a server without input is skipped, a disk's buffer stays in the
+  processor's cache, and a command is built one turn before it is read.
 * Each library is used in its fastest way. Raftglass: `propose_all`, and one sync for the writes of a turn, which are
   completed together. raft: all commands of a batch in one MsgPropose, `batch_append` and `skip_bcast_commit` on, one
   Ready a turn. raft-io has one way: command by command, each step syncing what it has written.

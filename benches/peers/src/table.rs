@@ -35,7 +35,7 @@ pub fn line(cells: &[String]) {
 
 /// Commits per second, and how many times as fast Raftglass is.
 pub fn speed(measured: &[Measured]) {
-    println!("\nThousand commits per second: the median (the slowest round to the fastest).\n");
+    println!("\nThousand commits per second: median (slowest to fastest round).\n");
     let names = Library::ALL.map(Library::name);
     let times = [format!("× {}", names[1]), format!("× {}", names[2])];
     head(&["servers", "batch", "bytes", names[0], names[1], names[2], &times[0], &times[1]]);
@@ -70,7 +70,7 @@ pub fn shortfalls(measured: &[Measured]) {
 /// What a commit costs, apart from time.
 pub fn costs(measured: &[Measured]) {
     let names = Library::ALL.map(Library::name).join(", ");
-    println!("\nA commit's cost in all servers together, in the order {names}.\n");
+    println!("\nCost per commit, summed over all servers, in the order {names}.\n");
     head(&["servers", "batch", "bytes", "messages", "syncs", "allocations", "allocated bytes"]);
     for one in measured {
         let each = |show: fn(&Counts) -> String| one.counts.each_ref().map(show).join(", ");

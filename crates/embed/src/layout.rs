@@ -172,10 +172,10 @@ pub enum NotALayout {
 impl fmt::Display for NotALayout {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            NotALayout::Unknown(name) => write!(f, "no panel `{name}`"),
+            NotALayout::Unknown(name) => write!(f, "unknown panel `{name}`"),
             NotALayout::Repeated(panel) => write!(f, "`{}` twice", panel.name()),
-            NotALayout::TwoInFront(_) => f.write_str("two panels of a dock with a star"),
-            NotALayout::Size(size) => write!(f, "no size `{size}`"),
+            NotALayout::TwoInFront(_) => f.write_str("two starred panels in one dock"),
+            NotALayout::Size(size) => write!(f, "invalid size `{size}`"),
             NotALayout::ThirdDock => f.write_str("more than one semicolon"),
         }
     }

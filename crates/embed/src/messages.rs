@@ -135,13 +135,13 @@ const QUOTED: usize = 40;
 impl fmt::Display for WhyNot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            WhyNot::Version => write!(f, "this frame speaks version {VERSION}"),
+            WhyNot::Version => write!(f, "unsupported protocol version, expected {VERSION}"),
             WhyNot::Method(name) => {
                 let quoted: String = name.chars().take(QUOTED).collect();
-                write!(f, "there is no method {quoted:?}; there are {METHODS}")
+                write!(f, "unknown method {quoted:?}, expected one of {METHODS}")
             }
-            WhyNot::NoMethod => write!(f, "method has to be one of {METHODS}"),
-            WhyNot::Field { name, wanted } => write!(f, "{name} has to be {wanted}"),
+            WhyNot::NoMethod => write!(f, "method must be one of {METHODS}"),
+            WhyNot::Field { name, wanted } => write!(f, "{name} must be {wanted}"),
             WhyNot::TooLong(name) => write!(f, "{name} is longer than {LONGEST_TEXT} bytes"),
         }
     }
@@ -178,7 +178,7 @@ fn method(field: &impl Fn(&str) -> Value) -> Result<Method, WhyNot> {
         "seek" => Method::Seek { at: moment(field, "at")? },
         "run" => Method::Run { lines: text(field, "lines")? },
         "cancel" => {
-            let wanted = WhyNot::Field { name: "which", wanted: "the number of a call" };
+            let wanted = WhyNot::Field { name: "which", wanted: "the ID of a call" };
             let Value::Number(which) = field("which") else { return Err(wanted) };
             Method::Cancel { which: whole(which).ok_or(wanted)? }
         }

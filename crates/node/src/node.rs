@@ -80,7 +80,7 @@ pub struct TooLarge {
 
 impl fmt::Display for TooLarge {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the command has {} bytes, more than {}", self.bytes, self.most)
+        write!(f, "command too large: {} bytes (limit {})", self.bytes, self.most)
     }
 }
 

@@ -39,10 +39,12 @@ impl fmt::Display for Refusal {
         match *self {
             Refusal::NotLeader { leader: Some(leader) } => write!(f, "not the leader; {leader} is"),
             Refusal::NotLeader { leader: None } => write!(f, "not the leader, and none is known"),
-            Refusal::HandingOver { to } => write!(f, "leadership is being handed over to {to}"),
-            Refusal::NO_COMMANDS => f.write_str("there is no command to take"),
-            Refusal::TooManyUncommitted { bound } => write!(f, "{bound} commands are uncommitted already"),
-            Refusal::NotAPeer { server } => write!(f, "{server} is not another member"),
+            Refusal::HandingOver { to } => write!(f, "leadership is being transferred to {to}"),
+            Refusal::NO_COMMANDS => f.write_str("no commands to propose"),
+            Refusal::TooManyUncommitted { bound } => {
+                write!(f, "too many uncommitted commands (limit {bound})")
+            }
+            Refusal::NotAPeer { server } => write!(f, "{server} is not a peer"),
         }
     }
 }

@@ -349,7 +349,7 @@ impl fmt::Display for ActionError {
             }
             ActionError::NoSuchMessage { message } => write!(f, "no message {message} is in flight"),
             ActionError::CommandTooLong { bytes } => {
-                write!(f, "the command has {bytes} bytes of at most {}", Action::LONGEST_COMMAND)
+                write!(f, "command too large: {bytes} bytes (limit {})", Action::LONGEST_COMMAND)
             }
             ActionError::Irreparable { server } => write!(f, "the term and vote of {server} are unreadable"),
             ActionError::NothingToDo { server } => {
@@ -360,7 +360,7 @@ impl fmt::Display for ActionError {
                 write!(f, "name two different servers, not {server} twice")
             }
             #[allow(deprecated)]
-            ActionError::NotHere => f.write_str("this build cannot do that"),
+            ActionError::NotHere => f.write_str("not supported by this build"),
             ActionError::AsBefore => f.write_str("that is already the case"),
             ActionError::OutOfBounds(error) => error.fmt(f),
         }

@@ -207,7 +207,7 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
         while waits(&self.world) {
             self.pass_until(ATTEMPT, |world| !waits(world));
         }
-        self.told.remove(&client).unwrap_or_else(|| Err(NoAnswer::Refused("nothing was asked for".into())))
+        self.told.remove(&client).unwrap_or_else(|| Err(NoAnswer::Refused("no request is pending".into())))
     }
 
     /// Asks a question, which changes nothing. The answer has all that was acknowledged before.
@@ -291,7 +291,7 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
             let is_stale = |outcome: &node::Outcome<_>| matches!(outcome, node::Outcome::Stale(_));
             assert!(
                 outcome == *expected || is_stale(&outcome) || is_stale(expected),
-                "{server} answers entry {} with {outcome:?}, {first} with {expected:?}: `run` may use nothing but the command and the state",
+                "{server} applied entry {} with result {outcome:?}, {first} with {expected:?}: `run` must depend only on the command and the state",
                 apply.index
             );
             return;

@@ -192,7 +192,7 @@ impl fmt::Display for ReplayError {
         match self {
             ReplayError::Setup(error) => error.fmt(f),
             ReplayError::Misplaced { number, place: Place { at, events } } => {
-                write!(f, "action {}: the run is never at {at} after {events} events", number + 1)
+                write!(f, "action {}: the run never reaches {at} after {events} events", number + 1)
             }
             ReplayError::Action { number, error } => write!(f, "action {}: {error}", number + 1),
         }

@@ -192,8 +192,8 @@ impl fmt::Display for Dial {
             Dial::ElectionTimeout => "the election timeout",
             Dial::Heartbeat => "the heartbeat",
             Dial::Latency => "the latency",
-            Dial::Disk => "the disk's time",
-            Dial::Patience => "the clients' patience",
+            Dial::Disk => "the disk's write time",
+            Dial::Patience => "the clients' timeout",
         })
     }
 }
@@ -247,7 +247,7 @@ pub enum SetupError {
 impl fmt::Display for SetupError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            SetupError::Engine { found } => write!(f, "engine {found}, but this one is {ENGINE}"),
+            SetupError::Engine { found } => write!(f, "unsupported engine {found}, expected {ENGINE}"),
             SetupError::Seed { found } => write!(f, "seed {found}, but it must be below 2^53"),
             SetupError::Servers { found } => {
                 write!(f, "{found} servers, but there can only be 1 to {}", Setup::MAX_SERVERS)

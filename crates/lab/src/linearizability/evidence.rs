@@ -20,7 +20,11 @@ impl fmt::Display for Evidence {
         if self.undecided {
             writeln!(f, "undecided, too many orders are possible at {}:", self.moment)?;
         } else {
-            writeln!(f, "not linearizable: no order of these explains the answer at {}:", self.moment)?;
+            writeln!(
+                f,
+                "not linearizable: no order of these operations explains the reply at {}:",
+                self.moment
+            )?;
         }
         for Operation { client, command, invoked, answered } in &self.operations {
             match answered {

@@ -20,15 +20,15 @@ impl fmt::Display for NoAnswer {
         match self {
             NoAnswer::Refused(why) => write!(f, "refused: {why}"),
             NoAnswer::NotDone(None) => {
-                f.write_str("not done: no leader was reached. Do most of the servers run?")
+                f.write_str("not executed: cannot reach a leader. Is a majority of the servers running?")
             }
             NoAnswer::NotDone(Some(leader)) => {
                 write!(
                     f,
-                    "not done: {leader} leads, and was not reached. Are the addresses of all servers given?"
+                    "not executed: cannot reach the leader, {leader}. Are the addresses of all servers listed?"
                 )
             }
-            NoAnswer::Maybe => f.write_str("no reply in time: the outcome is unknown"),
+            NoAnswer::Maybe => f.write_str("request timed out: the outcome is unknown"),
         }
     }
 }

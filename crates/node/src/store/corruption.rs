@@ -95,9 +95,9 @@ impl fmt::Display for Corruption {
             write!(f, ", line {line}")?;
         }
         match (&*self.cell, &self.found, &self.expected) {
-            (LOG, FoundContent::Nothing, Expected::Entry { .. }) => {
-                f.write_str(": found the end of the file, expected more: it lacks what was flushed, as after an interrupted copy")
-            }
+            (LOG, FoundContent::Nothing, Expected::Entry { .. }) => f.write_str(
+                ": unexpected end of file: flushed data is missing, for example after an interrupted copy",
+            ),
             (LOG, found, Expected::Entry { .. }) => {
                 write!(f, ": found {found}, expected an entry or the end of a write, with its checksum")
             }
@@ -105,7 +105,10 @@ impl fmt::Display for Corruption {
                 write!(f, ": found {found}, expected `raftglass log {version}` and its checksum")
             }
             (STATE, FoundContent::Last(last), Expected::LastEntry(of_log)) if self.line.is_none() => {
-                write!(f, ": an older version of the server has gone on here, up to {last}, beside `log` up to {of_log}")
+                write!(
+                    f,
+                    ": an older server version wrote entries here up to {last}, while `log` ends at {of_log}"
+                )
             }
             (_, found, expected) => write!(f, ": found {found}, expected {expected}"),
         }
@@ -128,9 +131,9 @@ impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Expected::State => f.write_str("the cell that holds term and vote"),
-            Expected::Cell => f.write_str("`state`, or a block of the log that follows on the others"),
+            Expected::Cell => f.write_str("`state`, or the next block of the log"),
             Expected::Block(start) => {
-                write!(f, "the block of the entries {start} to {}", start.0.saturating_add(BLOCK - 1))
+                write!(f, "the block of entries {start} to {}", start.0.saturating_add(BLOCK - 1))
             }
             Expected::Version(version) => write!(f, "`raftglass disk {version}`"),
             Expected::Term => f.write_str("`term` and a number"),
@@ -139,7 +142,7 @@ impl fmt::Display for Expected {
             Expected::Tail(most) => write!(f, "`tail` and the first index of a block, at most {most}"),
             Expected::Check => f.write_str("`check` and a checksum"),
             Expected::Entry { index, from, to } => {
-                write!(f, "`{index}`, a term from {from} to {to}, what the entry carries, a checksum")
+                write!(f, "`{index}`, a term from {from} to {to}, a payload and a checksum")
             }
             Expected::Sum(sum) => write!(f, "checksum {sum}"),
             Expected::LastEntry(last) => write!(f, "{last} as the last entry"),

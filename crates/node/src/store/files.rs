@@ -247,7 +247,7 @@ impl<D: Directory> FileStore<D> {
             return Err(error.clone());
         }
         let Some(file) = file_of(key) else {
-            return Err(StorageError::Failed(format!("a cell `{key}` has no file")));
+            return Err(StorageError::Failed(format!("no file name for cell `{key}`")));
         };
         let done = operation(&mut self.directory, &file).map_err(|error| storage_error(&file, &error));
         self.failed = done.clone().err();

@@ -78,7 +78,7 @@ impl fmt::Display for StorageError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             StorageError::Full => f.write_str("the storage is full"),
-            StorageError::Blocked => f.write_str("the storage may not be used"),
+            StorageError::Blocked => f.write_str("access to the storage is denied"),
             StorageError::Failed(why) => f.write_str(why),
         }
     }

@@ -52,7 +52,7 @@ impl fmt::Display for WireError {
 impl fmt::Display for FoundBytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            FoundBytes::End => write!(f, "the end"),
+            FoundBytes::End => write!(f, "end of input"),
             FoundBytes::Byte(byte) => write!(f, "0x{byte:02x}"),
             FoundBytes::Number(number) => write!(f, "{number}"),
         }
@@ -62,13 +62,13 @@ impl fmt::Display for FoundBytes {
 impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Expected::Tag => write!(f, "a message's tag, 1 to 14"),
-            Expected::Server => write!(f, "a server's number, 1 to {}", raftglass_raft::ServerId::MAX),
+            Expected::Tag => write!(f, "a message tag, 1 to 14"),
+            Expected::Server => write!(f, "a server ID, 1 to {}", raftglass_raft::ServerId::MAX),
             Expected::Number => write!(f, "a number"),
-            Expected::EndOfNumber => write!(f, "the end of a number of 64 bits"),
+            Expected::EndOfNumber => write!(f, "the end of a 64-bit number"),
             Expected::EntriesAtMost(most) => write!(f, "at most {most} entries"),
             Expected::CommandBytesAtMost(most) => write!(f, "a command of at most {most} bytes"),
-            Expected::End => write!(f, "the end"),
+            Expected::End => write!(f, "end of input"),
         }
     }
 }

@@ -112,7 +112,7 @@ fn a_replaced_disk_belongs_to_the_cluster_that_has_let_it_in() {
     let (mut replaced, (notes, journal)) = (settings(2), channel());
     (replaced.replace, replaced.journal) = (true, Journal::new(move |line| _ = notes.send(line)));
     let _second = Running::start(replaced, Database { is_full: false });
-    while !journal.recv_timeout(PATIENCE).expect("it is let in").ends_with("is replaced") {}
+    while !journal.recv_timeout(PATIENCE).expect("it is let in").ends_with("replaces the lost data") {}
     let cluster = |number: &str| {
         let member = fs::read_to_string(data.join(number).join("member")).expect("a file");
         member.lines().find(|line| line.starts_with("cluster ")).map(String::from)

@@ -36,7 +36,7 @@ fn a_server_does_not_look_for_itself() {
     // Keeps its link busy for long enough to be refused.
     (0..20).for_each(|_| _ = client.read("t").expect("an answer"));
     let said: Vec<String> = notes.try_iter().collect();
-    assert!(said.iter().all(|line| !line.contains("S1 is not at")), "{said:?}");
+    assert!(said.iter().all(|line| !line.contains("handshake with S1 at")), "{said:?}");
 }
 
 /// The server of a state machine, alone in this process.
@@ -113,7 +113,7 @@ fn a_client_without_a_place_is_told_how_many_there_are_and_others_take_turns() {
     let full = alone("full", Divider, |settings| settings.clients = 0);
     let said =
         Client::new([full], Duration::from_secs(1)).ask("5").expect_err("there is no place").to_string();
-    assert!(said.contains("has as many clients as it takes, 0"), "{said}");
+    assert!(said.contains("has reached its limit of 0 clients"), "{said}");
 }
 
 /// As a service does that lives on, or its tests. The cluster is not without a leader for as long as an election takes.
@@ -211,7 +211,7 @@ fn a_server_says_in_time_that_its_log_becomes_too_large() {
         client.ask(&large).expect("an answer");
     }
     assert!(status().ends_with(" log 6 MB"), "{}", status());
-    let warnings = journal.try_iter().filter(|line| line.contains("begin a new one in time"));
+    let warnings = journal.try_iter().filter(|line| line.contains("move to a new log soon"));
     assert_eq!(warnings.count(), 1);
 }
 

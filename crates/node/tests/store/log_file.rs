@@ -139,7 +139,7 @@ fn a_server_that_was_not_started_from_the_disk_writes_nothing() {
         write(7, 0, &[first.clone(), entry(2, b"another"), second.clone()], 3),
     ] {
         let refused = carry_out(&directory, &forgetful).unwrap_err();
-        assert!(refused.to_string().contains("was not started from what its disk holds"), "{refused}");
+        assert!(refused.to_string().contains("was not started from its stored state"), "{refused}");
         assert_eq!(recovered(&directory), before);
     }
     for following in
@@ -343,7 +343,7 @@ fn older_files_beside_the_log_are_removed_unless_a_server_has_gone_on_with_them(
         put(&mut directory, &ahead);
         let names = directory.names().unwrap();
         let refused = open(&directory).recover().unwrap_err();
-        assert!(refused.to_string().contains("an older version of the server has gone on"), "{refused}");
+        assert!(refused.to_string().contains("an older server version wrote entries"), "{refused}");
         assert_eq!(directory.names().unwrap(), names, "nothing is changed");
     }
 }

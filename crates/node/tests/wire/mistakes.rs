@@ -45,5 +45,5 @@ fn claimed_lengths_are_held_against_the_bytes_that_are_there() {
 #[test]
 fn an_error_can_be_read() {
     let error = wire::decode(&[8, 1, 77, 3]).unwrap_err();
-    assert_eq!(error.to_string(), "byte 2: found 0x4d, expected a server's number, 1 to 63");
+    assert_eq!(error.to_string(), "byte 2: found 0x4d, expected a server ID, 1 to 63");
 }

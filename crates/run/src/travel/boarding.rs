@@ -125,7 +125,7 @@ impl fmt::Display for BoardError {
         match self {
             BoardError::Replay(error) => error.fmt(f),
             BoardError::Differs { session, replayed } => {
-                write!(f, "the record leads to {replayed}, and the run is at {session}")
+                write!(f, "the replay ends at {replayed}, but the run is at {session}")
             }
         }
     }

@@ -81,19 +81,17 @@ impl fmt::Display for WhyFailed {
         match self {
             WhyFailed::Setup(error) => error.fmt(f),
             WhyFailed::Action(error) => error.fmt(f),
-            WhyFailed::NoRoom => f.write_str("there is no room for what the disk holds"),
+            WhyFailed::NoRoom => f.write_str("not enough storage for the disk's contents"),
             WhyFailed::NoSuchMessage { name, in_flight } => {
-                write!(f, "no message on its way is {name}; there is {}", List(in_flight))
+                write!(f, "no message in flight matches {name}; found {}", List(in_flight))
             }
             WhyFailed::Misplaced(place) => {
                 write!(f, "the run never reaches {place}: something earlier was changed")
             }
             WhyFailed::TooLate { step, observed } => {
-                write!(f, "`{step}` took too long; found {}", List(observed))?;
+                write!(f, "`{step}` timed out; found {}", List(observed))?;
                 if self.is_perhaps_unitless() {
-                    f.write_str(
-                        "; a length of time without a unit is in microseconds, so write 2s for 2 seconds",
-                    )?;
+                    f.write_str("; a duration without a unit is in microseconds, so write 2s for 2 seconds")?;
                 }
                 Ok(())
             }

@@ -75,9 +75,7 @@ fn a_condition_is_waited_for_within_its_bound() {
     let failure = fails("crash S1\nwait until S1 leader within 300ms\n");
     assert_eq!((failure.line, failure.place.at), (2, Micros::from_millis(300)));
     assert!(
-        failure
-            .to_string()
-            .ends_with("`wait until S1 leader within 300ms` took too long; found `S1 stopped`")
+        failure.to_string().ends_with("`wait until S1 leader within 300ms` timed out; found `S1 stopped`")
     );
 }
 

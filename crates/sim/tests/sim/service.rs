@@ -155,7 +155,7 @@ fn a_client_is_told_what_cannot_be() {
     let client = cluster.client().expect("a name");
     let refused = |outcome: Result<usize, NoAnswer>| outcome.expect_err("it is refused").to_string();
     assert_eq!(refused(cluster.ask(client, "")), "refused: nobody buys");
-    assert_eq!(refused(cluster.answer(client)), "refused: nothing was asked for");
+    assert_eq!(refused(cluster.answer(client)), "refused: no request is pending");
     cluster.send(client, "Ann").expect("it waits for nothing");
     assert!(refused(cluster.ask(client, "Ann")).contains("still waiting"));
     for number in 1..=2 {
@@ -178,7 +178,7 @@ impl StateMachine for Shared {
 }
 
 #[test]
-#[should_panic(expected = "`run` may use nothing but the command and the state")]
+#[should_panic(expected = "`run` must depend only on the command and the state")]
 fn a_service_that_answers_differently_on_two_servers_is_found() {
     let shared = Rc::default();
     let make = move || Shared(Rc::clone(&shared));

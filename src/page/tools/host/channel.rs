@@ -114,7 +114,7 @@ impl Channel {
                 self.refuse(number, &Failure::plain(why.to_string()));
             }
             Some(Ok(call)) if self.calls.borrow().len() >= WAITING => {
-                self.refuse(call.number, &Failure::plain("too many calls are waiting"));
+                self.refuse(call.number, &Failure::plain("too many pending calls"));
             }
             Some(Ok(call)) => {
                 let mut calls = self.calls.borrow_mut();
@@ -154,7 +154,7 @@ impl Channel {
         let channel = self.clone();
         order.options.reply = Some(Rc::new(move |outcome| match outcome {
             Outcome::Open(world) => channel.answer(number, &ReadyEvent::of(world)),
-            Outcome::Replaced => channel.refuse(number, &Failure::plain("it was reset again")),
+            Outcome::Replaced => channel.refuse(number, &Failure::plain("superseded by another reset")),
             Outcome::Failed(problem) => channel.refuse(number, &Failure::from(problem.clone())),
         }));
         order

@@ -78,7 +78,7 @@ impl PendingCalls {
     }
 
     pub fn seek(&mut self, number: u64, at: Micros) {
-        self.fail_all("the host has gone elsewhere before it was done");
+        self.fail_all("interrupted by a seek");
         self.active = Some(ActiveCall::Seek { number, at });
     }
 
@@ -122,7 +122,7 @@ impl PendingCalls {
             return false;
         };
         let Some(state) = performing.advance(run, timeline, passed) else {
-            self.done.push((number, Err(Failure::plain("the run has gone on in another way"))));
+            self.done.push((number, Err(Failure::plain("interrupted: the run took a different path"))));
             self.begin(run, timeline);
             return false;
         };
@@ -221,7 +221,7 @@ fn read(lines: &str) -> Result<Script, Failure> {
     match script.lines.iter().position(begins) {
         None => Ok(script),
         Some(line) => Err(Failure {
-            message: "this line begins another run: give the script to reset".to_string(),
+            message: "this line starts a new run: pass the script to reset".to_string(),
             line: Some(line + 1),
             column: None,
         }),

@@ -158,7 +158,7 @@ fn set(run: &mut RunState, name: &str, value: &str) -> Result<(), String> {
         "theme" => run.on.emit(Msg::Theme(options.theme)),
         "lang" => options.language.into_iter().for_each(|language| run.on.emit(Msg::Language(language))),
         _ => {
-            let wanted = "speed, paused, panels, theme or lang: the others are for the beginning of a run";
+            let wanted = "speed, paused, panels, theme or lang: the others apply only at the start of a run";
             return Err(WhyNot::Field { name: "name", wanted }.to_string());
         }
     }

@@ -163,7 +163,7 @@ impl Lines {
                 Ok(busy @ (Reply::Busy | Reply::Full(_))) => {
                     if let Reply::Full(clients) = busy {
                         let server = &self.servers[self.place];
-                        unserved = Some(format!("{server} has as many clients as it takes, {clients}"));
+                        unserved = Some(format!("{server} has reached its limit of {clients} clients"));
                     }
                     pause = LONG_PAUSE;
                     self.turn_to_next();
@@ -182,7 +182,9 @@ impl Lines {
             thread::park_timeout(pause);
         }
         Err(match (outcome, unserved) {
-            (NoAnswer::NotDone(_), Some(why)) => NoAnswer::Refused(format!("no leader took it: {why}")),
+            (NoAnswer::NotDone(_), Some(why)) => {
+                NoAnswer::Refused(format!("no leader accepted the request: {why}"))
+            }
             (outcome, _) => outcome,
         })
     }
@@ -198,7 +200,7 @@ impl Lines {
             Ok(other) => Err(invalid(other.to_string())),
             Err(error) => Err(match error.kind() {
                 io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut => {
-                    io::Error::new(io::ErrorKind::TimedOut, "no reply within a second")
+                    io::Error::new(io::ErrorKind::TimedOut, "timed out after 1 s")
                 }
                 _ => error,
             }),
@@ -259,10 +261,10 @@ impl Lines {
         let (server, mine) = (&self.servers[self.place], self.cluster.or(name));
         match (mine, name) {
             (Some(mine), None) => {
-                Err(format!("{server} does not say whether it is of cluster {mine}, as older versions"))
+                Err(format!("{server} sent no cluster name (expected {mine}); it may run an older version"))
             }
             (Some(mine), Some(name)) if mine != name => {
-                Err(format!("{server} is of cluster {name}, and this client's is {mine}"))
+                Err(format!("{server} belongs to cluster {name}, expected cluster {mine}"))
             }
             _ => {
                 self.cluster = mine;
@@ -301,11 +303,11 @@ fn exchange(
 /// A command is one line that servers read whole.
 fn check(line: &str) -> Result<(), String> {
     if line.contains(['\n', '\r', '\0']) {
-        return Err("a key or value cannot contain a line end".into());
+        return Err("a key or value cannot contain a line break or NUL".into());
     }
     let most = LONGEST_LINE - 1;
     if line.len() > most {
-        return Err(format!("the command has {} bytes, more than {most}", line.len()));
+        return Err(format!("command too large: {} bytes (limit {most})", line.len()));
     }
     Ok(())
 }

@@ -68,7 +68,7 @@ impl<S: TextService + 'static> Acceptor<S> {
                 }
                 let arrived = arrived.and_then(|(stream, _)| Acceptor::let_in(&door, stream));
                 if let Err(error) = arrived {
-                    door.note_once(&format!("a connection was not accepted: {error}"));
+                    door.note_once(&format!("cannot accept a connection: {error}"));
                     thread::park_timeout(Duration::from_millis(100));
                 }
             }
@@ -95,7 +95,7 @@ impl<S: TextService + 'static> Acceptor<S> {
             if let Err(error) = door.serve(stream)
                 && error.kind() == ErrorKind::InvalidData
             {
-                door.note_once(&format!("a connection{from} was closed: {error}"));
+                door.note_once(&format!("closed a connection{from}: {error}"));
             }
         })?;
         Ok(())
@@ -111,7 +111,7 @@ impl<S: TextService + 'static> Acceptor<S> {
             return self.inform(newcomer, stream.get_mut());
         }
         if greeting != CLIENT {
-            return Err(invalid("invalid greeting"));
+            return Err(invalid("invalid handshake"));
         }
         let (_seat, others) = Seat::take(&self.clients);
         if others < self.most_clients {
@@ -155,7 +155,7 @@ impl<S: TextService + 'static> Acceptor<S> {
         let greeting = self.greeted(greeting, stream.get_mut())?;
         let peer = greeting.from;
         let heard = self.heard.get(&peer).ok_or_else(|| invalid(format!("{peer} is not a peer")))?;
-        let unnoted = |error| invalid(format!("cannot note that {peer} takes part: {error}"));
+        let unnoted = |error| invalid(format!("cannot record {peer} in the member file: {error}"));
         self.member.meet(peer).map_err(unnoted)?;
         stream.get_mut().say(WELCOME)?;
         self.refused.forget();

@@ -38,71 +38,64 @@ pub enum Failure {
 }
 
 /// What can be done about a disk that is refused; the last step follows.
-const REMEDY: &str = "A server that has lost its disk can undo what the cluster has acknowledged. Restore the latest \
-    version of the file: an older copy is not safe, nor is another server's. If there is none, start the server with the setting \
-    `replace` while all others run, and before that";
+const REMEDY: &str = "A server that has lost its data can undo acknowledged writes. Restore the latest \
+    version of the file: an older copy is not safe, nor is another server's. If that is impossible, start the server with the setting \
+    `replace` while all other servers are running, but first";
 
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Failure::Listen(address, error) => {
-                write!(f, "cannot listen at {address}: {error}")?;
+                write!(f, "cannot listen on {address}: {error}")?;
                 let (host, port) = address.rsplit_once(':').unwrap_or_default();
                 let is_address = !host.is_empty() && port.parse::<u16>().is_ok();
-                if is_address {
-                    Ok(())
-                } else {
-                    f.write_str(". An address is HOST:PORT, such as 127.0.0.1:4001")
-                }
+                if is_address { Ok(()) } else { f.write_str(". Expected HOST:PORT, such as 127.0.0.1:4001") }
             }
             Failure::Directory(error) => write!(f, "cannot use the data directory: {error}"),
             Failure::NoDisk(data) => write!(
                 f,
-                "cannot start: {} holds no disk, but this server has run before. Is it mounted?",
+                "cannot start: {} contains no Raft state, but this server has run before. Is it mounted?",
                 data.display()
             ),
             Failure::Lost(data, peer) => write!(
                 f,
-                "cannot start: {} holds no disk, but {peer} has worked with this server before. Is it mounted, and is the path right? \
-                 If the disk is lost for good, start the server with the setting `replace` while all others run",
+                "cannot start: {} contains no Raft state, but {peer} already knows this server. Is it mounted, and is the path right? \
+                 If the data is permanently lost, start the server with the setting `replace` while all other servers are running",
                 data.display()
             ),
             Failure::NoLog(data, applied) => write!(
                 f,
-                "cannot start: {} holds no log, but the service has applied one up to entry {applied}. Is it mounted, and is the path \
-                 right? To begin a new log, set the service's applied index to 0",
+                "cannot start: {} contains no log, but the service has applied entries up to index {applied}. Is it mounted, and is the path \
+                 right? To start a new log, set the service's applied index to 0",
                 data.display()
             ),
             Failure::Corrupt(file, corruption) => {
                 let gone = corruption.line.is_none() && corruption.found == FoundContent::Nothing;
                 let why =
-                    if gone { "is missing or empty".to_owned() } else { format!("is damaged: {corruption}") };
+                    if gone { "is missing or empty".to_owned() } else { format!("is corrupt: {corruption}") };
                 let (file, folder) = (file.display(), file.parent().unwrap_or(file).display());
                 write!(f, "cannot start: {file} {why}. {REMEDY} remove all files in {folder}.")
             }
             Failure::Foreign(file, owner) => {
                 let (file, folder) = (file.display(), file.parent().unwrap_or(file).display());
-                write!(
-                    f,
-                    "cannot start: {file} is a copy of {owner}'s. {REMEDY} remove all files in {folder}."
-                )
+                write!(f, "cannot start: {file} belongs to {owner}. {REMEDY} remove all files in {folder}.")
             }
             Failure::Member(file, why) => {
-                write!(f, "cannot start: {} does not name this server: {why}", file.display())
+                write!(f, "cannot start: {} does not match this server: {why}", file.display())
             }
             Failure::Disk(data, error) => {
                 write!(f, "stopped: cannot write to {}: {error}", data.display())?;
                 let is_full = *error == StorageError::Full;
                 if is_full {
-                    f.write_str(". Make room and start it again: it has lost nothing")
+                    f.write_str(". Free disk space and restart the server; no data was lost")
                 } else {
                     Ok(())
                 }
             }
             Failure::Service(error) => write!(f, "stopped: {error}"),
             Failure::Thread(error) => write!(f, "cannot start a thread: {error}"),
-            Failure::Alone => write!(f, "stopped: its threads have ended"),
-            Failure::Stopped => write!(f, "stopped, as it was asked to"),
+            Failure::Alone => write!(f, "stopped: all server threads have exited"),
+            Failure::Stopped => write!(f, "stopped on request"),
         }
     }
 }

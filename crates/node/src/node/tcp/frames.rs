@@ -44,7 +44,7 @@ pub fn read_frame(from: &mut impl Read) -> io::Result<Option<Packet>> {
         return Ok(None);
     }
     if length > LONGEST_FRAME {
-        return Err(invalid(format!("a frame of {length} bytes")));
+        return Err(invalid(format!("frame too large: {length} bytes")));
     }
     let mut bytes = vec![0; length];
     from.read_exact(&mut bytes)?;
@@ -60,8 +60,8 @@ pub fn read_line(from: &mut impl BufRead, longest: usize) -> io::Result<Option<S
     from.take(longest as u64).read_until(b'\n', &mut line)?;
     match line.pop() {
         None => Ok(None),
-        Some(b'\n') => String::from_utf8(line).map(Some).map_err(|_| invalid("a line is not UTF-8")),
-        Some(_) => Err(invalid("a line is too long or not complete")),
+        Some(b'\n') => String::from_utf8(line).map(Some).map_err(|_| invalid("line is not valid UTF-8")),
+        Some(_) => Err(invalid("line is too long or incomplete")),
     }
 }
 

@@ -224,8 +224,8 @@ mod tests {
         fs::remove_dir_all(data).unwrap();
         let seen: Vec<String> = seen.try_iter().collect();
         for (start, end) in [
-            ("INFO raftglass message=leads in term", " server=S1"),
-            ("WARN raftglass message=a start with this log", " server=S1"),
+            ("INFO raftglass message=became leader in term", " server=S1"),
+            ("WARN raftglass message=loading the log at startup", " server=S1"),
             ("ERROR raftglass message=lost", " server=S1"),
             ("INFO raftglass message=the end", "the end"),
         ] {

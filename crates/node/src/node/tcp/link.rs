@@ -177,11 +177,15 @@ impl SenderThread {
                 return Ok(Connection { stream, greeting, since: moment() });
             }
             Some(refusal) => refusal.to_owned(),
-            None => "it closes the connection without a word, as older versions do".to_owned(),
+            None => "connection closed without a reply; the peer may run an older version".to_owned(),
         };
         if refusal != self.refusal {
             let (me, peer, address) = (self.me.id, self.peer, &self.address);
-            self.journal.log(Level::Warn, me, format_args!("{peer} is not at {address}: {refusal}"));
+            self.journal.log(
+                Level::Warn,
+                me,
+                format_args!("handshake with {peer} at {address} failed: {refusal}"),
+            );
             self.refusal = refusal;
         }
         Err(ErrorKind::ConnectionRefused.into())
@@ -191,7 +195,7 @@ impl SenderThread {
     fn miss(&mut self, why: &io::Error) {
         if self.refusal.is_empty() && moment() > self.reached + SILENCE {
             let (me, peer, address) = (self.me.id, self.peer, &self.address);
-            self.journal.log(Level::Warn, me, format_args!("{peer} cannot be reached at {address}: {why}"));
+            self.journal.log(Level::Warn, me, format_args!("cannot connect to {peer} at {address}: {why}"));
             self.refusal = why.to_string();
         }
     }

@@ -142,17 +142,19 @@ impl Member {
     fn read(&self, found: Option<&str>) -> Result<MemberFile, String> {
         let mine = &self.whose;
         let missing = |what| {
-            Err(format!("it is {what}. If this is the server's disk, create the file with the line `{mine}`"))
+            Err(format!(
+                "the file is {what}. If the directory belongs to this server, create the file with the line `{mine}`"
+            ))
         };
         let Some(found) = found else { return missing("missing") };
         let mut lines = found.trim_start_matches('\u{feff}').trim().lines().map(str::trim);
         match lines.next().unwrap_or_default() {
             "" => missing("empty"),
             whose if whose == mine => MemberFile::parse(lines)
-                .map_err(|line| format!("found `{line}`, expected `{CLUSTER}` and its name")),
+                .map_err(|line| format!("found `{line}`, expected `{CLUSTER}` and a cluster name")),
             whose => Err(format!(
-                "found `{whose}`, expected `{mine}`. Each server needs its own directory, and always the same members: with \
-                 another's, it could vote twice"
+                "found `{whose}`, expected `{mine}`. Each server needs its own directory and an unchanged member list: with \
+                 another server's directory, it could vote twice"
             )),
         }
     }

@@ -89,14 +89,14 @@ fn judge(
         Some(peer) if !replaces => Verdict::Lost(peer),
         None if !replaces && is_first_start => Verdict::Begins(None),
         _ if !silent.is_empty() => {
-            Verdict::Unclear(format!("waits for {} to say whether it is new", list(silent)))
+            Verdict::Unclear(format!("is waiting for {} to confirm that it is new", list(silent)))
         }
         None if lost.is_empty() => Verdict::Begins(None),
-        None if !replaces => Verdict::Unclear(format!("waits for {}, which lost its disk", list(lost))),
+        None if !replaces => Verdict::Unclear(format!("is waiting for {}, whose data is lost", list(lost))),
         // Of two servers, each has all that is committed, and is elected by nobody who has more.
-        _ if peers.len() > 1 && terms.len() <= peers.len().div_ceil(2) => {
-            Verdict::Unclear("cannot replace its disk: a majority of the servers has to have theirs".into())
-        }
+        _ if peers.len() > 1 && terms.len() <= peers.len().div_ceil(2) => Verdict::Unclear(
+            "cannot be replaced: a majority of the servers must still have their data".into(),
+        ),
         _ => Verdict::Begins(terms.into_iter().max().map(Term::next)),
     }
 }
@@ -130,7 +130,7 @@ pub(super) fn ask(
         };
         before = None;
         let (id, data) = (settings.id, settings.data.display());
-        let line = format!("{data} holds no disk, and {id} {why}. {}", whys.join("; "));
+        let line = format!("{data} contains no Raft state, and {id} {why}. {}", whys.join("; "));
         if moment() > began + SILENCE && noted != line {
             settings.journal.log(Level::Warn, id, line.trim_end());
             noted = line;
@@ -149,7 +149,7 @@ fn ask_one(
     let mut stream = Stream::connect(address, PATIENCE, wrapper)?;
     stream.say(format_args!("{NEWCOMER}{}", me.greeting(peer).text()))?;
     let answer = read_line(&mut BufReader::new(stream), LONGEST_GREETING * 2)?
-        .ok_or_else(|| invalid("it closes the connection without a word, as older versions do"))?;
+        .ok_or_else(|| invalid("connection closed without a reply; the peer may run an older version"))?;
     let answered = answer
         .split_once(BETWEEN)
         .and_then(|(known, greeting)| Some((known.parse().ok()?, Greeting::parse(greeting)?)));

@@ -121,8 +121,10 @@ impl<S: TextService> Running<S> {
                 see(NodeEvent::Leadership(news));
             }
             match news.leader {
-                Some(leader) if leader == me => self.log(Level::Info, format_args!("leads in term {term}")),
-                Some(leader) => self.log(Level::Info, format_args!("{leader} leads in term {term}")),
+                Some(leader) if leader == me => {
+                    self.log(Level::Info, format_args!("became leader in term {term}"))
+                }
+                Some(leader) => self.log(Level::Info, format_args!("{leader} is leader in term {term}")),
                 None => self.log(Level::Info, format_args!("no leader in term {term}")),
             }
         }
@@ -130,7 +132,7 @@ impl<S: TextService> Running<S> {
         self.look_at_log();
         if !self.node.abstains() && self.member.standing().abstains.is_some() {
             self.change_member(|standing| standing.abstains = None)?;
-            self.log(Level::Info, "has caught up with its new disk, and votes again");
+            self.log(Level::Info, "caught up after replacement; voting again");
         }
         if self.stops.is_some_and(|latest| now() > latest || self.is_led_by_another()) {
             return Err(Failure::Stopped);
@@ -178,7 +180,7 @@ impl<S: TextService> Running<S> {
         if let Some(memory) = memory.filter(|memory| !self.has_warned && log > memory / 2) {
             self.has_warned = true;
             self.log(Level::Warn, format_args!(
-                "a start with this log takes {}, more than half of the memory here, {}. The log only grows: begin a new one in time",
+                "loading the log at startup needs {}, more than half of the memory ({}). The log is never compacted: move to a new log soon",
                 memory::shown(log),
                 memory::shown(memory)
             ));
@@ -257,8 +259,8 @@ impl<S: TextService> Running<S> {
             Some(name) => {
                 let said = known.map_or_else(String::new, |known| known.to_string());
                 let why = format!(
-                    "it is of cluster {said}, and the log of cluster {name}. One of the two files is another server's: \
-                     restore this server's own"
+                    "it belongs to cluster {said}, but the log to cluster {name}. One of the two files is from another server: \
+                     restore the original"
                 );
                 return Err(Failure::Member(self.settings.data.join(member::FILE), why));
             }

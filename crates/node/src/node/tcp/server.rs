@@ -142,8 +142,11 @@ impl<S: TextService + 'static> Server<S> {
             self.member
                 .let_in(term, self.identity.believed())
                 .map_err(|error| self.member.failure(&error))?;
-            let what =
-                if term.is_some() { "is replaced" } else { "holds no disk yet, so a new server starts" };
+            let what = if term.is_some() {
+                "replaces the lost data"
+            } else {
+                "has no Raft state; starting as a new server"
+            };
             let (id, data) = (self.settings.id, self.settings.data.display());
             self.settings.journal.log(Level::Info, id, format_args!("{data} {what}"));
         }

@@ -59,7 +59,7 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
                 Ok(ClientRequest::Command(request.tag(command.as_bytes())))
             }
             None => Err(format!(
-                "`{}` names no client and number: `c1#3 …`",
+                "`{}` has no request tag such as `c1#3`",
                 line.chars().take(40).collect::<String>()
             )),
         }

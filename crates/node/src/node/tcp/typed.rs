@@ -64,7 +64,7 @@ impl<M: TypedStateMachine> Json<M> {
 
     fn parse_logged(command: &[u8]) -> M::Command {
         Self::parse(command)
-            .unwrap_or_else(|why| panic!("this version cannot run what another has logged: {why}"))
+            .unwrap_or_else(|why| panic!("cannot apply a command logged by another version: {why}"))
     }
 
     /// The error is no JSON, so no client takes it for a reply.
@@ -355,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    #[should_panic = "this version cannot run what another has logged"]
+    #[should_panic = "cannot apply a command logged by another version"]
     fn a_logged_command_of_another_version_is_not_skipped() {
         Json(Notes::default()).run_at(Index(3), br#"{"Remove":"a"}"#);
     }

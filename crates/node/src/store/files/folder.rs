@@ -63,10 +63,7 @@ impl OsDirectory {
         let (_, file) = self.appended.as_mut().ok_or(ErrorKind::NotFound)?;
         // What is written to a file that has no name is lost with the process.
         if is_removed(file)? {
-            return Err(io::Error::new(
-                ErrorKind::NotFound,
-                "it was removed or replaced while it was in use",
-            ));
+            return Err(io::Error::new(ErrorKind::NotFound, "file was removed or replaced while in use"));
         }
         Ok(file)
     }
@@ -166,7 +163,7 @@ fn make(path: &Path) -> io::Result<()> {
     match fs::create_dir(path) {
         Err(error) if error.kind() == ErrorKind::AlreadyExists && !path.is_dir() => Err(io::Error::new(
             ErrorKind::NotADirectory,
-            "this is a file or a broken link, and has to be a directory",
+            "expected a directory, found a file or a broken link",
         )),
         Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
         _ if cfg!(unix) => flush_folder(&File::open(parent)?),
@@ -179,8 +176,8 @@ fn flush_folder(folder: &File) -> io::Result<()> {
     folder.sync_all().map_err(|error| match error.kind() {
         ErrorKind::InvalidInput => io::Error::new(
             ErrorKind::Unsupported,
-            "this file system cannot flush a directory, as many network and shared folders cannot: a loss of power could \
-             undo what is written here. Use a local disk",
+            "this file system cannot flush a directory (common for network and shared folders): a power failure could \
+             lose written data. Use a local disk",
         ),
         _ => error,
     })

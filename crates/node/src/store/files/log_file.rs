@@ -41,7 +41,7 @@ const ELSEWHERE: &str = "raftglass disk 2\nThis server's disk is the file `log`.
 
 /// Why nothing is written for a server that has forgotten what it had promised.
 const FORGETFUL: &str =
-    "the server was not started from what its disk holds, and would overwrite it: see `LogFile::recover`";
+    "the server was not started from its stored state and would overwrite it: see `LogFile::recover`";
 
 /// The disk of a server in a directory of its own: one file, to which each write is appended with one flush.
 ///
