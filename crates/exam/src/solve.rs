@@ -10,8 +10,8 @@ use super::{json, letter};
 use answer::{Answer, RightAnswer};
 use raftglass_practice::{self as practice, Existence, Kind, Level, Name, Possible, Prompt, Scene, Seed};
 use raftglass_raft::EntryId;
-use raftglass_text::practice as practised;
-use raftglass_text::{Sentence, solving as said};
+use raftglass_text::practice as practice_text;
+use raftglass_text::{Sentence, solving as messages};
 use raftglass_trace::{Json, quoted};
 use read::{Task, field};
 
@@ -48,11 +48,11 @@ pub fn solve(bytes: &[u8]) -> Result<Vec<Result<Solved, String>>, String> {
     /// A file with more is refused.
     const MOST: usize = 1_000;
     let text = read::text(bytes)?;
-    let objects = read::objects(&text).map_err(said::not_json)?;
+    let objects = read::objects(&text).map_err(messages::not_json)?;
     match objects.len() {
-        0 => Err(said::NO_QUESTION.to_string()),
+        0 => Err(messages::NO_QUESTION.to_string()),
         1..=MOST => Ok(objects.iter().map(one).collect()),
-        _ => Err(said::too_many_questions(MOST)),
+        _ => Err(messages::too_many_questions(MOST)),
     }
 }
 
@@ -65,7 +65,7 @@ fn one(object: &Json<'_>) -> Result<Solved, String> {
             let mut answer = answer::answer(&task, asks::asks(&task, kind)?)?;
             // Its author should know, whatever follows from it.
             if let Some(state) = contradiction(&task.scene, kind) {
-                answer.told.sentence = practised::sentences([state, answer.told.sentence]);
+                answer.told.sentence = practice_text::sentences([state, answer.told.sentence]);
             }
             answer
         }
@@ -95,7 +95,7 @@ fn one(object: &Json<'_>) -> Result<Solved, String> {
             _ => false,
         };
         if is_other {
-            return Err(said::other_answer(
+            return Err(messages::other_answer(
                 &right,
                 &stated.map(|stated| one_line(stated_text(stated).as_str())).unwrap_or_default(),
             ));
@@ -104,7 +104,7 @@ fn one(object: &Json<'_>) -> Result<Solved, String> {
             None | Some(Ok(None)) => None,
             Some(Ok(Some(other))) => Some(other),
             // Nobody can say whether it is the same.
-            Some(Err(stated)) => return Err(said::other_answer(&right, &stated)),
+            Some(Err(stated)) => return Err(messages::other_answer(&right, &stated)),
         }
     } else {
         let stated = || {
@@ -122,16 +122,16 @@ fn contradiction(scene: &Scene, kind: Kind) -> Option<String> {
         return None;
     }
     if let Some(log) = scene.contradiction() {
-        let state = said::impossible_state(&practised::terms(log)) + ".";
+        let state = messages::impossible_state(&practice_text::terms(log)) + ".";
         let others = scene.servers.iter().filter(|server| server.log != log).cloned().collect();
         let Existence::Impossible(flaw) = Scene { servers: others }.allows(log) else { return Some(state) };
         let asked = Prompt::Possible(Possible { leader: None, flaws: vec![(log.to_vec(), flaw)] });
-        return Some(practised::sentences([state, practised::why(&asked, scene, &[]).sentence]));
+        return Some(practice_text::sentences([state, practice_text::why(&asked, scene, &[]).sentence]));
     }
     // Questions about a message or two logs do not show all servers.
     let shows_all = matches!(kind, Kind::Elected | Kind::Committed | Kind::Statements);
     let (server, commit) = scene.uncommitted().filter(|_| shows_all)?;
-    Some(said::uncommitted(server, commit))
+    Some(messages::uncommitted(server, commit))
 }
 
 /// The options at these places, with their letters.
@@ -140,23 +140,23 @@ fn chosen(task: &Task<'_>, is: impl Fn(usize) -> bool) -> String {
     let option =
         |place: usize| task.options.get(place).map(|option| format!("{}. {}", letter(place), option.text));
     let all: Vec<String> = places.filter_map(option).collect();
-    if all.is_empty() { said::NONE.to_string() } else { all.join("; ") }
+    if all.is_empty() { messages::NONE.to_string() } else { all.join("; ") }
 }
 
 /// What a student would write.
 fn written(task: &Task<'_>, right: &RightAnswer) -> String {
-    let listed = |all: Vec<String>| if all.is_empty() { said::NONE.to_string() } else { all.join("; ") };
+    let listed = |all: Vec<String>| if all.is_empty() { messages::NONE.to_string() } else { all.join("; ") };
     match right {
         RightAnswer::Servers(servers) => {
             listed(servers.iter().map(|server| task.names.of(server).to_owned()).collect())
         }
         RightAnswer::Entries(entries) => {
-            listed(entries.iter().map(|entry| practised::entry(*entry)).collect())
+            listed(entries.iter().map(|entry| practice_text::entry(*entry)).collect())
         }
         RightAnswer::Number(number) => number.to_string(),
-        RightAnswer::Outcome(outcome) => task.names.tell(&practised::outcome(outcome)),
-        RightAnswer::Truth(true) => said::YES.to_string(),
-        RightAnswer::Truth(false) => said::NO.to_string(),
+        RightAnswer::Outcome(outcome) => task.names.tell(&practice_text::outcome(outcome)),
+        RightAnswer::Truth(true) => messages::YES.to_string(),
+        RightAnswer::Truth(false) => messages::NO.to_string(),
         RightAnswer::Each(_) => String::new(),
     }
 }
@@ -258,7 +258,7 @@ fn remade(object: &Json<'_>) -> Option<Answer> {
             RightAnswer::Each(question.options().iter().map(|option| option.right).collect())
         }
     };
-    is_same.then(|| Answer { right, told: practised::reason(&question) })
+    is_same.then(|| Answer { right, told: practice_text::reason(&question) })
 }
 
 /// The object with the right answer and its reason in place of those that it had.

@@ -263,10 +263,12 @@ impl fmt::Display for SetupError {
                 let longest = Setup::LONGEST;
                 write!(
                     f,
-                    "{dial} is {found}, but must go from a lower to a higher value between {shortest} and {longest}"
+                    "{dial} is {found}, but must be an ascending range between {shortest} and {longest}"
                 )
             }
-            SetupError::Loss { found } => write!(f, "{found} of 1000000 messages lost or duplicated"),
+            SetupError::Loss { found } => {
+                write!(f, "a loss or duplication rate of {found} per million is over 100%")
+            }
         }
     }
 }

@@ -9,8 +9,8 @@ use raftglass_practice::{
     Statement,
 };
 use raftglass_raft::{EntryId, Index, Message, ServerId, ServerSet, Term};
-use raftglass_text::practice::{self as practised, sentences, terms};
-use raftglass_text::{Sentence, solving as said};
+use raftglass_text::practice::{self as practice_text, sentences, terms};
+use raftglass_text::{Sentence, solving as messages};
 use raftglass_trace::Json;
 
 /// What is right, before it is held against the options.
@@ -34,7 +34,7 @@ pub(super) struct Answer {
 impl Answer {
     /// What is right, with the numbers that decide.
     fn of(right: RightAnswer, asked: &Prompt, scene: &Scene) -> Answer {
-        let mut told = practised::why(asked, scene, &[]);
+        let mut told = practice_text::why(asked, scene, &[]);
         let leader = match asked {
             Prompt::Committed(committed) => Some(committed.leader),
             Prompt::Statements(all) => all.iter().find_map(|stated| match stated.because {
@@ -46,7 +46,7 @@ impl Answer {
         if let Some((leader, commit)) =
             leader.and_then(|leader| Some((leader, scene.assumed_commit(leader)?)))
         {
-            told.sentence = sentences([told.sentence, said::assumed_commit(leader, commit)]);
+            told.sentence = sentences([told.sentence, messages::assumed_commit(leader, commit)]);
         }
         Answer { right, told }
     }
@@ -61,11 +61,11 @@ pub(super) fn answer(task: &Task<'_>, asks: Query) -> Result<Answer, String> {
     let scene = &task.scene;
     let is_about_servers = !matches!(asks, Query::Possible | Query::Statements | Query::Timing(_));
     if scene.servers.is_empty() && is_about_servers {
-        return Err(said::no_field("servers"));
+        return Err(messages::no_field("servers"));
     }
     let gap = scene.servers.iter().find(|server| server.log.contains(&Term(0)));
     if let Some(server) = gap.filter(|_| asks != Query::Possible) {
-        return Err(said::unread_log(task.names.of(server.id)));
+        return Err(messages::unread_log(task.names.of(server.id)));
     }
     let is_yes_or_no = !task.options.is_empty()
         && task.options.iter().all(|option| words::yes_or_no(&option.text).is_some());
@@ -89,7 +89,7 @@ pub(super) fn answer(task: &Task<'_>, asks: Query) -> Result<Answer, String> {
     match asks {
         Query::Voters { candidate, counts } => {
             let votes = scene.votes().into_iter().find(|(server, _)| *server == candidate);
-            let (_, voters) = votes.ok_or_else(|| said::no_field("candidate"))?;
+            let (_, voters) = votes.ok_or_else(|| messages::no_field("candidate"))?;
             let elected = Elected { candidate: Some(candidate), votes: vec![(candidate, voters)] };
             let right =
                 if counts { RightAnswer::Number(voters.len() as u64) } else { RightAnswer::Servers(voters) };
@@ -99,7 +99,7 @@ pub(super) fn answer(task: &Task<'_>, asks: Query) -> Result<Answer, String> {
             let (majority, all) = (scene.majority(), scene.servers.len());
             Ok(Answer {
                 right: RightAnswer::Number(majority as u64),
-                told: Sentence::new("§5.2", said::majority(majority, all)),
+                told: Sentence::new("§5.2", messages::majority(majority, all)),
             })
         }
         Query::Winners => {
@@ -123,7 +123,7 @@ pub(super) fn answer(task: &Task<'_>, asks: Query) -> Result<Answer, String> {
             let known = field(task.object, &["commitIndexBefore"]).and_then(Json::count).or(told.flatten());
             let leads = scene.servers.iter_mut().filter(|server| server.id == leader);
             leads.for_each(|server| server.commit = known.map(Index).or(server.commit));
-            let (committed, index) = scene.committed(leader).ok_or_else(|| said::no_field("term"))?;
+            let (committed, index) = scene.committed(leader).ok_or_else(|| messages::no_field("term"))?;
             Ok(Answer::of(RightAnswer::Number(index.0), &Prompt::Committed(committed), &scene))
         }
         Query::Committed | Query::Committable | Query::Lost if words::counts_servers(&task.question) => {
@@ -132,23 +132,25 @@ pub(super) fn answer(task: &Task<'_>, asks: Query) -> Result<Answer, String> {
             let right = if fail { all - majority } else { majority };
             Ok(Answer {
                 right: RightAnswer::Number(right as u64),
-                told: Sentence::new("§5.3", said::majority(majority, all)),
+                told: Sentence::new("§5.3", messages::majority(majority, all)),
             })
         }
         Query::Committed | Query::Committable | Query::Lost => entries(task, &asks),
         Query::Possible => possible(task),
         Query::Message(message) => replied(scene, message),
         Query::Refusals { leader, follower, backtracking, next_index } => {
-            let both =
-                scene.server(leader).zip(scene.server(follower)).ok_or_else(|| said::no_field("servers"))?;
-            let refused = both.1.refuses(both.0, backtracking).ok_or_else(|| said::no_field("leader"))?;
+            let both = scene
+                .server(leader)
+                .zip(scene.server(follower))
+                .ok_or_else(|| messages::no_field("servers"))?;
+            let refused = both.1.refuses(both.0, backtracking).ok_or_else(|| messages::no_field("leader"))?;
             let (agrees, first) = (both.0.agrees_with(both.1), both.0.last().index.next());
             let asked = Refusals { leader, follower, backtracking, agrees, next_index: first };
             let right = RightAnswer::Number(if next_index { refused.1.0 } else { refused.0 });
             Ok(Answer::of(right, &Prompt::Refusals(asked), scene))
         }
         Query::Timing(timing) => {
-            let timing = timing.elect().ok_or_else(|| said::no_field("timers"))?;
+            let timing = timing.elect().ok_or_else(|| messages::no_field("timers"))?;
             let winner = timing.won.map(|(winner, _)| winner);
             let right = match timing.won {
                 Some((_, after)) if timing.asks_when => RightAnswer::Number(after),
@@ -166,7 +168,7 @@ fn truth(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
         let stated = committable(&task.scene, entry);
         return Ok(Answer::stated(RightAnswer::Truth(stated.holds), vec![stated], &task.scene));
     }
-    let unread = || said::unread_question(&task.question);
+    let unread = || messages::unread_question(&task.question);
     // What comes before the question may name other servers.
     let read = statement(words::asked(&task.question), task).or_else(|| statement(&task.question, task));
     let (what, not) = read.ok_or_else(unread)?;
@@ -209,7 +211,7 @@ fn entries(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
     };
     let stated: Vec<Stated> = all.iter().filter_map(|entry| try_out(*entry)).collect();
     if stated.is_empty() {
-        return Err(said::no_field("servers"));
+        return Err(messages::no_field("servers"));
     }
     let right = all.iter().zip(&stated).filter(|(_, stated)| stated.holds).map(|(entry, _)| *entry);
     let right: Vec<EntryId> = right.collect();
@@ -235,8 +237,8 @@ fn entries(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
 }
 
 fn replied(scene: &Scene, message: Message) -> Result<Answer, String> {
-    let server = scene.server(message.to).ok_or_else(|| said::no_argument("to"))?;
-    let outcome = server.answer(&message).ok_or_else(|| said::IMPOSSIBLE_MESSAGE.to_string())?;
+    let server = scene.server(message.to).ok_or_else(|| messages::no_argument("to"))?;
+    let outcome = server.answer(&message).ok_or_else(|| messages::IMPOSSIBLE_MESSAGE.to_string())?;
     let asked = Prompt::Message(Arrives { message, late: false });
     Ok(Answer::of(RightAnswer::Outcome(outcome), &asked, scene))
 }
@@ -257,7 +259,7 @@ fn possible(task: &Task<'_>) -> Result<Answer, String> {
             beside.servers.retain(|other| other.id != server.id);
             logs.push(server.log.clone());
         } else if !yes_or_no {
-            return Err(said::unread_option(letter(place), &option.text));
+            return Err(messages::unread_option(letter(place), &option.text));
         }
     }
     if let (true, Some(leader)) = (task.options.is_empty() && says(&task.question, &["which", "哪"]), leader)
@@ -272,7 +274,7 @@ fn possible(task: &Task<'_>) -> Result<Answer, String> {
         let alone = task.object.get("log").and_then(read_log).or_else(|| words::log(&task.question));
         let log = alone
             .or_else(|| beside.servers.pop().map(|server| server.log))
-            .ok_or_else(|| said::no_field("log"))?;
+            .ok_or_else(|| messages::no_field("log"))?;
         (logs, yes_or_no) = (vec![log], true);
     }
     let (mut right, mut flaws, mut reached) = (Vec::new(), Vec::new(), 0);
@@ -288,7 +290,7 @@ fn possible(task: &Task<'_>) -> Result<Answer, String> {
     for log in logs {
         let existence = match &impossible {
             Some((_, flaw)) if yes_or_no => Existence::Impossible(*flaw),
-            Some((other, _)) => return Err(said::impossible_state(&terms(other))),
+            Some((other, _)) => return Err(messages::impossible_state(&terms(other))),
             None => beside.allows(&log),
         };
         match existence {
@@ -297,7 +299,9 @@ fn possible(task: &Task<'_>) -> Result<Answer, String> {
                 let log = impossible.as_ref().map_or(log, |(other, _)| other.clone());
                 flaws.push((log, flaw));
             }
-            Existence::Unknown | Existence::Unreachable(_) => return Err(said::unknown_log(&terms(&log))),
+            Existence::Unknown | Existence::Unreachable(_) => {
+                return Err(messages::unknown_log(&terms(&log)));
+            }
         }
         right.push(matches!(existence, Existence::Reached(_)));
     }
@@ -306,7 +310,7 @@ fn possible(task: &Task<'_>) -> Result<Answer, String> {
         if yes_or_no { RightAnswer::Truth(right.first() == Some(&true)) } else { RightAnswer::Each(right) };
     let mut answer = Answer::of(right, &asked, &task.scene);
     if reached > 0 {
-        let run = said::reached(reached);
+        let run = messages::reached(reached);
         let flaws = Some(answer.told.sentence).filter(|told| !told.is_empty());
         answer.told.sentence = sentences([run].into_iter().chain(flaws));
     }
@@ -324,7 +328,7 @@ fn followers(task: &Task<'_>, leader: ServerId) -> Result<Answer, String> {
             Existence::Reached(_) => drop(right.insert(server.id)),
             Existence::Impossible(flaw) => flaws.push((server.log, flaw)),
             Existence::Unknown | Existence::Unreachable(_) => {
-                return Err(said::unknown_log(&terms(&server.log)));
+                return Err(messages::unknown_log(&terms(&server.log)));
             }
         }
     }
@@ -346,15 +350,15 @@ fn whole_cluster(scene: &Scene) -> Result<Answer, String> {
         return Ok(Answer::of(RightAnswer::Truth(false), &asked, scene));
     }
     if let Some((server, commit)) = scene.uncommitted() {
-        let told = Sentence::new("§5.4", said::uncommitted(server, commit));
+        let told = Sentence::new("§5.4", messages::uncommitted(server, commit));
         return Ok(Answer { right: RightAnswer::Truth(false), told });
     }
     let (right, sentence) = match scene.is_whole_cluster() {
-        Existence::Reached(servers) => (true, said::reached(servers)),
-        Existence::Unreachable(servers) => (false, said::unreachable(servers)),
+        Existence::Reached(servers) => (true, messages::reached(servers)),
+        Existence::Unreachable(servers) => (false, messages::unreachable(servers)),
         _ => {
             let logs: Vec<String> = scene.servers.iter().map(|server| terms(&server.log)).collect();
-            return Err(said::unknown_log(&logs.join(" | ")));
+            return Err(messages::unknown_log(&logs.join(" | ")));
         }
     };
     Ok(Answer { right: RightAnswer::Truth(right), told: Sentence::new("§5.2, §5.4.1", sentence) })
@@ -363,12 +367,12 @@ fn whole_cluster(scene: &Scene) -> Result<Answer, String> {
 /// Each option is a statement.
 fn statements(task: &Task<'_>) -> Result<Answer, String> {
     if task.options.is_empty() {
-        return Err(said::no_field("options"));
+        return Err(messages::no_field("options"));
     }
     let mut all = Vec::new();
     let mut right = Vec::new();
     for (place, option) in task.options.iter().enumerate() {
-        let unread = || said::unread_option(letter(place), &option.text);
+        let unread = || messages::unread_option(letter(place), &option.text);
         let (what, not) = statement(&option.text, task).ok_or_else(unread)?;
         let stated = judged(task, what).ok_or_else(unread)?;
         right.push(stated.holds != not);
@@ -381,7 +385,7 @@ fn statements(task: &Task<'_>) -> Result<Answer, String> {
 pub(super) fn marked(task: &Task<'_>, right: &RightAnswer) -> Result<Vec<bool>, String> {
     let read = |read: &dyn Fn(&str) -> Option<bool>| {
         let mark = |(place, option): (usize, &super::read::AnswerOption)| {
-            read(&option.text).ok_or_else(|| said::unread_option(letter(place), &option.text))
+            read(&option.text).ok_or_else(|| messages::unread_option(letter(place), &option.text))
         };
         task.options.iter().enumerate().map(mark).collect::<Result<Vec<bool>, String>>()
     };

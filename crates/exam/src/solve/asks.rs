@@ -4,7 +4,7 @@ use super::read::{Task, field, read_log};
 use super::words::{self, says};
 use raftglass_practice::{Kind, Statement, Timing};
 use raftglass_raft::{Backtracking, Body, Entry, EntryId, Index, Message, ServerId, Term};
-use raftglass_text::solving as said;
+use raftglass_text::solving as messages;
 use raftglass_trace::Json;
 
 /// What is asked of a cluster.
@@ -43,7 +43,7 @@ pub(super) fn kind(task: &Task<'_>) -> Result<Kind, String> {
     let text = &task.question;
     if task.options.is_empty() && says(words::asked(text), &["why", "explain", "describe", "为什么", "解释"])
     {
-        return Err(said::EXPLANATION.to_string());
+        return Err(messages::EXPLANATION.to_string());
     }
     let are_logs = !task.options.is_empty()
         && task.options.iter().all(|option| words::log(&option.text).is_some_and(|log| log.len() > 1));
@@ -84,13 +84,13 @@ pub(super) fn kind(task: &Task<'_>) -> Result<Kind, String> {
         && ["log", "message", "timers"].iter().all(|name| task.object.get(name).is_none())
         && words::all_numbers(text).len() < 2;
     if shows_nothing {
-        return Err(said::NO_STATE.to_string());
+        return Err(messages::NO_STATE.to_string());
     }
     found
         .into_iter()
         .find(|(is, _)| *is)
         .map(|(_, kind)| kind)
-        .ok_or_else(|| said::no_kind_told(Kind::ALL.iter().map(|kind| kind.name())))
+        .ok_or_else(|| messages::no_kind_told(Kind::ALL.iter().map(|kind| kind.name())))
 }
 
 /// What is asked. Where something is missing, the error names it.
@@ -112,7 +112,7 @@ pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Query, String> {
                 let leader = task.scene.servers.iter().find(|server| server.leads);
                 return leader
                     .map(|leader| Query::CommitIndex(leader.id))
-                    .ok_or_else(|| said::no_field("leader"));
+                    .ok_or_else(|| messages::no_field("leader"));
             }
             let keeps =
                 says(text, &["no longer", "cannot", "can't", "can not", "never", "不会", "不能", "不可能"]);
@@ -126,7 +126,7 @@ pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Query, String> {
                 && !words::counts_servers(text)
                 && words::asks_for_possible_commit(text)
             {
-                return Err(said::POSSIBLE_COMMIT.to_string());
+                return Err(messages::POSSIBLE_COMMIT.to_string());
             }
             Ok(match (is_lost, later) {
                 (true, _) if !keeps || !asks.is_empty() => Query::Lost,
@@ -145,7 +145,7 @@ pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Query, String> {
             refusals(task)
         }
         Kind::Message => message(task).map(Query::Message),
-        _ => Err(said::unanswered(kind)),
+        _ => Err(messages::unanswered(kind)),
     }
 }
 
@@ -153,11 +153,12 @@ fn refusals(task: &Task<'_>) -> Result<Query, String> {
     let text = &task.question;
     let leads = || task.scene.servers.iter().find(|server| server.leads).map(|server| server.id);
     let leader = task.named(&["leader"]).or_else(leads).or_else(|| task.names.find(text).first().copied());
-    let leader = leader.ok_or_else(|| said::no_field("leader"))?;
+    let leader = leader.ok_or_else(|| messages::no_field("leader"))?;
     let others = || task.scene.servers.iter().map(|server| server.id).filter(|id| *id != leader);
     let told = task.names.find(text).into_iter().find(|id| *id != leader);
     let alone = others().next().filter(|_| others().count() == 1);
-    let follower = task.named(&["follower"]).or(alone).or(told).ok_or_else(|| said::no_field("follower"))?;
+    let follower =
+        task.named(&["follower"]).or(alone).or(told).ok_or_else(|| messages::no_field("follower"))?;
     let assumed = field(task.object, &["assumptions"]).and_then(Json::text).unwrap_or_default();
     let way = field(task.object, &["backtracking"]).and_then(Json::text).unwrap_or(assumed);
     let by_term =
@@ -176,7 +177,7 @@ fn timing(task: &Task<'_>) -> Result<Timing, String> {
     let crashed = task
         .named(&["crashed"])
         .or_else(|| task.scene.servers.iter().find(|server| !server.up).map(|server| server.id));
-    let crashed = crashed.ok_or_else(|| said::no_field("crashed"))?;
+    let crashed = crashed.ok_or_else(|| messages::no_field("crashed"))?;
     let every = field(task.object, &["delay"]).and_then(Json::count);
     let listed = field(task.object, &["delays"]).map(Json::items).unwrap_or_default();
     let listed = listed.iter().filter_map(|delay| match delay.items() {
@@ -191,12 +192,12 @@ fn timing(task: &Task<'_>) -> Result<Timing, String> {
             let known =
                 listed.iter().find(|(from, to, _)| [(*one, *other), (*other, *one)].contains(&(*from, *to)));
             let delay =
-                known.map(|(_, _, delay)| *delay).or(every).ok_or_else(|| said::no_field("delays"))?;
+                known.map(|(_, _, delay)| *delay).or(every).ok_or_else(|| messages::no_field("delays"))?;
             delays.push((*one, *other, delay));
         }
     }
     if timers.is_empty() {
-        return Err(said::no_field("timers"));
+        return Err(messages::no_field("timers"));
     }
     let asks_who = says(&task.question, &["who", "which server", "谁", "哪台"]);
     let asks_when = !asks_who && says(&task.question, &["how many", "when", "多少"]);
@@ -216,7 +217,7 @@ fn message(task: &Task<'_>) -> Result<Message, String> {
         stated.or_else(|| words::after(text, &lower.iter().map(String::as_str).collect::<Vec<_>>()))
     };
     let needed = |names: &[&str]| {
-        number(names).ok_or_else(|| said::no_argument(names.first().copied().unwrap_or_default()))
+        number(names).ok_or_else(|| messages::no_argument(names.first().copied().unwrap_or_default()))
     };
     let server = |name: &str| {
         let stated = object.and_then(|message| message.get(name)).and_then(Json::text);
@@ -224,7 +225,7 @@ fn message(task: &Task<'_>) -> Result<Message, String> {
     };
     let only = task.scene.servers.first().filter(|_| task.scene.servers.len() == 1).map(|server| server.id);
     let to = server("to").or(only).or_else(|| task.names.find(text).first().copied());
-    let to = to.ok_or_else(|| said::no_argument("to"))?;
+    let to = to.ok_or_else(|| messages::no_argument("to"))?;
     let term = Term(needed(&["term"])?);
     let kind = object
         .and_then(|message| field(message, &["type", "rpc", "kind"]))
@@ -242,7 +243,7 @@ fn message(task: &Task<'_>) -> Result<Message, String> {
         let entries = terms.into_iter().map(|term| Entry::command(term, *b"x")).collect();
         Body::AppendEntries { prev_log, entries, leader_commit: Index(needed(&["leaderCommit"])?) }
     } else {
-        return Err(said::no_argument("type"));
+        return Err(messages::no_argument("type"));
     };
     // Who sent it matters for votes alone. One that the question does not show is not among its servers.
     let named = task.named_in(text, to);
@@ -250,7 +251,7 @@ fn message(task: &Task<'_>) -> Result<Message, String> {
     let id = id.and_then(|id| task.names.only(&id)).and_then(|servers| servers.iter().next());
     let from =
         server("from").or(id).or(named).or_else(|| ServerId::new(ServerId::MAX)).filter(|from| *from != to);
-    Ok(Message { from: from.ok_or_else(|| said::no_argument("from"))?, to, term, body })
+    Ok(Message { from: from.ok_or_else(|| messages::no_argument("from"))?, to, term, body })
 }
 
 /// A statement in somebody's words, and whether it is turned around by a “not”.

@@ -4,7 +4,7 @@ use super::words::{self, Names};
 use raftglass_input as typed;
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
-use raftglass_text::solving as said;
+use raftglass_text::solving as messages;
 use raftglass_trace::Json;
 
 /// No cluster of a question is larger.
@@ -31,7 +31,7 @@ pub(super) struct AnswerOption {
 
 /// The text of a file as JSON has it, whatever editors and people have made of it.
 pub(super) fn text(bytes: &[u8]) -> Result<String, String> {
-    let text = typed::decode(bytes).map_err(|_| said::NOT_TEXT.to_string())?;
+    let text = typed::decode(bytes).map_err(|_| messages::NOT_TEXT.to_string())?;
     Ok(if objects(&text).is_ok() { text.into_owned() } else { strict_json(&text) })
 }
 
@@ -125,12 +125,12 @@ impl Task<'_> {
             None => Vec::new(),
         };
         if servers.len() > MOST_SERVERS {
-            return Err(said::too_many_servers(MOST_SERVERS));
+            return Err(messages::too_many_servers(MOST_SERVERS));
         }
         for (place, (name, _)) in servers.iter().enumerate() {
             let name = name.clone().unwrap_or_else(|| format!("S{}", place + 1));
             if !task.names.add(&name) {
-                return Err(said::same_name(&name));
+                return Err(messages::same_name(&name));
             }
         }
         let message = object.get("message");
@@ -146,7 +146,7 @@ impl Task<'_> {
         timed.for_each(|name| task.names.know(name));
         spoken.chain(votes).chain([question]).for_each(|text| task.names.meet(text));
         for ((_, server), number) in servers.iter().zip(1..) {
-            let id = ServerId::new(number).ok_or_else(|| said::too_many_servers(MOST_SERVERS))?;
+            let id = ServerId::new(number).ok_or_else(|| messages::too_many_servers(MOST_SERVERS))?;
             let seen = task.server(id, server)?;
             task.scene.servers.push(seen);
         }
@@ -160,17 +160,17 @@ impl Task<'_> {
         // A log alone, or an object with one.
         let log =
             if value.fields().is_empty() { Some(value) } else { field(value, &["log", "entries", "terms"]) };
-        let log = log.ok_or_else(|| said::no_log(name))?;
-        let log = read_log(log).ok_or_else(|| said::unread_log(name))?;
+        let log = log.ok_or_else(|| messages::no_log(name))?;
+        let log = read_log(log).ok_or_else(|| messages::unread_log(name))?;
         if log.len() > LONGEST_LOG {
-            return Err(said::long_log(name, LONGEST_LOG));
+            return Err(messages::long_log(name, LONGEST_LOG));
         }
         let length = log.len() as u64;
         let yes = |names: &[&str]| field(value, names).and_then(Json::yes);
         let count = |names: &[&str]| field(value, names).and_then(Json::count);
         let commit = count(&["commit", "commitIndex"]);
         if let Some(commit) = commit.filter(|commit| *commit > length) {
-            return Err(said::commit_without_entry(name, commit, length));
+            return Err(messages::commit_without_entry(name, commit, length));
         }
         let vote = field(value, &["vote", "votedFor"]).and_then(as_text);
         Ok(ServerInScene {

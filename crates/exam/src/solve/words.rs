@@ -2,7 +2,7 @@
 
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
-use raftglass_text::solving as said;
+use raftglass_text::solving as messages;
 
 /// The servers under the names that their author has given them.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -201,7 +201,7 @@ impl Names {
             let server = word.get(1..).and_then(|number| number.parse().ok()).and_then(ServerId::new);
             let is_word = !before.ends_with(|letter: char| letter.is_ascii_alphanumeric());
             // Whoever sent a message without saying who it is.
-            let named = |server| if Some(server) == last { said::SENDER.say() } else { self.of(server) };
+            let named = |server| if Some(server) == last { messages::SENDER.say() } else { self.of(server) };
             told.push_str(
                 server.filter(|_| is_word).map(named).filter(|name| !name.is_empty()).unwrap_or(word),
             );

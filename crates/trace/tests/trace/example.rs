@@ -3,7 +3,7 @@
 //! again.
 
 use raftglass_raft::*;
-use raftglass_trace::write::{arguments, command, reply as said};
+use raftglass_trace::write::{arguments, command, reply as reply_json};
 use raftglass_trace::{Fault, Trace};
 use std::collections::VecDeque;
 use std::fmt::Write;
@@ -127,7 +127,7 @@ impl Lab {
         let reply = self.carry_out(to.position(), output).expect("a reply");
         self.pass(40);
         let (way, us, at) = (began - sent, self.time - began, to.number());
-        let reply_told = said(&reply).expect("a reply of Figure 2");
+        let reply_told = reply_json(&reply).expect("a reply of Figure 2");
         writeln!(
             self.trace,
             "{{\"t\":{began},\"n\":{number},\"way\":{way},\"us\":{us},\"at\":{at},\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{reply_told}}}"

@@ -2,7 +2,7 @@
 //! them, nobody may be accused; and where a rule is off, it shows.
 
 use raftglass_raft::*;
-use raftglass_trace::write::{arguments, command, reply as said};
+use raftglass_trace::write::{arguments, command, reply as reply_json};
 use raftglass_trace::{Fault, FaultPlace, Trace};
 use std::fmt::Write;
 use std::mem::take;
@@ -148,7 +148,7 @@ impl Cluster {
         let mut output = Output::default();
         self.servers[receiver].receive(message, &mut output);
         let Some(reply) = self.carry_out(receiver, output) else { return self.line(&lost) };
-        let said = said(&reply).expect("a reply of Figure 2");
+        let said = reply_json(&reply).expect("a reply of Figure 2");
         let (way, us) = (began - sent, self.time - began);
         writeln!(
             self.trace,
