@@ -156,7 +156,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
     ) -> Node<H, S, C> {
         let mut output = Output::default();
         let raft = Raft::start(id, members, options, Rules::default(), &durable, &mut output);
-        output.most_applies = 1;
+        output.max_applies = 1;
         let failed = host.check_start(&durable).err();
         let (clients, elapsed) = (Clients::new(host.random()), Elapsed::since(host.now()));
         let mut node = Node {

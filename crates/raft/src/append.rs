@@ -1,4 +1,4 @@
-//! AppendEntries RPC, the receiver (Figure 2; §5.3).
+//! The receiver's side of the AppendEntries RPC (Figure 2; §5.3).
 
 use super::decision::{Decision, Ignored};
 use super::entry::Entry;
@@ -11,8 +11,8 @@ use super::server::Raft;
 use std::iter;
 
 impl Raft {
-    /// AppendEntries RPC, Receiver implementation (Figure 2), step by step. A heartbeat, which has no entries, goes
-    /// through the same steps (§5.2).
+    /// Handles an AppendEntries RPC, following the steps of its "Receiver implementation" (Figure 2). A
+    /// heartbeat, which has no entries, goes through the same steps (§5.2).
     pub(super) fn handle_append_entries(
         &mut self,
         leader: ServerId,
@@ -82,13 +82,13 @@ impl Raft {
         }
 
         if success {
-            self.show_life(leader, last_new, entries, output);
+            self.acknowledge_durable_prefix(leader, last_new, entries, output);
             self.acknowledge(leader, last_new, output);
         }
     }
 
-    /// "If AppendEntries RPC received from new leader: convert to follower" (Figure 2, Candidates). The election timer
-    /// starts again.
+    /// "If AppendEntries RPC received from new leader: convert to follower" (Figure 2, Candidates). Also
+    /// resets the election timer.
     fn follow(&mut self, leader: ServerId, output: &mut Output) {
         if self.leader() != Some(leader) {
             let term = self.term();
@@ -98,17 +98,18 @@ impl Raft {
         output.arm(Timer::Election, TimerReason::HeardFromLeader);
     }
 
-    /// How many of the entries, from the first on, the log has already: same index and same term (§5.3, Log Matching).
+    /// Counts the leading `entries` that the log already has, with the same index and term (§5.3, Log
+    /// Matching).
     fn count_known(&self, prev_log_index: Index, entries: &[Entry]) -> usize {
-        let known = |(place, entry): &(usize, &Entry)| {
-            self.log().term_at(prev_log_index.plus(place + 1)) == Some(entry.term)
+        let known = |(offset, entry): &(usize, &Entry)| {
+            self.log().term_at(prev_log_index.plus(offset + 1)) == Some(entry.term)
         };
         entries.iter().enumerate().take_while(known).count()
     }
 
-    /// Whether a leader of this term can have these entries, of which the first ones are known here. Terms start at 1, never
-    /// decrease, and end at the leader's own; and every leader has all that is committed (Figure 3, Leader Completeness), so
-    /// none replaces it.
+    /// Returns whether a leader of the current term could have sent these entries, the first `known` of which
+    /// are already in the log. Terms start at 1, never decrease, and do not exceed the leader's. Every leader
+    /// has all committed entries (Figure 3, Leader Completeness), so it never replaces one.
     fn can_come_from_leader(&self, prev_log: EntryId, entries: &[Entry], known: usize) -> bool {
         let terms = entries.iter().map(|entry| entry.term);
         let in_order = iter::once(prev_log.term).chain(terms).chain([self.term()]).is_sorted();
@@ -119,7 +120,7 @@ impl Raft {
             && (!against_commitment || self.rules.modified())
     }
 
-    /// Replies false, with what lets the leader skip a whole term (§5.3).
+    /// Replies false, with the conflict hint that lets the leader skip a whole term (§5.3).
     fn refuse_entries(&self, leader: ServerId, prev_log: EntryId, output: &mut Output) {
         let (last, mine) = (self.log().last(), self.log().term_at(prev_log.index));
         output.explain(|| Decision::RefuseEntries { leader, prev_log, mine, last });
@@ -131,7 +132,8 @@ impl Raft {
         self.send(leader, Body::AppendEntriesReply(reply), output);
     }
 
-    /// Replies that the log equals the leader's up to `matched`, which leaves once that is durable.
+    /// Replies that the log matches the leader's up to `matched`. The reply is held back until those entries
+    /// are durable.
     pub(super) fn acknowledge(&self, leader: ServerId, matched: EntryId, output: &mut Output) {
         let gate = self.rules.acknowledgement_gate(self.term(), self.log(), matched);
         let reply = AppendReply::Matched { match_index: matched.index };

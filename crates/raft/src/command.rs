@@ -4,13 +4,13 @@ use std::fmt;
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// The most bytes of a command that lies in its entry itself.
-const SHORT: usize = 23;
+/// Maximum size in bytes of a command that is stored inline.
+const MAX_INLINE_BYTES: usize = 23;
 
-/// A command for the service: bytes, which Raft does not look into.
+/// A command for the service: bytes that Raft does not interpret.
 ///
-/// A short one lies in its entry and is copied with it, which is cheaper than counting who shares it. A longer one is
-/// shared between logs and messages, and never copied.
+/// Commands of up to 23 bytes are stored inline and copied, which is cheaper than reference counting. Longer
+/// commands are shared between logs and messages, and never copied.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -23,35 +23,36 @@ const SHORT: usize = 23;
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Command(Bytes);
 
-/// Each command has one form only, decided by its length.
+/// A command's representation. The length alone determines the variant, so the derived `Eq` and `Hash` are
+/// correct.
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum Bytes {
-    Short(Short),
-    Long(Arc<[u8]>),
+    Inline(Inline),
+    Shared(Arc<[u8]>),
 }
 
-/// Aligned, so that it is copied as a few words; what is behind the command is zero.
+/// An inline command, padded with zeros. Aligned so that it is copied as a few words.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 #[repr(align(8))]
-struct Short {
-    bytes: [u8; SHORT],
+struct Inline {
+    bytes: [u8; MAX_INLINE_BYTES],
     length: u8,
 }
 
-impl Short {
-    fn new(command: &[u8]) -> Option<Short> {
-        let mut bytes = [0; SHORT];
+impl Inline {
+    fn new(command: &[u8]) -> Option<Inline> {
+        let mut bytes = [0; MAX_INLINE_BYTES];
         bytes.get_mut(..command.len())?.copy_from_slice(command);
-        // At most SHORT.
-        Some(Short { bytes, length: command.len() as u8 })
+        // The length is at most `MAX_INLINE_BYTES`.
+        Some(Inline { bytes, length: command.len() as u8 })
     }
 }
 
 impl<B: AsRef<[u8]> + Into<Arc<[u8]>>> From<B> for Command {
     fn from(bytes: B) -> Command {
-        match Short::new(bytes.as_ref()) {
-            Some(short) => Command(Bytes::Short(short)),
-            None => Command(Bytes::Long(bytes.into())),
+        match Inline::new(bytes.as_ref()) {
+            Some(inline) => Command(Bytes::Inline(inline)),
+            None => Command(Bytes::Shared(bytes.into())),
         }
     }
 }
@@ -61,8 +62,8 @@ impl Deref for Command {
 
     fn deref(&self) -> &[u8] {
         match &self.0 {
-            Bytes::Short(short) => short.bytes.get(..usize::from(short.length)).unwrap_or_default(),
-            Bytes::Long(bytes) => bytes,
+            Bytes::Inline(inline) => inline.bytes.get(..usize::from(inline.length)).unwrap_or_default(),
+            Bytes::Shared(bytes) => bytes,
         }
     }
 }
@@ -79,8 +80,8 @@ mod tests {
     use crate::{Entry, Term};
 
     #[test]
-    fn a_command_is_its_bytes_whatever_its_length() {
-        let bytes: Vec<u8> = (1..=2 * SHORT as u8).collect();
+    fn inline_and_shared_commands_equal_their_bytes() {
+        let bytes: Vec<u8> = (1..=2 * MAX_INLINE_BYTES as u8).collect();
         for length in 0..bytes.len() {
             let command = Command::from(&bytes[..length]);
             assert_eq!(*command, bytes[..length]);

@@ -1,219 +1,226 @@
-//! What a server decided and why, as data: the rule, the numbers compared, the outcome. Sentences are made elsewhere.
+//! A server's decisions as data: the rule, the values compared and the outcome. Other crates turn them into
+//! text.
 
 use super::ids::{EntryId, Index, ServerId, ServerSet, Term};
 
-/// One decision, with the numbers that it rests on.
+/// A decision that a server made, with the values that it is based on.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Decision {
-    /// The election timeout elapsed: start an election (§5.2).
+    /// The election timeout elapsed, and the server started an election (§5.2).
     Campaign {
         /// The term of the election.
         term: Term,
-        /// How many votes win it.
+        /// Number of votes needed to win.
         majority: usize,
-        /// The leader that told it to, to hand its leadership over; `None` after a timeout.
+        /// The leader that requested the election to transfer its leadership, or `None` after a timeout.
         told_by: Option<ServerId>,
     },
-    /// The election timeout elapsed: ask who would give a vote (thesis §9.6).
+    /// The election timeout elapsed, and the server started a pre-vote round (thesis §9.6).
     AskBeforeCampaign {
-        /// The term that the server stays in meanwhile.
+        /// The server's term, which a pre-vote round does not change.
         term: Term,
-        /// How many have to.
+        /// Number of pre-votes needed to start an election.
         majority: usize,
     },
-    /// Say that it would vote, which is no vote.
+    /// The server granted a pre-vote, which does not bind its real vote.
     GrantPreVote {
-        /// For whom.
+        /// The server that requested the pre-vote.
         candidate: ServerId,
         /// The voter's last entry.
         mine: EntryId,
-        /// The candidate's, at least as up-to-date.
+        /// The candidate's last entry, which is at least as up-to-date.
         theirs: EntryId,
     },
-    /// A leader has heard from no majority for an election timeout: step down (thesis §6.2).
+    /// The leader stepped down because no majority replied within an election timeout (thesis §6.2).
     LoseQuorum {
-        /// Whom it has heard, itself included.
+        /// The servers that replied, including the leader.
         heard: ServerSet,
-        /// How many it needs.
+        /// Number of servers needed for a majority.
         majority: usize,
     },
-    /// Hand leadership over (thesis §3.10).
+    /// The leader started a leadership transfer (thesis §3.10).
     HandOver {
-        /// To whom.
+        /// The transferee.
         to: ServerId,
     },
-    /// The transferee has not taken over within an election timeout: go on leading.
+    /// A leadership transfer timed out or was cancelled, and the server remains leader.
     KeepLeadership {
-        /// Who has not.
+        /// The intended transferee.
         to: ServerId,
     },
-    /// A majority has confirmed the term since the read came: it can be answered (§8; thesis §6.4).
+    /// A read can be served, because a majority confirmed the leader's term after the read arrived (§8;
+    /// thesis §6.4).
     ServeRead {
-        /// The readIndex: all up to it is applied.
+        /// The readIndex. All entries up to it have been applied.
         index: Index,
-        /// Who is still in the leader's term, itself included.
+        /// The servers that confirmed the term, including the leader.
         confirmed_by: ServerSet,
     },
-    /// A message showed a newer term: adopt it and become a follower (§5.1).
+    /// A message had a newer term, so the server adopted it and became a follower (§5.1).
     AdoptTerm {
-        /// currentTerm until now.
+        /// The previous currentTerm.
         from: Term,
         /// The newer term.
         to: Term,
-        /// Who showed it.
+        /// The sender of the message.
         shown_by: ServerId,
     },
-    /// Grant a vote (§5.2, §5.4.1).
+    /// The server granted its vote (§5.2, §5.4.1).
     GrantVote {
-        /// Who gets it.
+        /// The candidate that receives the vote.
         candidate: ServerId,
-        /// In which term.
+        /// The term of the vote.
         term: Term,
         /// The voter's last entry.
         mine: EntryId,
         /// The candidate's last entry, at least as up-to-date.
         theirs: EntryId,
-        /// votedFor until now: nobody, or the candidate.
+        /// The previous votedFor: `None`, or the same candidate.
         voted_for: Option<ServerId>,
     },
-    /// Refuse a vote.
+    /// The server refused a vote or a pre-vote.
     RefuseVote {
-        /// Who asked.
+        /// The server that requested the vote.
         candidate: ServerId,
-        /// Why not.
+        /// The reason for the refusal.
         because: VoteRefusal,
     },
-    /// A vote was counted (§5.2).
+    /// The candidate counted a vote (§5.2).
     CountVote {
-        /// Who gave it.
+        /// The server that granted the vote.
         voter: ServerId,
         /// All votes so far, the candidate's own included once it is durable.
         votes: ServerSet,
-        /// How many votes win.
+        /// Number of votes needed to win.
         majority: usize,
     },
-    /// A majority of votes: become leader (§5.2).
+    /// The candidate received a majority of votes and became leader (§5.2).
     BecomeLeader {
-        /// Of which term.
+        /// The term of the new leader.
         term: Term,
-        /// Whose votes.
+        /// The servers that voted for it.
         votes: ServerSet,
     },
-    /// A candidate heard from the leader of its term: become a follower (§5.2).
+    /// The server received its first AppendEntries from the leader of its term, and now follows that leader
+    /// (§5.2).
     AcceptLeader {
         /// The leader.
         leader: ServerId,
-        /// Its term.
+        /// The leader's term.
         term: Term,
     },
-    /// The entries fit: the log now equals the leader's up to `matched` (Figure 2, AppendEntries RPC, 2 to 4).
+    /// The follower accepted an AppendEntries, and its log now matches the leader's up to `matched` (Figure
+    /// 2, AppendEntries RPC, steps 2 to 4).
     AcceptEntries {
         /// The leader.
         leader: ServerId,
-        /// prevLogIndex and prevLogTerm, which the log holds.
+        /// The request's prevLogIndex and prevLogTerm, which match the log.
         prev_log: EntryId,
-        /// The last index known to be equal.
+        /// The last index known to match the leader's log.
         matched: Index,
-        /// How many entries were not there before.
+        /// Number of entries that were appended.
         new_entries: usize,
     },
-    /// An entry conflicts with the leader's: delete it and all that follow (step 3).
+    /// An entry conflicted with the leader's, so the follower deleted it and all that follow it (step 3).
     Truncate {
-        /// The first index that goes.
+        /// The first deleted index.
         from: Index,
-        /// The last index that goes.
+        /// The last deleted index.
         to: Index,
-        /// The term that was there.
+        /// The term of the follower's entry at `from`.
         mine: Term,
-        /// The term that the leader has there.
+        /// The term of the leader's entry at `from`.
         theirs: Term,
     },
-    /// The log has no such prevLogIndex with prevLogTerm: refuse (step 2).
+    /// The follower refused an AppendEntries because it has no entry at prevLogIndex with prevLogTerm (step
+    /// 2).
     RefuseEntries {
         /// The leader.
         leader: ServerId,
-        /// What the leader expected.
+        /// The request's prevLogIndex and prevLogTerm.
         prev_log: EntryId,
-        /// The term that stands there, `None` past the end.
+        /// The follower's term at prevLogIndex, or `None` if its log is shorter.
         mine: Option<Term>,
         /// The follower's last entry.
         last: EntryId,
     },
-    /// A message of an older term: refuse a request, ignore a reply (§5.1).
+    /// A message had an older term, so the server refused it (a request) or ignored it (a reply) (§5.1).
     RefuseStaleTerm {
         /// The sender.
         from: ServerId,
-        /// Its term.
+        /// The message's term.
         theirs: Term,
         /// The receiver's term.
         mine: Term,
     },
-    /// A follower refused: try again further back (§5.3).
+    /// A follower refused an AppendEntries, so the leader lowered its nextIndex to retry (§5.3).
     BackUp {
         /// The follower.
         follower: ServerId,
-        /// nextIndex until now.
+        /// The previous nextIndex.
         from: Index,
-        /// nextIndex from now on.
+        /// The new nextIndex.
         to: Index,
-        /// prevLogIndex of what was refused.
+        /// The prevLogIndex of the refused request.
         prev_log_index: Index,
-        /// The term that the follower has there, `None` past its end.
+        /// The follower's term at that index, or `None` if its log is shorter.
         conflict_term: Option<Term>,
     },
-    /// An entry of the leader's own term is durable on a majority: it is committed, and so is all before it
-    /// (§5.3, §5.4.2).
+    /// The leader committed an entry of its own term that is durable on a majority, and with it all earlier
+    /// entries (§5.3, §5.4.2).
     Commit {
-        /// commitIndex until now.
+        /// The previous commitIndex.
         from: Index,
-        /// commitIndex from now on.
+        /// The new commitIndex.
         to: Index,
-        /// Whose disks hold it.
+        /// The servers that have the entry on disk.
         stored_on: ServerSet,
         /// The entry's term.
         term: Term,
         /// The leader's term.
         current: Term,
-        /// How far each disk is known to hold the log.
+        /// The highest index known to be durable on each server.
         matched: Matched,
     },
-    /// A majority holds the entry, but it is of an earlier term: not committed by counting (§5.4.2, Figure 8).
+    /// The leader did not commit an entry that is on a majority, because the entry is from an earlier term
+    /// (§5.4.2, Figure 8).
     WaitForOwnTerm {
-        /// The index that a majority holds.
+        /// The highest index that is on a majority.
         index: Index,
         /// The entry's term.
         term: Term,
         /// The leader's term.
         current: Term,
-        /// Whose disks hold it.
+        /// The servers that have the entry on disk.
         stored_on: ServerSet,
     },
-    /// The leader says more is committed, and this log is known to hold it (step 5).
+    /// The follower advanced its commitIndex to follow the leader's (step 5).
     FollowCommit {
-        /// commitIndex until now.
+        /// The previous commitIndex.
         from: Index,
-        /// commitIndex from now on.
+        /// The new commitIndex.
         to: Index,
-        /// leaderCommit.
+        /// The request's leaderCommit.
         leader_commit: Index,
-        /// The last index known to equal the leader's.
+        /// The last index known to match the leader's log.
         matched: Index,
     },
-    /// Nothing to do: the message answers nothing that is still asked, or is not meant for this role.
+    /// The server ignored a message or a timeout.
     Ignore {
-        /// The sender.
+        /// The sender, or the server itself for a timeout.
         from: ServerId,
-        /// Why.
+        /// The reason.
         because: Ignored,
     },
 }
 
-/// Why a vote was refused.
+/// The reason for refusing a vote.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum VoteRefusal {
-    /// The vote of this term is given to another (§5.2: "at most one candidate in a given term").
+    /// The server already voted for another candidate in this term (§5.2: "at most one candidate in a given
+    /// term").
     AlreadyVoted {
-        /// Who has it.
+        /// The candidate that received the vote.
         voted_for: ServerId,
         /// The term.
         term: Term,
@@ -222,62 +229,69 @@ pub enum VoteRefusal {
     NewerLog {
         /// The voter's last entry.
         mine: EntryId,
-        /// The candidate's.
+        /// The candidate's last entry.
         theirs: EntryId,
     },
 }
 
-/// Why a message was ignored.
+/// The reason for ignoring a message or a timeout.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Ignored {
     /// The sender is not a member, is the receiver itself, or the message is for another server.
     NotForMe,
-    /// A reply for a role that the receiver no longer has.
+    /// The message is meant for a role that the receiver does not have.
     NotMyRole,
-    /// A request that no server may send to a leader of the same term.
+    /// A leader received an AppendEntries of its own term, which implies a second leader.
     SecondLeader,
-    /// Indexes or terms that no server can have sent: beyond the log, decreasing, or against what is committed.
+    /// The indexes or terms cannot come from a correct server: they are beyond the log, decrease, or
+    /// contradict committed entries.
     Impossible,
-    /// It tells what was known already.
+    /// The reply does not change the receiver's state, for example because it is a duplicate or outdated.
     NothingNew,
-    /// Who hears from a leader would vote for nobody else.
+    /// A pre-vote request reached a server that has a current leader.
     HasLeader,
-    /// A leader's election timer or another's heartbeat timer fired.
+    /// A timer fired that does not run in the server's role, such as a follower's heartbeat timer.
     TimerNotRunning,
 }
 
-/// How far each server's disk is known to hold the leader's log: matchIndex of the followers, and for the leader itself
-/// what is durable of its own.
+/// The highest index of the leader's log known to be durable on each server: matchIndex for followers, and
+/// the durable index for the leader itself.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Matched {
     members: ServerSet,
-    /// One for each member in order, the first of them if there are more.
-    indexes: [u32; Matched::MOST],
+    /// One index per member in ascending order, for the first `MAX_SERVERS` members.
+    indexes: [u32; Matched::MAX_SERVERS],
 }
 
 impl Matched {
-    /// Of how many servers it is kept: a decision is a small value.
-    pub const MOST: usize = 9;
+    /// Maximum number of servers whose indexes are recorded. The limit keeps a [`Decision`] small and `Copy`.
+    pub const MAX_SERVERS: usize = 9;
 
-    /// What a leader knows of each of the members. An index beyond what 32 bits hold is told as the largest that they do.
+    /// Records the index that `index_of` returns for each member. Indexes saturate at `u32::MAX`.
     #[must_use]
-    pub fn new(members: ServerSet, known: impl Fn(ServerId) -> Index) -> Matched {
-        let mut indexes = [0; Matched::MOST];
+    pub fn new(members: ServerSet, index_of: impl Fn(ServerId) -> Index) -> Matched {
+        let mut indexes = [0; Matched::MAX_SERVERS];
         for (index, server) in indexes.iter_mut().zip(members.iter()) {
-            *index = u32::try_from(known(server).0).unwrap_or(u32::MAX);
+            *index = u32::try_from(index_of(server).0).unwrap_or(u32::MAX);
         }
         Matched { members, indexes }
     }
 
-    /// All servers, and how far each holds the log; those of the largest clusters only in part.
+    /// Returns each server with its index, for at most [`Matched::MAX_SERVERS`] servers.
     pub fn iter(&self) -> impl Iterator<Item = (ServerId, Index)> + use<> {
         let indexes = self.indexes;
         self.members.iter().zip(indexes).map(|(server, index)| (server, Index(u64::from(index))))
     }
 
-    /// How many of them are a majority.
+    /// Returns the number of servers that form a majority of the cluster.
     #[must_use]
     pub fn majority(&self) -> usize {
         self.members.majority()
     }
+}
+
+// Names from earlier releases.
+impl Matched {
+    #[doc(hidden)]
+    pub const MOST: usize = Self::MAX_SERVERS;
 }

@@ -1,13 +1,14 @@
-//! What is on a server's disk, and what brings it there.
+//! A server's durable state, and the writes that update it.
 
 use super::ids::{EntryId, Index, ServerId, Term};
 use super::log::Log;
 use std::mem;
 
-/// What a disk holds for certain: the only thing that a server can be made from.
+/// The term, vote and log that are known to be on a server's disk. A server can only be started from this
+/// state.
 ///
-/// The host keeps one per disk, and moves it on with [`Durable::complete`] when the disk says that a write is
-/// done; recovery builds one from bytes with [`Durable::recovered`].
+/// The host keeps one per disk, and calls [`Durable::complete`] whenever the disk finishes a write. Recovery
+/// builds one from the stored bytes with [`Durable::recovered`].
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -24,7 +25,7 @@ use std::mem;
 /// // A crash before the write is done: the server has never been in term 1.
 /// assert_eq!(start(&disk, &mut Output::default()).term(), Term(0));
 ///
-/// // A crash after it: the server knows its term and its vote, and begins as a follower.
+/// // After a crash that follows the write, the server has its term and vote, and is a follower.
 /// disk.complete(&output.writes.remove(0));
 /// let again = start(&disk, &mut Output::default());
 /// assert_eq!((again.term(), again.voted_for()), (Term(1), Some(s1)));
@@ -44,80 +45,98 @@ pub struct Durable {
 }
 
 impl Durable {
-    /// What recovery found on a disk; a new disk is [`Durable::default`].
+    /// Creates the state that recovery read from a disk. For a new disk, use [`Durable::default`].
     #[must_use]
     pub fn recovered(term: Term, vote: Option<ServerId>, log: Log) -> Durable {
         Durable { term, vote, log }
     }
 
-    /// A write has reached the disk. Writes are completed in the order in which they were handed out.
+    /// Records that `write` has reached the disk. Writes must be completed in the order in which they were
+    /// output.
     pub fn complete(&mut self, write: &Write) {
         (self.term, self.vote) = (write.term, write.vote);
         self.log.clone_from(&write.log);
     }
 
-    /// The last of several writes has reached the disk. Returns the log as it was before.
+    /// Records that `write`, the last of several, has reached the disk. Returns the previous log for reuse.
     pub(super) fn replace(&mut self, write: Write) -> Log {
         (self.term, self.vote) = (write.term, write.vote);
         mem::replace(&mut self.log, write.log)
     }
 
-    /// currentTerm on disk.
+    /// Returns the durable currentTerm.
     #[must_use]
     pub fn term(&self) -> Term {
         self.term
     }
 
-    /// votedFor on disk.
+    /// Returns the durable votedFor.
     #[must_use]
     pub fn vote(&self) -> Option<ServerId> {
         self.vote
     }
 
-    /// log\[\] on disk.
+    /// Returns the durable log.
     #[must_use]
     pub fn log(&self) -> &Log {
         &self.log
     }
 
-    /// The name of the write that led here.
+    /// Returns the term, vote and last entry, which identify this state.
     #[must_use]
-    pub fn name(&self) -> DurableId {
+    pub fn id(&self) -> DurableId {
         DurableId { term: self.term, vote: self.vote, last: self.log.last() }
     }
 }
 
-/// Something to make durable: the state to reach, and where it differs from the write before.
+/// A request to make state durable: the complete new state, and the first log index that differs from the
+/// previous write.
 ///
-/// It names what it makes durable instead of carrying a number, so that servers in the same state are equal.
+/// A write is identified by its contents instead of a sequence number, so that servers in the same state
+/// compare equal.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Write {
     /// currentTerm to store.
     pub term: Term,
     /// votedFor to store.
     pub vote: Option<ServerId>,
-    /// The whole log to reach; it shares its entries with the server's.
+    /// The complete new log. Its entries are shared with the server's log.
     pub log: Log,
-    /// The first index at which the log differs from the write before: what was stored there and after it goes,
-    /// the entries from here to the log's end come. One past the end when only term or vote change.
+    /// The first index at which the log differs from the previous write. Stored entries from this index on
+    /// are replaced by those in `log`. One past the last entry if only the term or vote changed.
     pub changed_from: Index,
 }
 
 impl Write {
-    /// What this write makes durable.
+    /// Returns the term, vote and last entry that this write makes durable.
     #[must_use]
-    pub fn name(&self) -> DurableId {
+    pub fn id(&self) -> DurableId {
         DurableId { term: self.term, vote: self.vote, last: self.log.last() }
     }
 }
 
-/// What a write makes durable: term, vote, and the last entry.
+/// Identifies a durable state by its term, vote and last log entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct DurableId {
     /// currentTerm.
     pub term: Term,
     /// votedFor in that term.
     pub vote: Option<ServerId>,
-    /// The log's last entry; by Log Matching it stands for all before it.
+    /// The log's last entry. By Log Matching, it also identifies all earlier entries.
     pub last: EntryId,
+}
+
+// Names from earlier releases.
+impl Durable {
+    #[doc(hidden)]
+    pub fn name(&self) -> DurableId {
+        self.id()
+    }
+}
+
+impl Write {
+    #[doc(hidden)]
+    pub fn name(&self) -> DurableId {
+        self.id()
+    }
 }

@@ -14,13 +14,17 @@ impl Raft {
     /// "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send
     /// RequestVote RPCs to all other servers" (Figure 2, Candidates). A candidate whose timer fires does the same, and
     /// so does the server to which a leader transfers its leadership.
-    pub(super) fn start_election(&mut self, told_by: Option<ServerId>, output: &mut Output) {
+    pub(super) fn start_election(&mut self, requested_by: Option<ServerId>, output: &mut Output) {
         let term = self.term().next();
         if term == self.term() {
-            // Only a message that nobody can have sent leads to the last term. A second vote in it would be worse.
+            // Only an invalid message can lead to the maximum term. Stop here rather than vote twice in it.
             return self.ignore(self.id, Ignored::Impossible, output);
         }
-        output.explain(|| Decision::Campaign { term, majority: self.members.majority(), told_by });
+        output.explain(|| Decision::Campaign {
+            term,
+            majority: self.members.majority(),
+            told_by: requested_by,
+        });
         self.enter_term(term);
         self.vote(self.id);
         self.role = Role::Candidate(Candidate::new(self.members));
@@ -31,7 +35,7 @@ impl Raft {
         }
     }
 
-    /// RequestVote RPC, Receiver implementation (Figure 2), step by step.
+    /// Handles a RequestVote RPC, following the steps of its "Receiver implementation" (Figure 2).
     pub(super) fn handle_request_vote(
         &mut self,
         candidate: ServerId,
@@ -54,7 +58,7 @@ impl Raft {
             _ => {
                 output.explain(|| Decision::GrantVote { candidate, term, mine, theirs, voted_for });
                 self.vote(candidate);
-                self.stop_asking();
+                self.cancel_pre_vote();
                 output.arm(Timer::Election, TimerReason::GrantedVote);
                 let gate = self.rules.vote_gate(term, candidate);
                 return self.send_gated(
@@ -69,8 +73,8 @@ impl Raft {
         self.send(candidate, Body::RequestVoteReply { vote_granted: false }, output);
     }
 
-    /// Whether a candidate's log, which ends with this entry, "is at least as up-to-date as receiver's log" (Figure 2,
-    /// RequestVote RPC, step 2).
+    /// Returns whether a candidate's log, which ends with the given entry, "is at least as up-to-date as
+    /// receiver's log" (Figure 2, RequestVote RPC, step 2).
     pub(super) fn is_up_to_date(&self, candidate: EntryId) -> bool {
         let mine = self.log().last();
         match self.rules.up_to_date {
@@ -84,7 +88,7 @@ impl Raft {
         }
     }
 
-    /// A vote, or none (§5.2). Only a candidate counts, and each voter once.
+    /// Handles a reply to RequestVote (§5.2). Only a candidate counts votes, and it counts each voter once.
     pub(super) fn handle_vote_reply(&mut self, voter: ServerId, vote_granted: bool, output: &mut Output) {
         match &mut self.role {
             Role::Candidate(candidate) if vote_granted => {
@@ -99,7 +103,7 @@ impl Raft {
         }
     }
 
-    /// The candidate's vote for itself counts like any other: once it is durable.
+    /// Counts the candidate's vote for itself once that vote is durable.
     pub(super) fn count_own_vote(&mut self, output: &mut Output) {
         let (me, term) = (self.id, self.term());
         let durable = self.durable.term == term && self.durable.vote == Some(me);
@@ -124,8 +128,8 @@ impl Raft {
         }
     }
 
-    /// "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server" (Figure 2, Leaders), or
-    /// with the no-op in it (§8).
+    /// "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server" (Figure 2, Leaders).
+    /// If a no-op is configured, these RPCs carry it (§8).
     fn become_leader(&mut self, leader: Leader, output: &mut Output) {
         self.role = Role::Leader(leader);
         if self.options.check_quorum {

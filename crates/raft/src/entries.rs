@@ -6,7 +6,7 @@ use std::ops::Deref;
 use std::slice;
 use std::sync::Arc;
 
-/// The entries of an AppendEntries, in order: a slice of them.
+/// The entries of an AppendEntries request, in log order. Dereferences to a slice.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -19,18 +19,18 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
 pub struct Entries(EntryStorage);
 
-/// One entry is always kept as one, so that equal entries are kept alike.
+/// A single entry is always stored as `One`, so the derived `Eq` and `Hash` are correct.
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum EntryStorage {
-    /// In the message itself: most have one, and an allocation for it would cost more than all else that is done with it.
+    /// Stored inline. Most messages carry one entry, and an allocation would dominate their cost.
     One(Entry),
-    /// Shared by all copies of the message.
-    Others(Arc<[Entry]>),
+    /// Zero or several entries, shared by all copies of the message.
+    Shared(Arc<[Entry]>),
 }
 
 impl Default for EntryStorage {
     fn default() -> EntryStorage {
-        EntryStorage::Others(Arc::default())
+        EntryStorage::Shared(Arc::default())
     }
 }
 
@@ -40,7 +40,7 @@ impl Deref for Entries {
     fn deref(&self) -> &[Entry] {
         match &self.0 {
             EntryStorage::One(entry) => slice::from_ref(entry),
-            EntryStorage::Others(entries) => entries,
+            EntryStorage::Shared(entries) => entries,
         }
     }
 }
@@ -55,7 +55,7 @@ impl From<Vec<Entry>> for Entries {
     fn from(entries: Vec<Entry>) -> Entries {
         match <[Entry; 1]>::try_from(entries) {
             Ok([entry]) => entry.into(),
-            Err(entries) => Entries(EntryStorage::Others(entries.into())),
+            Err(entries) => Entries(EntryStorage::Shared(entries.into())),
         }
     }
 }

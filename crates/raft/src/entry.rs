@@ -3,38 +3,38 @@
 use super::command::Command;
 use super::ids::Term;
 
-/// One entry of the log: the term in which a leader received it, and what it carries (Figure 2, State).
+/// A log entry: a payload and the term in which a leader received it (Figure 2, State).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Entry {
     /// The term of the leader that created the entry.
     pub term: Term,
-    /// What the entry carries.
+    /// The command, or a no-op.
     pub payload: Payload,
 }
 
-/// What an entry carries.
+/// The contents of a log entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Payload {
-    /// Nothing: the entry that a new leader may append to commit what it has inherited (§8).
+    /// An empty entry, which a new leader may append to commit the entries of earlier terms (§8).
     Noop,
     /// A command for the service, opaque to Raft.
     Command(Command),
 }
 
 impl Entry {
-    /// An entry with a command.
+    /// Creates an entry that holds a command.
     #[must_use]
     pub fn command(term: Term, command: impl Into<Command>) -> Entry {
         Entry { term, payload: Payload::Command(command.into()) }
     }
 
-    /// A new leader's no-op (§8).
+    /// Creates a new leader's no-op entry (§8).
     #[must_use]
     pub fn noop(term: Term) -> Entry {
         Entry { term, payload: Payload::Noop }
     }
 
-    /// The number of bytes of the command; 0 for a no-op.
+    /// Returns the size of the command in bytes, or 0 for a no-op.
     #[must_use]
     pub fn command_bytes(&self) -> usize {
         match &self.payload {

@@ -1,4 +1,4 @@
-//! The numbers and names that everything else is written in: terms, indexes, servers.
+//! Terms, log indexes, entry IDs, server IDs and sets of servers.
 
 use std::fmt;
 
@@ -11,7 +11,8 @@ impl Term {
     /// The term of an empty log's last entry and of a new server.
     pub const ZERO: Term = Term(0);
 
-    /// The term that a candidate moves to when it starts an election (§5.2).
+    /// Returns the following term, which a candidate moves to when it starts an election (§5.2). Saturates at
+    /// `u64::MAX`.
     #[must_use]
     pub fn next(self) -> Term {
         Term(self.0.saturating_add(1))
@@ -29,22 +30,22 @@ impl fmt::Display for Term {
 pub struct Index(pub u64);
 
 impl Index {
-    /// The place before the first entry.
+    /// The index before the first entry.
     pub const ZERO: Index = Index(0);
 
-    /// The index right after this one.
+    /// Returns the following index. Saturates at `u64::MAX`.
     #[must_use]
     pub fn next(self) -> Index {
         Index(self.0.saturating_add(1))
     }
 
-    /// The index right before this one; 0 stays 0.
+    /// Returns the preceding index. Saturates at 0.
     #[must_use]
     pub fn previous(self) -> Index {
         Index(self.0.saturating_sub(1))
     }
 
-    /// This index moved on by `count` entries.
+    /// Returns the index `count` entries later. Saturates at `u64::MAX`.
     #[must_use]
     pub fn plus(self, count: usize) -> Index {
         Index(self.0.saturating_add(count as u64))
@@ -57,44 +58,45 @@ impl fmt::Display for Index {
     }
 }
 
-/// What identifies an entry: two logs that hold an entry with the same index and term are equal up to it
-/// (Log Matching, Figure 3). Ordered as §5.4.1 orders last entries: the later term wins, then the longer log.
+/// The index and term that identify an entry. Two logs that hold an entry with the same ID are equal up to
+/// that entry (Log Matching, Figure 3). IDs are ordered as §5.4.1 orders last entries: by term, then by
+/// index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct EntryId {
     /// The term in which a leader created the entry.
     pub term: Term,
-    /// The entry's place in the log.
+    /// The entry's position in the log.
     pub index: Index,
 }
 
 impl fmt::Display for EntryId {
-    /// `3@2` is index 3, term 2.
+    /// Formats the ID as `index@term`, for example `3@2`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}@{}", self.index, self.term)
     }
 }
 
-/// A server's name: S1, S2, …
+/// A server's ID, displayed as S1, S2 and so on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ServerId(u8);
 
 impl ServerId {
-    /// The largest number that a server can have.
+    /// The highest server number.
     pub const MAX: u8 = 63;
 
-    /// The server with this number, from 1 to [`ServerId::MAX`]; `None` outside of it.
+    /// Returns the ID with this number, or `None` unless it is between 1 and [`ServerId::MAX`].
     #[must_use]
     pub const fn new(number: u8) -> Option<ServerId> {
         if number >= 1 && number <= ServerId::MAX { Some(ServerId(number)) } else { None }
     }
 
-    /// The number after the S.
+    /// Returns the server's number, for example 3 for S3.
     #[must_use]
     pub const fn number(self) -> u8 {
         self.0
     }
 
-    /// The place of this server in a list that starts with S1.
+    /// Returns the zero-based position of the server, for indexing a list that starts with S1.
     #[must_use]
     pub const fn position(self) -> usize {
         self.0 as usize - 1
@@ -107,15 +109,15 @@ impl fmt::Display for ServerId {
     }
 }
 
-/// A set of servers, kept in order of their numbers.
+/// A set of servers, ordered by number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct ServerSet(u64);
 
 impl ServerSet {
-    /// The set without a server.
+    /// The empty set.
     pub const EMPTY: ServerSet = ServerSet(0);
 
-    /// S1 to S`count`; counts above [`ServerId::MAX`] are cut to it.
+    /// Returns the set of servers 1 to `count`. A `count` above [`ServerId::MAX`] is clamped.
     #[must_use]
     pub fn up_to(count: u8) -> ServerSet {
         (1..=count).filter_map(ServerId::new).collect()
@@ -128,56 +130,56 @@ impl ServerSet {
         ServerSet::up_to(count)
     }
 
-    /// Adds a server; `true` if it was not there.
+    /// Adds a server. Returns whether it was newly inserted.
     pub fn insert(&mut self, server: ServerId) -> bool {
         let before = self.0;
         self.0 |= 1 << server.0;
         self.0 != before
     }
 
-    /// Removes a server; `true` if it was there.
+    /// Removes a server. Returns whether it was present.
     pub fn remove(&mut self, server: ServerId) -> bool {
         let before = self.0;
         self.0 &= !(1 << server.0);
         self.0 != before
     }
 
-    /// Whether the server is in the set.
+    /// Returns whether the server is in the set.
     #[must_use]
     pub fn contains(self, server: ServerId) -> bool {
         self.0 & (1 << server.0) != 0
     }
 
-    /// How many servers are in the set.
+    /// Returns the number of servers in the set.
     #[must_use]
     pub fn len(self) -> usize {
         self.0.count_ones() as usize
     }
 
-    /// Whether the set is empty.
+    /// Returns whether the set is empty.
     #[must_use]
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// How many of these servers make a majority.
+    /// Returns the smallest number of servers that form a majority of this set.
     #[must_use]
     pub fn majority(self) -> usize {
         self.len() / 2 + 1
     }
 
-    /// The servers in order of their numbers.
+    /// Returns the servers in ascending order.
     pub fn iter(self) -> impl Iterator<Item = ServerId> {
-        let mut left = self.0;
+        let mut remaining = self.0;
         std::iter::from_fn(move || {
-            // An empty rest has 64 trailing zeros, which is no server's number.
-            let lowest = ServerId::new(left.trailing_zeros() as u8)?;
-            left &= left - 1;
+            // An empty set has 64 trailing zeros, which is not a valid server number.
+            let lowest = ServerId::new(remaining.trailing_zeros() as u8)?;
+            remaining &= remaining - 1;
             Some(lowest)
         })
     }
 
-    /// The same set as bits, bit n for server n: for hashing and for bytes.
+    /// Returns the set as a bit mask in which bit n stands for server n, for hashing and serialization.
     #[must_use]
     pub fn bits(self) -> u64 {
         self.0
@@ -199,8 +201,8 @@ mod tests {
     use super::*;
 
     #[test]
-    #[expect(deprecated, reason = "the old name goes on")]
-    fn the_first_servers_have_an_old_name() {
+    #[expect(deprecated, reason = "tests the deprecated alias")]
+    fn first_is_an_alias_of_up_to() {
         assert_eq!(ServerSet::first(3).iter().map(ServerId::number).collect::<Vec<_>>(), [1, 2, 3]);
     }
 }

@@ -1,7 +1,7 @@
 //! The log: entries from index 1, contiguous, in shared immutable blocks.
 
 mod list;
-mod room;
+mod slots;
 
 use super::entries::Entries;
 use super::entry::Entry;
@@ -13,16 +13,17 @@ use std::hash::{Hash, Hasher};
 use std::iter;
 use std::sync::Arc;
 
-/// Entries in a shared block.
-const FANOUT: usize = 64;
+/// Number of entries in a shared block.
+const BLOCK_SIZE: usize = 64;
 
 /// A server's log (Figure 2, State).
 ///
 /// * Indexes start at 1 and have no gaps.
 /// * Terms never decrease along the log.
-/// * A clone shares all entries but the last few, of which it has a copy: it costs the same whatever the length, and so
-///   does an append. Following a log with [`clone_from`](Clone::clone_from) costs what it has got since.
-/// * The term at an index is found by binary search among the terms that occur, of which there are far fewer than
+/// * A clone shares all full blocks of entries and copies only the rest, so cloning and appending take
+///   constant time. [`clone_from`](Clone::clone_from) copies only the entries that were appended since the
+///   last copy.
+/// * The term at an index is found by binary search over the distinct terms, which are far fewer than the
 ///   entries.
 ///
 /// ```
@@ -39,67 +40,69 @@ const FANOUT: usize = 64;
 #[derive(Default)]
 pub struct Log {
     last: EntryId,
-    /// In a box, so that what holds a log is cheap to hand on.
+    /// Boxed, so that values that contain a log are cheap to move.
     parts: Box<Parts>,
 }
 
-/// What a log is made of.
+/// The storage of a [`Log`].
 #[derive(Default)]
 struct Parts {
-    /// The full blocks, [`FANOUT`] entries each.
+    /// The full blocks, [`BLOCK_SIZE`] entries each.
     blocks: List<Arc<[Entry]>>,
-    /// The entries after them: fewer than a block, and this log's own, so that appending needs no locks.
+    /// The entries after the last full block. They are not shared, so appending needs no locks.
     tail: Vec<Entry>,
-    /// Where each term that occurs begins: at most one per election. Logs that share this list have the same entries, as far
-    /// as both go: see `grows`.
+    /// The first entry of each distinct term: at most one per election. If two logs share this `Arc`, the
+    /// shorter is a prefix of the longer; see `may_append`.
     terms: Arc<Vec<EntryId>>,
-    /// Only the log with `grows` may append in place; any other copies `terms` first.
-    grows: bool,
+    /// Whether this log may append while it shares `terms`. At most one of the sharing logs may; any other
+    /// copies `terms` first.
+    may_append: bool,
 }
 
 impl Log {
-    /// The index of the last entry; 0 when the log is empty.
+    /// Returns the index of the last entry, or 0 if the log is empty.
     #[must_use]
     pub fn last_index(&self) -> Index {
         self.last.index
     }
 
-    /// The index and term of the last entry; `0@0` when the log is empty.
+    /// Returns the index and term of the last entry, or `0@0` if the log is empty.
     #[must_use]
     pub fn last(&self) -> EntryId {
         self.last
     }
 
-    /// The term of the entry at `index`: 0 at index 0, `None` past the end.
+    /// Returns the term of the entry at `index`: term 0 at index 0, and `None` past the end.
     #[must_use]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         match index.cmp(&self.last.index) {
-            Ordering::Less => Some(self.run_at(index).map_or(Term::ZERO, |run| run.term)),
+            Ordering::Less => Some(self.term_start_at(index).map_or(Term::ZERO, |run| run.term)),
             Ordering::Equal => Some(self.last.term),
             Ordering::Greater => None,
         }
     }
 
-    /// Whether the log holds this entry and, by Log Matching, everything before it; true for `0@0`.
+    /// Returns whether the log holds this entry and therefore, by Log Matching, all entries before it. Every
+    /// log contains `0@0`.
     #[must_use]
     pub fn contains(&self, id: EntryId) -> bool {
         self.term_at(id.index) == Some(id.term)
     }
 
-    /// The entry at `index`; `None` at 0 and past the end.
+    /// Returns the entry at `index`, or `None` at index 0 and past the end.
     #[must_use]
     pub fn get(&self, index: Index) -> Option<&Entry> {
-        let (block, place) = place_of(index.0.checked_sub(1)?);
-        self.block(block)?.get(place)
+        let (block, offset) = locate(index.0.checked_sub(1)?);
+        self.block(block)?.get(offset)
     }
 
-    /// The entries from `from` to the end, in order.
+    /// Returns the entries from index `from` to the end, with their indexes.
     pub fn iter_from(&self, from: Index) -> impl Iterator<Item = (Index, &Entry)> {
         let first = from.0.max(1);
-        let (block, place) = place_of(first - 1);
+        let (block, offset) = locate(first - 1);
         let mut entries =
-            self.block(block).and_then(|entries| entries.get(place..)).unwrap_or_default().iter();
-        // After the full ones comes the tail.
+            self.block(block).and_then(|entries| entries.get(offset..)).unwrap_or_default().iter();
+        // The block after the last full one is the tail.
         let mut blocks = block + 1..self.parts.blocks.len() + 1;
         let all = iter::from_fn(move || {
             loop {
@@ -112,42 +115,44 @@ impl Log {
         all.zip(first..).map(|(entry, index)| (Index(index), entry))
     }
 
-    /// The entries of a block; after the full ones comes the tail.
+    /// Returns the entries of a block. The block after the last full one is the tail.
     fn block(&self, block: usize) -> Option<&[Entry]> {
         let Parts { blocks, tail, .. } = &*self.parts;
         if block == blocks.len() { Some(tail) } else { blocks.get(block).map(|block| &**block) }
     }
 
-    /// Up to `max_entries` entries from `from` on, as a message carries them: as many as fit into `max_bytes` of
-    /// commands, but at least one if there is one.
+    /// Returns the entries for one AppendEntries request, starting at `from`: at most `max_entries`, with at
+    /// most `max_bytes` of commands. The first entry is included even if it exceeds `max_bytes`.
     #[must_use]
     pub fn batch(&self, from: Index, max_entries: usize, max_bytes: usize) -> Entries {
         let mut bytes = 0;
-        let fitting = self.iter_from(from).take(max_entries).enumerate().take_while(|(place, (_, entry))| {
-            bytes += entry.command_bytes();
-            *place == 0 || bytes <= max_bytes
-        });
+        let fitting =
+            self.iter_from(from).take(max_entries).enumerate().take_while(|(offset, (_, entry))| {
+                bytes += entry.command_bytes();
+                *offset == 0 || bytes <= max_bytes
+            });
         let mut entries = fitting.map(|(_, (_, entry))| entry.clone());
         match (entries.next(), entries.next()) {
-            // Most messages carry one entry, for which no list has to grow.
+            // Most messages carry one entry, which needs no allocation.
             (Some(only), None) => only.into(),
             (first, second) => first.into_iter().chain(second).chain(entries).collect(),
         }
     }
 
-    /// Adds an entry at the end and returns its index.
+    /// Appends an entry and returns its index.
     ///
-    /// An entry's term is at least the last one's: leaders append in their own, newer terms, and followers what
-    /// leaders have. Only a follower that [checks nothing](super::CheckPrevLog::Never) may append another.
+    /// The entry's term must not be lower than the last entry's. This holds because leaders append in their
+    /// own, newer term, and followers copy from leaders. Only a follower that [skips the consistency
+    /// check](super::CheckPrevLog::Never) can violate it.
     pub fn append(&mut self, entry: Entry) -> Index {
         let id = EntryId { index: self.last.index.next(), term: entry.term };
-        let begins = id.term != self.last.term || id.index == Index(1);
-        if begins || !self.parts.grows {
-            self.parts.part(begins.then_some(id));
+        let starts_term = id.term != self.last.term || id.index == Index(1);
+        if starts_term || !self.parts.may_append {
+            self.parts.unshare(starts_term.then_some(id));
         }
         self.parts.tail.push(entry);
-        if self.parts.tail.len() == FANOUT {
-            self.parts.fill_block();
+        if self.parts.tail.len() == BLOCK_SIZE {
+            self.parts.seal_block();
         }
         self.last = id;
         id.index
@@ -160,29 +165,30 @@ impl Log {
         }
         let keep = from.previous();
         self.last = EntryId { index: keep, term: self.term_at(keep).unwrap_or_default() };
-        let Parts { blocks, tail, terms, grows } = &mut *self.parts;
+        let Parts { blocks, tail, terms, may_append } = &mut *self.parts;
         let runs = terms.partition_point(|run| run.index <= keep);
         Arc::make_mut(terms).truncate(runs);
-        *grows = true;
-        let (block, place) = place_of(keep.0);
+        *may_append = true;
+        let (block, offset) = locate(keep.0);
         if let Some(entries) = blocks.get(block) {
             tail.clear();
             tail.extend_from_slice(entries);
             blocks.truncate(block);
         }
-        tail.truncate(place);
+        tail.truncate(offset);
     }
 
-    /// The first index whose entry has the same term as the one at `index`; `None` at 0 and past the end.
+    /// Returns the first index whose entry has the same term as the entry at `index`, or `None` at index 0
+    /// and past the end.
     #[must_use]
     pub fn first_of_term_at(&self, index: Index) -> Option<Index> {
         if index > self.last_index() {
             return None;
         }
-        self.run_at(index).map(|run| run.index)
+        self.term_start_at(index).map(|run| run.index)
     }
 
-    /// The last entry with this term, if there is one.
+    /// Returns the index of the last entry with this term, if there is one.
     #[must_use]
     pub fn last_of_term(&self, term: Term) -> Option<Index> {
         let after = self.parts.terms.partition_point(|run| run.term <= term);
@@ -190,7 +196,8 @@ impl Log {
         Some(self.parts.terms.get(after).map_or(self.last_index(), |next| next.index.previous()))
     }
 
-    fn run_at(&self, index: Index) -> Option<&EntryId> {
+    /// Returns the first entry of the term that `index` belongs to.
+    fn term_start_at(&self, index: Index) -> Option<&EntryId> {
         if let Some(last) = self.parts.terms.last().filter(|last| last.index <= index) {
             return Some(last);
         }
@@ -200,14 +207,14 @@ impl Log {
 }
 
 impl Parts {
-    /// Goes on by itself from here, where another term may begin.
-    fn part(&mut self, begins: Option<EntryId>) {
-        Arc::make_mut(&mut self.terms).extend(begins);
-        self.grows = true;
+    /// Stops sharing `terms` so that this log may append, and records the start of a new term, if any.
+    fn unshare(&mut self, term_start: Option<EntryId>) {
+        Arc::make_mut(&mut self.terms).extend(term_start);
+        self.may_append = true;
     }
 
-    /// Becomes one with another log up to its last full block.
-    fn join(&mut self, other: &Parts) {
+    /// Shares the terms and full blocks of `other`, and clears the tail.
+    fn share_blocks(&mut self, other: &Parts) {
         if !Arc::ptr_eq(&self.terms, &other.terms) {
             self.terms = Arc::clone(&other.terms);
         }
@@ -215,8 +222,8 @@ impl Parts {
         self.tail.clear();
     }
 
-    /// The tail becomes the next block.
-    fn fill_block(&mut self) {
+    /// Moves the full tail into a new shared block.
+    fn seal_block(&mut self) {
         self.blocks.push(self.tail.drain(..).collect());
     }
 }
@@ -228,22 +235,22 @@ impl Clone for Log {
         log
     }
 
-    /// Where both are one log at two lengths, only what this one lacks is copied.
+    /// Copies only the missing entries if one log is a prefix of the other and they share their blocks.
     fn clone_from(&mut self, source: &Log) {
         let (mine, theirs) = (&mut *self.parts, &*source.parts);
         if !Arc::ptr_eq(&mine.terms, &theirs.terms) || mine.blocks.len() != theirs.blocks.len() {
-            mine.join(theirs);
+            mine.share_blocks(theirs);
         }
         match theirs.tail.get(mine.tail.len()..) {
             Some(new) => mine.tail.extend_from_slice(new),
             None => mine.tail.truncate(theirs.tail.len()),
         }
-        mine.grows = false;
+        mine.may_append = false;
         self.last = source.last;
     }
 }
 
-/// Equal terms and indexes and equal entries, whether they are shared or not.
+/// Compares the entries, regardless of whether they are shared.
 impl PartialEq for Log {
     fn eq(&self, other: &Log) -> bool {
         let (mine, theirs) = (&*self.parts, &*other.parts);
@@ -268,11 +275,11 @@ impl fmt::Debug for Log {
     }
 }
 
-/// The block of an entry, and its place there; positions are counted from 0.
-fn place_of(position: u64) -> (usize, usize) {
-    let fanout = FANOUT as u64;
-    // What is past a usize is past the end, too.
-    (usize::try_from(position / fanout).unwrap_or(usize::MAX - 1), (position % fanout) as usize)
+/// Returns the block number and the offset in that block for a zero-based position.
+fn locate(position: u64) -> (usize, usize) {
+    let block_size = BLOCK_SIZE as u64;
+    // A block number that does not fit in `usize` is past the end of any log.
+    (usize::try_from(position / block_size).unwrap_or(usize::MAX - 1), (position % block_size) as usize)
 }
 
 impl FromIterator<Entry> for Log {
@@ -311,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_log_equals_one_that_was_never_longer() {
+    fn a_truncated_log_equals_one_that_was_never_longer() {
         for length in [0, 1, 63, 64, 65, 128, 1023, 1024, 1025, 4100] {
             for kept in [0, 1, 63, 64, 65, 1023, 1024, 1025] {
                 let mut log = long(length);
@@ -342,13 +349,13 @@ mod tests {
     }
 
     #[test]
-    fn who_follows_a_log_copies_only_what_is_new_and_never_sees_another() {
+    fn clone_from_shares_entries_until_the_logs_diverge() {
         let mut log = long(1000);
         let mut follower = log.clone();
         log.append(Entry::noop(Term(11)));
         log.append(Entry::noop(Term(11)));
         follower.clone_from(&log);
-        // From here on they are one log, whose entries may differ only where one of them has parted.
+        // The logs share `terms` until the copy appends an entry of its own.
         log.append(Entry::noop(Term(11)));
         assert!(Arc::ptr_eq(&log.parts.terms, &follower.parts.terms));
         follower.append(Entry::command(Term(11), *b"another"));

@@ -1,5 +1,5 @@
-//! The two RPCs of Figure 2, and those of the options, as messages: requests and replies travel alone, so that each
-//! can be lost, delayed and duplicated by itself.
+//! The messages of the two RPCs in Figure 2 and of the optional extensions. Requests and replies are separate
+//! messages, so each can be lost, delayed or duplicated independently.
 
 use super::entries::Entries;
 use super::ids::{EntryId, Index, ServerId, Term};
@@ -13,11 +13,11 @@ pub struct Message {
     pub to: ServerId,
     /// The sender's currentTerm.
     pub term: Term,
-    /// What is asked or answered.
+    /// The request or reply.
     pub body: Body,
 }
 
-/// What a message asks or answers.
+/// The request or reply in a [`Message`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Body {
     /// A candidate asks for a vote (Figure 2, RequestVote RPC, Arguments). `candidateId` is the sender.
@@ -25,12 +25,12 @@ pub enum Body {
         /// lastLogIndex and lastLogTerm: the candidate's last entry, for §5.4.1.
         last_log: EntryId,
     },
-    /// The answer to [`Body::RequestVote`].
+    /// The reply to [`Body::RequestVote`].
     RequestVoteReply {
         /// Whether the candidate received the vote.
         vote_granted: bool,
     },
-    /// A leader replicates entries, or says that it is alive when there are none (Figure 2, AppendEntries RPC,
+    /// A leader replicates entries, or sends a heartbeat if there are none (Figure 2, AppendEntries RPC,
     /// Arguments). `leaderId` is the sender.
     AppendEntries {
         /// prevLogIndex and prevLogTerm: the entry right before the new ones.
@@ -40,56 +40,58 @@ pub enum Body {
         /// leaderCommit: the leader's commitIndex.
         leader_commit: Index,
     },
-    /// The answer to [`Body::AppendEntries`].
+    /// The reply to [`Body::AppendEntries`].
     AppendEntriesReply(AppendReply),
-    /// A server asks who would vote for it in the term after its own ([`Options::pre_vote`](super::Options)).
+    /// A server asks whether the receiver would vote for it in the next term
+    /// ([`Options::pre_vote`](super::Options)).
     PreVote {
         /// lastLogIndex and lastLogTerm, as in [`Body::RequestVote`].
         last_log: EntryId,
     },
-    /// The answer to [`Body::PreVote`]; no promise.
+    /// The reply to [`Body::PreVote`]. It does not bind the sender's real vote.
     PreVoteReply {
-        /// Whether it would.
+        /// Whether the sender would grant its vote.
         vote_granted: bool,
     },
-    /// A leader that transfers its leadership tells the transferee to start an election at once (thesis, §3.10).
+    /// A leader that is transferring its leadership asks the transferee to start an election immediately
+    /// (thesis, §3.10).
     TimeoutNow,
     /// A leader asks whether the receiver is still in its term, for a read ([`Raft::read`](super::Raft::read)).
     ConfirmTerm {
-        /// The newest read that waits.
+        /// The leader's newest pending read.
         read: ReadId,
     },
-    /// The answer to [`Body::ConfirmTerm`]: it is.
+    /// The reply to [`Body::ConfirmTerm`], which confirms that the sender is still in the leader's term.
     ConfirmTermReply {
-        /// The read of the request.
+        /// The read named in the request.
         read: ReadId,
     },
 }
 
-/// The name of a read. Its host chooses it: larger than that of every read before.
+/// Identifies a read. The host chooses it, and it must be greater than all earlier IDs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ReadId(pub u64);
 
-/// The answer to an AppendEntries. The paper's is one boolean, and the leader remembers what it had asked; these
-/// say themselves what they answer, because a reply may arrive late, twice, or after another one.
+/// The reply to an AppendEntries request. In the paper it is one boolean, and the leader remembers its
+/// request. Here the reply identifies the request itself, because it may arrive late, twice or out of order.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum AppendReply {
-    /// success: the follower's log equals the leader's up to and including `match_index`, durably.
+    /// Success: the follower's durable log matches the leader's up to and including `match_index`.
     Matched {
         /// prevLogIndex plus the number of entries that the request carried.
         match_index: Index,
     },
-    /// false: the follower has no entry at prevLogIndex whose term is prevLogTerm (step 2).
+    /// Failure: the follower has no entry at prevLogIndex whose term is prevLogTerm (step 2).
     Mismatch {
-        /// prevLogIndex of the request that is refused.
+        /// The prevLogIndex of the refused request.
         prev_log_index: Index,
-        /// The term that the follower has there, `None` if its log is shorter.
+        /// The follower's term at that index, or `None` if its log is shorter.
         conflict_term: Option<Term>,
-        /// The first index of that term, or the index after the follower's last entry: where the leader may go
-        /// back to in one step (§5.3, the optimization at the end).
+        /// The first index of `conflict_term`, or the index after the follower's last entry. The leader can
+        /// lower nextIndex to it in one step (§5.3, the optimization at the end).
         first_index: Index,
     },
-    /// false: the request's term was older than the follower's (step 1). It says nothing about the log.
+    /// Failure: the request's term was older than the follower's (step 1). The log was not checked.
     StaleTerm,
 }
 
@@ -98,26 +100,26 @@ pub enum AppendReply {
 pub enum Kind {
     /// A candidate asks for a vote.
     RequestVote,
-    /// The answer to a RequestVote.
+    /// The reply to a RequestVote.
     RequestVoteReply,
-    /// A leader replicates, or says that it is alive.
+    /// A leader replicates entries or sends a heartbeat.
     AppendEntries,
-    /// The answer to an AppendEntries.
+    /// The reply to an AppendEntries.
     AppendEntriesReply,
-    /// A server asks who would vote for it.
+    /// A server asks whether the receiver would vote for it.
     PreVote,
-    /// The answer to a PreVote.
+    /// The reply to a PreVote.
     PreVoteReply,
-    /// A leader tells the transferee to start an election.
+    /// A leader asks the transferee to start an election.
     TimeoutNow,
     /// A leader asks whether the receiver is still in its term.
     ConfirmTerm,
-    /// The answer to a ConfirmTerm.
+    /// The reply to a ConfirmTerm.
     ConfirmTermReply,
 }
 
 impl Kind {
-    /// The name as the paper spells it, `Reply` added for an answer.
+    /// Returns the RPC's name as in the paper, with the suffix `Reply` for a reply.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -133,7 +135,7 @@ impl Kind {
         }
     }
 
-    /// Whether this is a request, which the lab counts as one RPC.
+    /// Returns whether this is a request. The lab counts each request as one RPC.
     #[must_use]
     pub fn is_request(self) -> bool {
         match self {
@@ -151,7 +153,7 @@ impl Kind {
 }
 
 impl Body {
-    /// The kind of message that carries this.
+    /// Returns the kind of this request or reply.
     #[must_use]
     pub fn kind(&self) -> Kind {
         match self {
@@ -169,13 +171,13 @@ impl Body {
 }
 
 impl Message {
-    /// The message's kind.
+    /// Returns the message's kind.
     #[must_use]
     pub fn kind(&self) -> Kind {
         self.body.kind()
     }
 
-    /// Whether this is an AppendEntries without entries.
+    /// Returns whether this is an AppendEntries without entries.
     #[must_use]
     pub fn is_heartbeat(&self) -> bool {
         matches!(&self.body, Body::AppendEntries { entries, .. } if entries.is_empty())

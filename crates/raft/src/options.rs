@@ -1,56 +1,60 @@
-//! What may be chosen about a server without leaving the paper.
+//! The configuration of a server.
 
-/// A server's options. The default is the lab's configuration: the paper's core and nothing else.
+/// A server's options. The default is the lab's configuration: the paper's basic algorithm without
+/// extensions.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
 /// use raftglass::raft::Options;
 ///
-/// // For a service: it commits what it has inherited without waiting for a client, and a server that was cut off does
-/// // not depose a leader that works.
+/// // For a service: commit entries of earlier terms without waiting for a client, and keep a server
+/// // that rejoins after a partition from deposing a working leader.
 /// let options = Options { noop_on_election: true, pre_vote: true, check_quorum: true, ..Options::default() };
 /// # assert_ne!(options, Options::default());
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
-    /// Whether a new leader appends a no-op at once (§8), which lets it commit what it has inherited without
-    /// waiting for a client (§5.4.2).
+    /// Whether a new leader immediately appends a no-op (§8), which commits the entries of earlier terms
+    /// without waiting for a client (§5.4.2). Default: `false`.
     pub noop_on_election: bool,
-    /// How a leader finds the place where a follower's log agrees with its own.
+    /// The strategy for finding the last entry at which a follower's log matches the leader's. Default: by
+    /// term.
     pub backtracking: Backtracking,
-    /// The most entries that one AppendEntries carries, at least 1.
+    /// Maximum number of entries in one AppendEntries; 0 is treated as 1. Default: 64.
     pub max_entries_per_message: u16,
-    /// The most command bytes that one AppendEntries carries; one entry always fits.
+    /// Maximum total size in bytes of the commands in one AppendEntries. A single larger entry is sent alone.
+    /// Default: 64 KiB.
     pub max_bytes_per_message: u32,
-    /// The most entries that are on their way to one follower before an answer is waited for, at least 1. So many times 64 KiB, or
-    /// [`max_bytes_per_message`](Options::max_bytes_per_message) if that is more, is the most of their bytes.
+    /// Maximum number of unacknowledged entries per follower; 0 is treated as 1. Their total size is limited
+    /// to this number times 64 KiB, or times [`max_bytes_per_message`](Options::max_bytes_per_message) if
+    /// that is larger. Default: 256.
     pub max_entries_in_flight: u16,
-    /// The most commands that a leader takes while none is committed, 0 for any number: without a majority a log
-    /// does not grow for ever. What it inherited does not count.
+    /// Maximum number of uncommitted entries of the leader's own term, or 0 for no limit. The limit keeps the
+    /// log from growing without bound while there is no majority. Default: 0.
     pub max_uncommitted_entries: u32,
-    /// Whether a server asks, before it starts an election, who would vote for it: those who hear from a leader or
-    /// have a newer log would not (Ongaro's thesis, §9.6). A server that was cut off disturbs nobody when it is back.
-    /// It wants [`check_quorum`](Options::check_quorum) too: a leader that is heard and hears nobody would keep all
-    /// others quiet.
+    /// Whether a server runs a pre-vote round before it starts an election (Ongaro's thesis, §9.6). Servers
+    /// that have a current leader or a newer log do not grant the pre-vote, so a server that rejoins after a
+    /// partition does not disrupt the cluster. Enable [`check_quorum`](Options::check_quorum) too: otherwise
+    /// a leader that can send but not receive blocks all elections. Default: `false`.
     pub pre_vote: bool,
-    /// Whether a leader that hears from no majority for an election timeout steps down (Ongaro's thesis, §6.2). To be
-    /// set for all members: a follower whose disk is slow then answers heartbeats before it has caught up.
+    /// Whether a leader steps down if no majority replies within an election timeout (Ongaro's thesis, §6.2).
+    /// Set it on all members: it also makes a follower with a slow disk reply to heartbeats before its writes
+    /// finish. Default: `false`.
     pub check_quorum: bool,
 }
 
-/// How a leader goes back in a follower's log after a refusal.
+/// The strategy by which a leader lowers nextIndex after a follower refuses an AppendEntries.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Backtracking {
-    /// A whole term per refusal (§5.3, the optimization in its last paragraphs).
+    /// Skips a whole term per refusal (§5.3, the optimization in its last paragraphs).
     ByTerm,
-    /// nextIndex goes down by one per refusal, as Figure 2 has it: for learning.
+    /// Decrements nextIndex by one per refusal, as in Figure 2. Meant for teaching.
     OneByOne,
 }
 
 impl Options {
-    /// For a service: a new leader commits at once what is left of earlier terms (§8), a server that was cut off does not
-    /// disturb the others when it is back, a leader without a majority steps down, and clients are told soon where nothing
-    /// can be committed.
+    /// Returns the options recommended for a service: a no-op on election (§8), pre-vote, check quorum, and
+    /// at most 1,024 uncommitted entries, so that clients are refused early when nothing can be committed.
     #[must_use]
     pub fn for_service() -> Options {
         Options {

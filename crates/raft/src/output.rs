@@ -1,4 +1,4 @@
-//! What a server wants from its host.
+//! The effects that a server asks its host to perform.
 
 use super::decision::Decision;
 use super::durable::{Durable, Write};
@@ -8,11 +8,11 @@ use super::log::Log;
 use super::message::{Message, ReadId};
 use super::rules::{Gated, Passage};
 
-/// What a call on [`Raft`](super::Raft) asks its host to do, in any order but this one rule: writes are made
-/// durable in the order in which they come.
+/// The effects that calls on [`Raft`](super::Raft) ask the host to perform. Writes must become durable in the
+/// order given; the other effects may be performed in any order.
 ///
-/// The host keeps one and passes it to every call; each call appends, so the host takes out what it has carried
-/// out.
+/// The host keeps one `Output` and passes it to every call. Calls only append to it, so the host removes the
+/// effects that it has performed.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -23,46 +23,48 @@ use super::rules::{Gated, Passage};
 /// let mut raft = Raft::start(s1, ServerSet::up_to(3), Options::default(), Rules::default(), &disk, &mut output);
 /// raft.timeout(Timer::Election, &mut output);
 ///
-/// // Term and vote to the disk, a RequestVote to each of the others, the election timer started anew.
+/// // Write the term and vote, send a RequestVote to each peer, and restart the election timer.
 /// assert_eq!((output.writes.len(), output.messages.len()), (1, 2));
 /// let rearmed = TimerChange::Armed { timer: Timer::Election, why: TimerReason::StartedElection };
 /// assert_eq!(output.timers.last(), Some(&rearmed));
 ///
-/// // And why.
+/// // The decision behind these effects.
 /// let decision = Decision::Campaign { term: Term(1), majority: 2, told_by: None };
 /// assert_eq!(output.decisions, Some(vec![decision]));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Output {
-    /// Make these durable, and report each with [`Raft::written`](super::Raft::written).
+    /// Writes to make durable. Report each with [`Raft::written`](super::Raft::written).
     pub writes: Vec<Write>,
-    /// Send these, each as soon as its gate lets it pass.
+    /// Messages to send, each as soon as its gate opens.
     pub messages: Vec<Gated>,
-    /// Hand these to the service, in this order (Figure 2: "apply `log[lastApplied]` to state machine").
+    /// Committed entries to pass to the service, in this order (Figure 2: "apply `log[lastApplied]` to state
+    /// machine").
     pub applies: Vec<Apply>,
-    /// What has become of reads, each after the applies that it has to see.
+    /// Completed reads. Serve them after applying the entries in `applies`.
     pub reads: Vec<ReadOutcome>,
-    /// Set or stop these timers.
+    /// Timers to start or stop.
     pub timers: Vec<TimerChange>,
-    /// What was decided and why; `None` when nobody listens, which costs nothing.
+    /// The decisions made, with their reasons. If this is `None`, decisions are not recorded and cost
+    /// nothing.
     pub decisions: Option<Vec<Decision>>,
-    /// A log that the next write is written over.
+    /// A log whose allocation the next write reuses.
     pub(super) spare: Option<Log>,
-    /// How many applies there may be at once; 0 for any number.
+    /// Maximum length of `applies`, or 0 for no limit.
     #[doc(hidden)]
-    pub most_applies: usize,
+    pub max_applies: usize,
 }
 
 impl Output {
-    /// An output whose host listens to decisions.
+    /// Creates an empty output that records [decisions](Output::decisions).
     #[must_use]
     pub fn explained() -> Output {
         Output { decisions: Some(Vec::new()), ..Output::default() }
     }
 
-    /// Sends the messages that what is durable lets pass. The others stay here, but for those that may
-    /// [never](super::Passage::Never) leave: they are dropped.
+    /// Calls `send` for each message whose gate is open given `durable`. Messages that wait for a write
+    /// remain in the output, and those that can [never](super::Passage::Never) be sent are dropped.
     pub fn release(&mut self, durable: &Durable, mut send: impl FnMut(Message)) {
         let mut waiting = Vec::new();
         for gated in self.messages.drain(..) {
@@ -75,9 +77,9 @@ impl Output {
         self.messages.append(&mut waiting);
     }
 
-    /// All [writes](Output::writes) are on the disk, of which `durable` is told: the same as to
-    /// [complete](Durable::complete) them one by one, and quicker, for the log that was durable until now is kept to
-    /// write the next one over.
+    /// Records in `durable` that all [writes](Output::writes) have reached the disk, and removes them.
+    /// Equivalent to [completing](Durable::complete) them one by one, but faster, because the previous
+    /// durable log is reused for the next write.
     pub fn complete_writes(&mut self, durable: &mut Durable) {
         if let Some(last) = self.writes.pop() {
             self.spare = Some(durable.replace(last));
@@ -85,8 +87,8 @@ impl Output {
         }
     }
 
-    pub(super) fn takes_applies(&self) -> bool {
-        self.most_applies == 0 || self.applies.len() < self.most_applies
+    pub(super) fn has_apply_capacity(&self) -> bool {
+        self.max_applies == 0 || self.applies.len() < self.max_applies
     }
 
     pub(super) fn explain(&mut self, decision: impl FnOnce() -> Decision) {
@@ -104,55 +106,55 @@ impl Output {
     }
 }
 
-/// A committed entry on its way to the service.
+/// A committed entry for the service to apply.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Apply {
-    /// The entry's index; one more than that of the apply before.
+    /// The entry's index, which is one greater than that of the previous `Apply`.
     pub index: Index,
     /// The entry.
     pub entry: Entry,
 }
 
-/// What has become of a [read](super::Raft::read).
+/// The result of a [read](super::Raft::read).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ReadOutcome {
-    /// Which.
+    /// The ID of the read.
     pub read: ReadId,
-    /// The service may answer it from its state now, which has all up to this index applied; `None` if leadership was
-    /// lost meanwhile: ask the next leader.
+    /// The read index: the service can answer from its state once it has applied all entries up to it. `None`
+    /// if the server lost its leadership first; retry the read at the next leader.
     pub index: Option<Index>,
 }
 
-/// A timer of a server. The core knows neither time nor durations: the host draws the election timeout at random
-/// (§5.2) and reports when a timer fires, which is valid at any moment.
+/// A server's election timer or heartbeat timer. The core has no clock: the host draws the election timeout
+/// at random (§5.2) and reports when a timer fires, which is valid at any moment.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
-    /// Fires when a follower or candidate has heard nothing for an election timeout (§5.2). A leader's runs only with
-    /// [`check_quorum`](super::Options::check_quorum), and while it hands its leadership over.
+    /// Fires when a follower or candidate reaches its election timeout (§5.2). On a leader it runs only with
+    /// [`check_quorum`](super::Options::check_quorum) or during a leadership transfer.
     Election,
-    /// Fires when a leader is due to say that it is alive (§5.2).
+    /// Fires when a leader is due to send heartbeats (§5.2).
     Heartbeat,
 }
 
-/// A change to a timer.
+/// A request to start or stop a timer.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum TimerChange {
-    /// Start the timer, anew if it runs.
+    /// Start the timer, or restart it if it is running.
     Armed {
-        /// Which timer.
+        /// The timer to start.
         timer: Timer,
-        /// Why it starts.
+        /// The reason for starting it.
         why: TimerReason,
     },
     /// Stop the timer.
     Stopped {
-        /// Which timer.
+        /// The timer to stop.
         timer: Timer,
     },
 }
 
-/// Why a timer starts. The election timer has these reasons and no others (Figure 2, Rules for Servers), unless a
-/// rule is off.
+/// The reason for starting a timer. While all rules are on, nothing else resets the election timer (Figure 2,
+/// Rules for Servers).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum TimerReason {
     /// The server has started.
@@ -165,16 +167,16 @@ pub enum TimerReason {
     StartedElection,
     /// A leader has become a follower and needs an election timer again.
     SteppedDown,
-    /// The server has become leader: heartbeats begin.
+    /// The server became leader.
     BecameLeader,
-    /// A heartbeat was sent: the next is due.
+    /// The leader sent heartbeats.
     SentHeartbeat,
-    /// It has asked who would vote for it.
+    /// The server started a pre-vote round.
     AskedForPreVotes,
-    /// The leader has heard from a majority, and will look again after an election timeout.
+    /// The leader passed a quorum check, and repeats it after an election timeout.
     HeardFromMajority,
-    /// The leader hands its leadership over, and gives that up after an election timeout.
+    /// The leader started a leadership transfer, which it aborts after an election timeout.
     HandsOver,
-    /// Any message came, and [`rearm_only_as_stated`](super::Rules::rearm_only_as_stated) is off.
+    /// A message arrived while [`rearm_only_as_stated`](super::Rules::rearm_only_as_stated) is off.
     AnyMessage,
 }

@@ -1,8 +1,9 @@
-//! Asking before an election (option [`Options::pre_vote`](super::Options::pre_vote); Ongaro's thesis, §9.6).
+//! The pre-vote extension ([`Options::pre_vote`](super::Options::pre_vote); Ongaro's thesis, §9.6).
 //!
-//! A server whose election timer fires stays a follower in its term and asks who would vote for it. Only with a
-//! majority it starts an election. So a server that cannot win, because it reaches too few or its log is old, raises no
-//! terms, and one that others need not, because they hear from a leader, disturbs nobody.
+//! A server whose election timer fires remains a follower in its term, and asks its peers whether they would
+//! vote for it. It starts an election only if a majority would. A server that cannot win, because it is
+//! partitioned or its log is outdated, therefore never increases its term and never disrupts a working
+//! leader.
 
 use super::decision::{Decision, Ignored, VoteRefusal};
 use super::ids::{EntryId, ServerId, ServerSet, Term};
@@ -12,7 +13,7 @@ use super::role::Role;
 use super::server::Raft;
 
 impl Raft {
-    /// The election timer has fired: ask who would vote for this server, which votes for itself (thesis §9.6).
+    /// Starts a pre-vote round after an election timeout, and counts the server's own pre-vote (thesis §9.6).
     pub(super) fn start_pre_vote(&mut self, output: &mut Output) {
         let term = self.term();
         output.explain(|| Decision::AskBeforeCampaign { term, majority: self.members.majority() });
@@ -28,8 +29,8 @@ impl Raft {
         self.count_pre_vote(self.id, output);
     }
 
-    /// Would this server vote for the candidate in the next term? It hears from no leader, or the message would not
-    /// have come here. Nothing is promised, and the election timer runs on.
+    /// Replies whether this server would vote for `candidate` in the next term. `receive` has already dropped
+    /// the request if there is a current leader. Neither the vote nor the election timer changes.
     pub(super) fn handle_pre_vote(
         &mut self,
         candidate: ServerId,
@@ -53,16 +54,17 @@ impl Raft {
         self.send(candidate, Body::PreVoteReply { vote_granted }, output);
     }
 
-    /// The leader has been silent for at least the shortest election timeout: a follower answers who asks before an election, though
-    /// its own timer still runs (thesis §9.6).
+    /// Makes a follower forget its leader, so that it answers pre-vote requests before its own election timer
+    /// fires. The host calls this when the leader has sent nothing for the minimum election timeout (thesis
+    /// §9.6).
     #[doc(hidden)]
-    pub fn doubt_leader(&mut self) {
+    pub fn forget_leader(&mut self) {
         if let Role::Follower(follower) = &mut self.role {
             follower.leader = None;
         }
     }
 
-    /// Another server would vote for this one, or would not.
+    /// Handles a reply to a pre-vote request.
     pub(super) fn handle_pre_vote_reply(&mut self, voter: ServerId, vote_granted: bool, output: &mut Output) {
         if vote_granted {
             self.count_pre_vote(voter, output);
@@ -71,7 +73,8 @@ impl Raft {
         }
     }
 
-    /// With a majority that would, the election starts (§5.2). Who said so may vote otherwise.
+    /// Counts a pre-vote, and starts an election (§5.2) on reaching a majority. Pre-votes do not bind the
+    /// voters.
     fn count_pre_vote(&mut self, voter: ServerId, output: &mut Output) {
         let majority = self.members.majority();
         let Role::Follower(follower) = &mut self.role else {
@@ -86,8 +89,8 @@ impl Raft {
         }
     }
 
-    /// A follower that has given its vote waits for that candidate.
-    pub(super) fn stop_asking(&mut self) {
+    /// Ends the follower's pre-vote round, if any. Called after it has voted for another candidate.
+    pub(super) fn cancel_pre_vote(&mut self) {
         if let Role::Follower(follower) = &mut self.role {
             follower.pre_votes = None;
         }

@@ -1,9 +1,8 @@
-//! Reads that are linearizable without an entry in the log: ReadIndex (§8, "read-only operations"; Ongaro's thesis,
-//! §6.4).
+//! Linearizable reads without a log entry: ReadIndex (§8, "read-only operations"; Ongaro's thesis, §6.4).
 //!
-//! A leader may be deposed without knowing. So it answers a read only when a majority has said, after the read came,
-//! that it is still in the leader's term; and only when it has committed an entry of its own term, for before that it
-//! does not know what is committed.
+//! A leader may have been deposed without noticing. It therefore serves a read only after a majority has
+//! confirmed its term since the read arrived. It must also have committed an entry of its own term, because
+//! until then its commitIndex may be behind.
 
 use super::decision::{Decision, Ignored};
 use super::entry::Payload;
@@ -16,8 +15,9 @@ use super::server::Raft;
 use std::iter;
 
 impl Raft {
-    /// A client wants to read. [`Output::reads`] says when the service may answer from its state: all that was
-    /// acknowledged before this call is applied then. `read` is larger than the names of all reads before.
+    /// Starts a linearizable read. The read appears in [`Output::reads`] when the service may answer it from
+    /// its state, which then includes every command acknowledged before this call. `read` must be greater
+    /// than all earlier IDs.
     ///
     /// ```
     /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -33,25 +33,26 @@ impl Raft {
     ///     raft.written(&disk, &mut output);
     /// }
     ///
-    /// // A cluster of one need not ask whether it still leads.
+    /// // A single server needs no confirmation that it is still the leader.
     /// raft.read(ReadId(1), &mut output)?;
     /// assert_eq!(output.reads, [ReadOutcome { read: ReadId(1), index: Some(Index(1)) }]);
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
     ///
     /// # Errors
-    /// [`Refusal`] when this server is not the leader; nothing has changed then.
+    /// Returns a [`Refusal`] and changes nothing if this server is not the leader.
     pub fn read(&mut self, read: ReadId, output: &mut Output) -> Result<(), Refusal> {
         let refusal = Refusal::NotLeader { leader: self.leader() };
         let Role::Leader(leader) = &mut self.role else { return Err(refusal) };
         leader.await_read(read, self.id);
-        self.ask_for_confirmation(output);
+        self.request_read_confirmation(output);
         self.serve_reads(output);
         Ok(())
     }
 
-    /// Lets a leader that was elected without a no-op ([`Options::noop_on_election`](super::Options::noop_on_election)) append
-    /// one, unless it has an entry of its term: without one no read is ever answered.
+    /// Appends a no-op if this server is the leader and has no entry of its own term yet. Reads are only
+    /// served after such an entry commits, so call this before a read unless
+    /// [`Options::noop_on_election`](super::Options::noop_on_election) is set.
     pub fn append_noop(&mut self, output: &mut Output) {
         if matches!(self.role, Role::Leader(_)) && self.log().last().term != self.term() {
             self.append_own(iter::once(Payload::Noop), output);
@@ -59,9 +60,9 @@ impl Raft {
         }
     }
 
-    /// Asks all followers for the newest read, which stands for those before it; again with each heartbeat while one
-    /// waits.
-    pub(super) fn ask_for_confirmation(&mut self, output: &mut Output) {
+    /// Asks all followers to confirm the term for the newest pending read, which also covers earlier reads.
+    /// Repeated with each heartbeat while a read is pending.
+    pub(super) fn request_read_confirmation(&mut self, output: &mut Output) {
         let Role::Leader(leader) = &self.role else { return };
         let Some(read) = leader.newest_read() else { return };
         for peer in self.peers() {
@@ -69,7 +70,7 @@ impl Raft {
         }
     }
 
-    /// A leader asks only whether this server is still in its term.
+    /// Confirms to the leader that this server is still in its term, or refuses if the term is stale.
     pub(super) fn handle_confirm_term(
         &mut self,
         leader: ServerId,
@@ -84,9 +85,9 @@ impl Raft {
         self.send(leader, Body::ConfirmTermReply { read }, output);
     }
 
-    /// A follower was still in this leader's term when it was asked, after the read came (thesis §6.4).
+    /// Records that a follower was still in this leader's term after `read` arrived (thesis §6.4).
     pub(super) fn handle_confirm_term_reply(&mut self, from: ServerId, read: ReadId, output: &mut Output) {
-        self.note_heard(from);
+        self.record_contact(from);
         let Role::Leader(leader) = &mut self.role else {
             return self.ignore(from, Ignored::NotMyRole, output);
         };
@@ -94,8 +95,9 @@ impl Raft {
         self.serve_reads(output);
     }
 
-    /// Gives out the reads that a majority has confirmed. commitIndex is their readIndex once it is known to cover
-    /// all that earlier leaders have committed; what is committed is applied.
+    /// Outputs the reads that a majority has confirmed. Their readIndex is commitIndex, which covers all
+    /// commits of earlier leaders once it points to an entry of the current term. Committed entries have
+    /// already been output.
     pub(super) fn serve_reads(&mut self, output: &mut Output) {
         let (index, term) = (self.commit_index, self.term());
         let Role::Leader(leader) = &mut self.role else { return };

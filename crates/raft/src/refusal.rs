@@ -1,36 +1,38 @@
-//! Why a server does not do what it was asked.
+//! The error for requests that a server refuses.
 
 use super::ids::ServerId;
 use std::fmt;
 
-/// Why a server does not do what its host asked for. It has not changed then.
+/// The error returned when a server refuses a command, a read or a leadership transfer. Its state is
+/// unchanged.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Refusal {
-    /// Only a leader does this.
+    /// The server is not the leader.
     NotLeader {
-        /// Where to try instead, if this server has heard from a leader (§8).
+        /// The leader to retry at, if this server knows one (§8).
         leader: Option<ServerId>,
     },
-    /// The leader is handing its leadership over.
+    /// The leader is transferring its leadership.
     HandingOver {
-        /// To whom: where to try next.
+        /// The transferee, at which to retry.
         to: ServerId,
     },
-    /// As many commands as may be are uncommitted already.
+    /// The leader has reached its limit of uncommitted commands.
     TooManyUncommitted {
-        /// How many that is.
+        /// The limit.
         bound: u32,
     },
-    /// Leadership cannot be handed over to this server: it is the leader itself, or not a member.
+    /// The requested transferee is the leader itself or not a member.
     NotAPeer {
-        /// The server.
+        /// The requested transferee.
         server: ServerId,
     },
 }
 
 impl Refusal {
-    /// No command was given, so there is no entry to name. A bound of 0 refuses nothing, so no other refusal has it; a
-    /// variant of its own would break programs that match on all of them.
+    /// The error for an empty list of commands, which has no last entry to return. No other refusal has a
+    /// bound of 0, which means no limit. This is not a variant of its own because adding one would break
+    /// exhaustive matches.
     pub const NO_COMMANDS: Refusal = Refusal::TooManyUncommitted { bound: 0 };
 }
 

@@ -24,11 +24,11 @@ impl Raft {
     pub(super) fn broadcast_heartbeat(&mut self, output: &mut Output) {
         output.arm(Timer::Heartbeat, TimerReason::SentHeartbeat);
         self.send_heartbeats(output);
-        self.ask_for_confirmation(output);
+        self.request_read_confirmation(output);
     }
 
-    /// Sends each follower the entries that it lacks, or an empty AppendEntries. The reply to that shows whether earlier
-    /// entries were lost, which are then sent again (§5.5: "retrying indefinitely").
+    /// Sends each follower its missing entries, or an empty AppendEntries. The reply reveals whether earlier
+    /// entries were lost, and those are then sent again (§5.5: "retrying indefinitely").
     pub(super) fn send_heartbeats(&mut self, output: &mut Output) {
         for peer in self.peers() {
             if !self.send_entries(peer, output) {
@@ -37,8 +37,9 @@ impl Raft {
         }
     }
 
-    /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex"
-    /// (Figure 2, Leaders), in as many messages as the window allows. `false` if it allows none.
+    /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
+    /// nextIndex" (Figure 2, Leaders), in as many messages as the window allows. Returns whether any message
+    /// was sent.
     fn send_entries(&mut self, follower: ServerId, output: &mut Output) -> bool {
         let mut sent = false;
         while let Role::Leader(leader) = &self.role
@@ -46,14 +47,14 @@ impl Raft {
             && self.log().last_index() >= progress.next_index()
             && let Some(window) = progress.window(self.log(), &self.options)
         {
-            let most = usize::from(self.options.max_entries_per_message.max(1));
-            self.send_append_entries(follower, window.min(most), output);
+            let max_per_message = usize::from(self.options.max_entries_per_message.max(1));
+            self.send_append_entries(follower, window.min(max_per_message), output);
             sent = true;
         }
         sent
     }
 
-    /// One AppendEntries (Figure 2, AppendEntries RPC, Arguments).
+    /// Sends one AppendEntries with at most `max_entries` entries (Figure 2, AppendEntries RPC, Arguments).
     fn send_append_entries(&mut self, follower: ServerId, max_entries: usize, output: &mut Output) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(progress) = leader.progress_mut(follower) else { return };
@@ -62,19 +63,19 @@ impl Raft {
         // nextIndex is at most one past the last entry, so the entry before it has a term.
         let prev_log = EntryId { index, term: log.term_at(index).unwrap_or(Term::ZERO) };
         let entries = log.batch(next_index, max_entries, self.options.max_bytes_per_message as usize);
-        progress.note_sent(entries.len());
+        progress.record_sent(entries.len());
         let leader_commit = self.commit_index;
         self.send(follower, Body::AppendEntries { prev_log, entries, leader_commit }, output);
     }
 
-    /// A follower's reply to AppendEntries.
+    /// Handles a follower's reply to AppendEntries.
     pub(super) fn handle_append_reply(
         &mut self,
         follower: ServerId,
         reply: AppendReply,
         output: &mut Output,
     ) {
-        self.note_heard(follower);
+        self.record_contact(follower);
         let log = &self.persistent.log;
         let Role::Leader(leader) = &mut self.role else {
             return self.ignore(follower, Ignored::NotMyRole, output);
@@ -89,13 +90,13 @@ impl Raft {
             AppendReply::Matched { match_index } => {
                 let was_sent = self.rules.match_index_from_what_was_sent;
                 let match_index = if was_sent { match_index } else { next_index.previous() };
-                if !progress.note_match(match_index) {
+                if !progress.record_match(match_index) {
                     self.ignore(follower, Ignored::NothingNew, output);
                 } else if progress.match_index() > self.commit_index {
                     self.advance_commit(output);
                 }
                 self.send_entries(follower, output);
-                self.tell_transferee(follower, output);
+                self.send_timeout_now_if_ready(follower, output);
             }
             // "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2, Leaders).
             AppendReply::Mismatch { prev_log_index, conflict_term, first_index } => {
@@ -107,14 +108,14 @@ impl Raft {
                         shared.map_or(first_index, |last| last.next().max(first_index))
                     }
                 };
-                if !progress.note_mismatch(prev_log_index, retry_at) {
+                if !progress.record_mismatch(prev_log_index, retry_at) {
                     return self.ignore(follower, Ignored::NothingNew, output);
                 }
                 let (from, to) = (next_index, progress.next_index());
                 output.explain(|| Decision::BackUp { follower, from, to, prev_log_index, conflict_term });
                 self.send_entries(follower, output);
             }
-            // The newer term that came with it has ended this leadership, unless that rule is off.
+            // The reply's newer term has already made this server step down, unless that rule is off.
             AppendReply::StaleTerm => self.ignore(follower, Ignored::NothingNew, output),
         }
     }
@@ -143,8 +144,8 @@ impl Raft {
         self.serve_reads(output);
     }
 
-    /// Whether so many commands can be taken now.
-    pub(super) fn takes_commands(&self, count: usize) -> Result<(), Refusal> {
+    /// Checks that this server can accept `count` more commands now.
+    pub(super) fn check_can_propose(&self, count: usize) -> Result<(), Refusal> {
         let Role::Leader(leader) = &self.role else {
             return Err(Refusal::NotLeader { leader: self.leader() });
         };
@@ -156,8 +157,8 @@ impl Raft {
         if full { Err(Refusal::TooManyUncommitted { bound }) } else { Ok(()) }
     }
 
-    /// How many entries of its own term the leader has that are not committed; none where a rule is off and it lacks
-    /// what it knows to be committed.
+    /// Returns the number of uncommitted entries of the leader's own term. Returns 0 if commitIndex is past
+    /// the end of the log, which is only possible with a rule off.
     fn uncommitted(&self) -> u64 {
         let last = self.log().last();
         let own = (last.term == self.term()).then(|| self.log().first_of_term_at(last.index)).flatten();

@@ -1,4 +1,5 @@
-//! Follower, candidate, leader (Figure 4): each role owns its data, and leads only where the paper lets it.
+//! The roles follower, candidate and leader (Figure 4). Each owns its state, and the types allow only the
+//! paper's transitions.
 
 mod candidate;
 mod leader;
@@ -11,28 +12,30 @@ pub use progress::{Progress, Replication};
 
 use super::ids::{ServerId, ServerSet};
 
-/// A server's role, with what only this role knows.
+/// A server's role, with the state that belongs to it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
-    /// Answers candidates and leaders (§5.1).
+    /// Responds to candidates and leaders (§5.1).
     Follower(Follower),
     /// Asks for votes (§5.2).
     Candidate(Candidate),
-    /// Takes commands and replicates them (§5.3). Can only be made from a [`Candidate`] that has a majority.
+    /// Accepts commands and replicates them (§5.3). Can only be created from a [`Candidate`] that has a
+    /// majority.
     Leader(Leader),
 }
 
-/// What a follower knows.
+/// The state of a follower.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Follower {
-    /// The leader of the current term, once heard from: where clients are sent to (§8).
+    /// The leader of the current term, if known. Clients are redirected to it (§8).
     pub leader: Option<ServerId>,
-    /// Who would vote for it, while it asks ([`Options::pre_vote`](super::Options::pre_vote)).
+    /// The pre-votes received so far, or `None` outside a pre-vote round
+    /// ([`Options::pre_vote`](super::Options::pre_vote)).
     pub pre_votes: Option<ServerSet>,
 }
 
 impl Role {
-    /// A follower that has not heard from a leader yet.
+    /// Returns a follower without a known leader.
     pub(super) fn follower() -> Role {
         Role::Follower(Follower::default())
     }

@@ -1,13 +1,14 @@
-//! The switches that turn one rule of the paper off, and the gates that two of them open.
+//! Switches that turn off individual rules of the paper, and the gates that enforce the two persistence
+//! rules.
 
 mod gate;
 
 pub use gate::{Gate, Gated, Passage};
 
-/// Which rules of the paper are in force. All on is Raft; a cluster with any rule off is not, and says so wherever
-/// it is shown.
+/// The rules of the paper that a server follows. By default all are on. A cluster with any rule off is not
+/// Raft, and is labelled as modified wherever it is shown.
 ///
-/// Each is there to be turned off, to see what it is for: its description says what breaks without it.
+/// Turning a rule off demonstrates why it is needed. Each field describes the resulting failure.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -19,67 +20,71 @@ pub use gate::{Gate, Gated, Passage};
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Rules {
     /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower"
-    /// (Figure 2, All Servers; §5.1). Off, a server stays in its term: no candidate is heard, nobody is ever elected.
+    /// (Figure 2, All Servers; §5.1). If off, servers stay in their term, and no candidate is ever elected.
     pub adopt_higher_term: bool,
-    /// A reply of an older term is dropped: it answers what is not asked any more (§5.1). Off, a vote of an earlier
-    /// election counts in this one: two leaders in one term; and an old acknowledgement commits what is not stored.
+    /// Replies from an older term are dropped (§5.1). If off, a vote from an earlier election counts in the
+    /// current one, which allows two leaders in one term, and an old acknowledgement commits entries that are
+    /// not stored.
     pub ignore_old_replies: bool,
-    /// A server's term and vote are durable before anybody can see them (Figure 2: "Updated on stable storage
-    /// before responding to RPCs"). Off, a server that restarts may vote twice in a term.
+    /// The term and vote are durable before any message reveals them (Figure 2: "Updated on stable storage
+    /// before responding to RPCs"). If off, a server that restarts may vote twice in a term.
     pub persist_vote_before_answer: bool,
-    /// Entries are durable before they are acknowledged. Off, a committed entry may be lost by a restart.
+    /// Entries are durable before they are acknowledged. If off, a restart can lose a committed entry.
     pub persist_entries_before_ack: bool,
-    /// How a voter compares its log with the candidate's (§5.4.1).
+    /// The comparison of a candidate's log with the voter's (§5.4.1).
     pub up_to_date: UpToDate,
-    /// The election timer starts anew on three occasions only: a message from the current leader, a granted vote, an
-    /// election of its own (Figure 2, Followers and Candidates). Off, any message does it, and one that leads to
-    /// nothing keeps the server quiet for ever.
+    /// The election timer is reset in only three cases: a message from the current leader, a granted vote,
+    /// and the start of an election (Figure 2, Followers and Candidates). If off, every message resets it, so
+    /// a candidate that cannot win may keep other servers from ever starting an election.
     pub rearm_only_as_stated: bool,
-    /// "Raft uses randomized election timeouts to ensure that split votes are rare" (§5.2). Off, all wait equally
-    /// long, the shortest time, and votes are split again and again. The core knows no durations: its host reads this
-    /// when it draws them.
+    /// "Raft uses randomized election timeouts to ensure that split votes are rare" (§5.2). If off, all
+    /// servers use the minimum timeout, and split votes repeat. The core has no clock, so the host reads this
+    /// field when it draws a timeout.
     pub randomize_election_timeout: bool,
-    /// Which AppendEntries must fit the follower's log (Figure 2, AppendEntries RPC, step 2).
+    /// The AppendEntries requests that undergo the consistency check (Figure 2, AppendEntries RPC, step 2).
     pub check_prev_log: CheckPrevLog,
-    /// "Reply false" (Figure 2, AppendEntries RPC, step 2) means: and do nothing else. Off, the steps that follow are
-    /// carried out nevertheless: a follower commits what its leader does not have.
+    /// "Reply false" (Figure 2, AppendEntries RPC, step 2) also ends the processing of the request. If off,
+    /// the remaining steps still run, and a follower can commit entries that its leader does not have.
     pub reply_false_at_once: bool,
-    /// Entries are deleted only if they conflict (Figure 2, AppendEntries RPC, step 3). Off, whatever follows
-    /// prevLogIndex is replaced by what came: a late message takes away what was acknowledged, and committed, since.
+    /// Entries are deleted only if they conflict (Figure 2, AppendEntries RPC, step 3). If off, the request's
+    /// entries replace everything after prevLogIndex, so a delayed request deletes entries that have since
+    /// been acknowledged and committed.
     pub truncate_only_on_conflict: bool,
-    /// "Set commitIndex = min(leaderCommit, index of last new entry)" (Figure 2, AppendEntries RPC, step 5). Off, it
-    /// is the minimum with the log's end: a follower commits a tail that is not its leader's.
+    /// "Set commitIndex = min(leaderCommit, index of last new entry)" (Figure 2, AppendEntries RPC, step 5).
+    /// If off, the end of the log is used instead of the last new entry, and a follower can commit stale
+    /// entries that its leader does not have.
     pub commit_to_last_new_entry: bool,
-    /// matchIndex is what the answered request carried (§5.3). Off, it is nextIndex − 1, a guess that runs ahead: the
-    /// leader commits what nobody else has stored.
+    /// matchIndex is computed from the acknowledged request (§5.3). If off, it is nextIndex − 1, which can be
+    /// ahead of the follower, so the leader commits entries that no other server has stored.
     pub match_index_from_what_was_sent: bool,
-    /// "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2). Off, a
-    /// committed entry can be overwritten: Figure 8.
+    /// "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2). If off,
+    /// a committed entry can be overwritten, as in Figure 8.
     pub commit_only_current_term: bool,
 }
 
-/// How a voter judges whether a candidate's log is at least as up-to-date as its own (§5.4.1).
+/// The method by which a voter decides whether a candidate's log is at least as up-to-date as its own
+/// (§5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum UpToDate {
-    /// The paper's: "If the logs have last entries with different terms, then the log with the later term is more
-    /// up-to-date. If the logs end with the same term, then whichever log is longer".
+    /// The paper's rule: "If the logs have last entries with different terms, then the log with the later
+    /// term is more up-to-date. If the logs end with the same term, then whichever log is longer".
     LastTermThenLength,
-    /// Only the lengths: a long tail of an old term, committed by nobody, wins over what is committed.
+    /// Compares only the lengths. Unsafe: a long uncommitted log from an old term wins over committed
+    /// entries.
     LengthOnly,
-    /// Not at all: a leader may lack what is committed.
+    /// Skips the comparison. Unsafe: a leader may lack committed entries.
     Unchecked,
 }
 
-/// Which AppendEntries a follower holds against its log: "reply false if log doesn't contain an entry at
-/// prevLogIndex whose term matches prevLogTerm".
+/// Selects the AppendEntries requests to which a follower applies the consistency check: "reply false if log
+/// doesn't contain an entry at prevLogIndex whose term matches prevLogTerm".
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum CheckPrevLog {
-    /// All, as the paper has it.
+    /// Checks all requests, as in the paper.
     Always,
-    /// Those with entries: heartbeats are taken for something special. A leader then counts followers for entries
-    /// that they do not have.
+    /// Skips the check for heartbeats. Unsafe: the leader counts followers for entries that they do not have.
     ExceptHeartbeats,
-    /// None: entries come to stand where they do not belong.
+    /// Never checks. Unsafe: entries are appended at wrong indexes.
     Never,
 }
 
@@ -104,7 +109,7 @@ impl Default for Rules {
 }
 
 impl Rules {
-    /// Whether a rule is off, so that what runs is not Raft.
+    /// Returns whether any rule is off, in which case the algorithm is no longer Raft.
     #[must_use]
     pub fn modified(&self) -> bool {
         *self != Rules::default()

@@ -1,4 +1,4 @@
-//! One server: its state (Figure 2, State) and the doors through which the world reaches it.
+//! A Raft server: its state (Figure 2, State) and the methods that its host calls.
 
 use super::command::Command;
 use super::decision::{Decision, Ignored};
@@ -16,10 +16,10 @@ use std::iter;
 
 /// One Raft server: an object with methods, meant to be used as a module in a larger service.
 ///
-/// It does no I/O and knows no time: what it wants is in the [`Output`] that every call fills. The same state and
-/// the same calls give the same outputs. A clone is cheap and independent.
+/// A server does no I/O and has no clock: each call appends its effects to an [`Output`] for the host to
+/// perform. The same state and the same calls give the same outputs. A clone is cheap and independent.
 ///
-/// Three servers, their messages passed by hand, and disks that are done at once:
+/// This example runs three servers, passes their messages by hand, and completes each write immediately:
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -36,7 +36,7 @@ use std::iter;
 /// };
 /// let mut servers: Vec<Raft> = members.iter().map(start).collect();
 ///
-/// // The host: makes durable what is to be written, delivers what may leave.
+/// // The host: completes the writes and delivers the messages whose gates are open.
 /// let mut settle = |servers: &mut Vec<Raft>, outputs: &mut [Output; 3]| {
 ///     for at in [0, 1, 2].repeat(20) {
 ///         for write in take(&mut outputs[at].writes) {
@@ -55,7 +55,7 @@ use std::iter;
 ///     }
 /// };
 ///
-/// // S1's election timer fires first. It asks for votes, has a majority, and leads.
+/// // S1's election timer fires first. It requests votes, receives a majority, and becomes leader.
 /// servers[0].timeout(Timer::Election, &mut outputs[0]);
 /// settle(&mut servers, &mut outputs);
 /// assert!(matches!(servers[0].role(), Role::Leader(_)));
@@ -80,11 +80,11 @@ pub struct Raft {
     pub(super) members: ServerSet,
     pub(super) options: Options,
     pub(super) rules: Rules,
-    /// "Persistent state on all servers" (Figure 2, State), as it is in memory: ahead of the disk.
+    /// "Persistent state on all servers" (Figure 2, State), as it is in memory. May be ahead of the disk.
     pub(super) persistent: PersistentState,
     /// The first index at which the log differs from the last write; `None` if nothing has changed since.
     pub(super) changed_from: Option<Index>,
-    /// What of it is durable.
+    /// The term, vote and last entry that are on disk.
     pub(super) durable: DurableId,
     /// commitIndex: "index of highest log entry known to be committed (initialized to 0, increases monotonically)"
     /// (Figure 2, State).
@@ -92,17 +92,19 @@ pub struct Raft {
     /// lastApplied: "index of highest log entry applied to state machine (initialized to 0, increases monotonically)"
     /// (Figure 2, State).
     pub(super) last_applied: Index,
-    /// What the answer to the leader's last heartbeat acknowledges; looked at with [`Options::check_quorum`] only.
-    pub(super) last_answer: Index,
+    /// The index acknowledged in the reply to the leader's last heartbeat. Only used with
+    /// [`Options::check_quorum`].
+    pub(super) last_heartbeat_ack: Index,
     pub(super) role: Role,
 }
 
 impl Raft {
-    /// Makes a server from what its disk holds: an empty [`Durable`] the first time, what recovery found after a
-    /// crash. It begins as a follower (§5.2) and knows of nothing committed (Figure 2, "Volatile state").
+    /// Starts a server from its durable state: an empty [`Durable`] the first time, or the recovered state
+    /// after a crash. The server starts as a follower (§5.2) with a commitIndex of 0 (Figure 2, "Volatile
+    /// state").
     ///
-    /// `members` are all servers of the cluster; `id` is one of them. A server that is not may follow, but never starts
-    /// an election.
+    /// `members` lists all servers of the cluster, including `id`. A server that is not a member can follow a
+    /// leader, but never starts an election.
     #[must_use]
     pub fn start(
         id: ServerId,
@@ -120,22 +122,23 @@ impl Raft {
             rules,
             persistent: durable.into(),
             changed_from: None,
-            durable: durable.name(),
+            durable: durable.id(),
             commit_index: Index::ZERO,
             last_applied: Index::ZERO,
-            last_answer: Index::ZERO,
+            last_heartbeat_ack: Index::ZERO,
             role: Role::follower(),
         }
     }
 
-    /// A message has arrived, from another server or from anybody else: "Respond to RPCs from candidates and leaders"
-    /// (Figure 2, Followers).
+    /// Handles an incoming message: "Respond to RPCs from candidates and leaders" (Figure 2, Followers).
     ///
-    /// A newer term is adopted first (§5.1); then each kind of message has its own function, with the paper's steps in
-    /// the paper's order. A message that no server of this cluster can have sent changes nothing: from a stranger, with
-    /// indexes beyond the log, with terms that fall, or against what is committed. A term that is far ahead is adopted
-    /// like any other, since a server that was cut off for long sees such a term: there are 2⁶⁴ − 1 terms, and in the last
-    /// one no server starts an election.
+    /// A newer term is adopted first (§5.1). Each kind of message then has its own handler, with the paper's
+    /// steps in the paper's order.
+    ///
+    /// Messages that no correct member could have sent are ignored: those from a non-member, with indexes
+    /// beyond the log, with decreasing terms, or contradicting committed entries. A term that is far ahead is
+    /// adopted like any other, because a server that was partitioned for a long time receives such terms. No
+    /// server starts an election in the maximum term, 2⁶⁴ − 1.
     pub fn receive(&mut self, message: Message, output: &mut Output) {
         let Message { from, to, term, body } = message;
         if to != self.id || from == self.id || !self.members.contains(from) {
@@ -148,7 +151,7 @@ impl Raft {
             self.adopt_term(term, from, output);
         }
         match body {
-            // It answers what is no longer asked (§5.1).
+            // The reply belongs to a request of an earlier term (§5.1).
             reply if term < self.term() && !reply.kind().is_request() && self.rules.ignore_old_replies => {
                 self.refuse_stale_term(from, term, None, output);
             }
@@ -170,11 +173,12 @@ impl Raft {
         self.persist_changes(output);
     }
 
-    /// A timer has fired; valid at any moment, whether it was armed or not.
+    /// Handles a timer that has fired. This is valid at any moment, even if the timer was not running.
     ///
-    /// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to
-    /// candidate: convert to candidate" (Figure 2, Followers). "If election timeout elapses: start new election"
-    /// (Figure 2, Candidates). A leader's heartbeat timer has it send heartbeats (Figure 2, Leaders).
+    /// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote
+    /// to candidate: convert to candidate" (Figure 2, Followers). "If election timeout elapses: start new
+    /// election" (Figure 2, Candidates). A leader sends heartbeats when its heartbeat timer fires (Figure 2,
+    /// Leaders).
     pub fn timeout(&mut self, timer: Timer, output: &mut Output) {
         match (timer, &self.role) {
             (Timer::Election, _) if !self.members.contains(self.id) => {
@@ -191,28 +195,30 @@ impl Raft {
         self.persist_changes(output);
     }
 
-    /// "If command received from client: append entry to local log, respond after entry applied to state machine"
-    /// (Figure 2, Leaders). The entry's index and term are returned: the command is committed if and when an entry with
-    /// both is applied, and lost when another entry is applied at that index (§5.3).
+    /// Appends a command to the leader's log: "If command received from client: append entry to local log,
+    /// respond after entry applied to state machine" (Figure 2, Leaders).
+    ///
+    /// Returns the new entry's index and term. The command is committed when an entry with that index and
+    /// term is applied, and lost when a different entry is applied at that index (§5.3).
     ///
     /// # Errors
-    /// [`Refusal`] when this server is not the leader, is handing its leadership over, or has as many uncommitted
-    /// commands as [`Options::max_uncommitted_entries`] allows; nothing has changed then.
+    /// Returns a [`Refusal`] and changes nothing if this server is not the leader, is transferring its
+    /// leadership, or has reached [`Options::max_uncommitted_entries`].
     pub fn propose(&mut self, command: impl Into<Command>, output: &mut Output) -> Result<EntryId, Refusal> {
         self.propose_all(iter::once(command), output)
     }
 
-    /// Several commands at once, taken all or none: one write, and as few messages as can carry them, where one by
-    /// one each would have its own. The index and term of the last is returned; the others stand right before it.
+    /// Appends several commands, either all or none, with one write and as few messages as possible. Returns
+    /// the index and term of the last entry; the others directly precede it.
     ///
     /// # Errors
-    /// As for [`propose`](Raft::propose); and [`Refusal::NO_COMMANDS`] if there are none.
+    /// Fails like [`propose`](Raft::propose), or with [`Refusal::NO_COMMANDS`] if `commands` is empty.
     pub fn propose_all<C: Into<Command>>(
         &mut self,
         commands: impl ExactSizeIterator<Item = C>,
         output: &mut Output,
     ) -> Result<EntryId, Refusal> {
-        self.takes_commands(commands.len())?;
+        self.check_can_propose(commands.len())?;
         if commands.len() == 0 {
             return Err(Refusal::NO_COMMANDS);
         }
@@ -221,15 +227,16 @@ impl Raft {
         Ok(self.log().last())
     }
 
-    /// A write has become durable: `durable` is what the disk holds now. A leader may count itself for entries, and
-    /// a candidate for its own vote, only from now on.
+    /// Reports that a write has completed, with `durable` as the new state of the disk. Only from this call
+    /// on does a leader count its own copy of the entries, or a candidate its own vote.
     pub fn written(&mut self, durable: &Durable, output: &mut Output) {
-        self.durable = durable.name();
+        self.durable = durable.id();
         match &mut self.role {
             Role::Follower(_) => {}
             Role::Candidate(_) => self.count_own_vote(output),
             Role::Leader(leader) => {
-                // An older write may name a tail that has been cut since; Log Matching tells.
+                // An older write may end with entries that have since been truncated; Log Matching detects
+                // that.
                 let last = self.durable.last;
                 if self.persistent.log.contains(last) && leader.advance_durable(last.index) {
                     self.advance_commit(output);
@@ -243,7 +250,7 @@ impl Raft {
     /// All Servers).
     pub(super) fn commit_to(&mut self, index: Index, output: &mut Output) {
         self.commit_index = index;
-        while self.last_applied < index && output.takes_applies() {
+        while self.last_applied < index && output.has_apply_capacity() {
             let next = self.last_applied.next();
             let Some(entry) = self.log().get(next) else { return };
             output.applies.push(Apply { index: next, entry: entry.clone() });
@@ -251,17 +258,17 @@ impl Raft {
         }
     }
 
-    /// Goes on applying where an output that takes only so many at once was full.
+    /// Outputs further committed entries after `Output::max_applies` was reached.
     #[doc(hidden)]
     pub fn apply_more(&mut self, output: &mut Output) {
         self.commit_to(self.commit_index, output);
     }
 
-    /// The service has applied all up to this index before the server was started: it goes on from there. To be called right
-    /// after [`start`](Raft::start).
+    /// Skips the entries up to `applied`, which the service applied before this server was started. Call it
+    /// directly after [`start`](Raft::start).
     ///
-    /// What a service has applied is committed. The log on this disk may still lack the end of it, which then comes from the
-    /// leader.
+    /// Applied entries count as committed. If the log on this disk lacks the last of them, the leader sends
+    /// them again.
     pub fn resume(&mut self, applied: Index) {
         self.last_applied = self.last_applied.max(applied);
         self.commit_index = self.commit_index.max(applied.min(self.log().last_index()));
@@ -269,26 +276,26 @@ impl Raft {
 
     /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure
     /// 2, All Servers). It does not touch a running election timer.
-    fn adopt_term(&mut self, term: Term, shown_by: ServerId, output: &mut Output) {
+    fn adopt_term(&mut self, term: Term, sender: ServerId, output: &mut Output) {
         let from = self.term();
-        output.explain(|| Decision::AdoptTerm { from, to: term, shown_by });
+        output.explain(|| Decision::AdoptTerm { from, to: term, shown_by: sender });
         self.enter_term(term);
         self.become_follower(None, output);
     }
 
-    /// A follower of this leader, or of one that is not known yet (§5.1, §5.2). A follower needs an election timer; all
-    /// but leaders have one that runs.
+    /// Becomes a follower of `leader`, which may be unknown (§5.1, §5.2). Starts the election timer if the
+    /// server was the leader; in the other roles it is already running.
     pub(super) fn become_follower(&mut self, leader: Option<ServerId>, output: &mut Output) {
         if let Role::Leader(stepping_down) = &mut self.role {
             stepping_down.abandon_reads(output);
             output.stop(Timer::Heartbeat);
             output.arm(Timer::Election, TimerReason::SteppedDown);
         }
-        self.last_answer = Index::ZERO;
+        self.last_heartbeat_ack = Index::ZERO;
         self.role = Role::Follower(Follower { leader, pre_votes: None });
     }
 
-    /// A message of an older term (§5.1): the reply to a request shows the newer one.
+    /// Rejects a message of an older term (§5.1). Sends `reply`, if any, which carries the newer term.
     pub(super) fn refuse_stale_term(
         &self,
         from: ServerId,
@@ -303,12 +310,12 @@ impl Raft {
         }
     }
 
-    /// Sends a message of this server's term, once that is durable.
+    /// Sends a message in this server's term, once that term is durable.
     pub(super) fn send(&self, to: ServerId, body: Body, output: &mut Output) {
         self.send_gated(to, self.rules.term_gate(self.term()), body, output);
     }
 
-    /// Sends a message of this server's term, once its gate lets it pass.
+    /// Sends a message in this server's term, once `gate` opens.
     pub(super) fn send_gated(&self, to: ServerId, gate: Gate, body: Body, output: &mut Output) {
         let message = Message { from: self.id, to, term: self.term(), body };
         output.messages.push(Gated::new(gate, message));
@@ -318,7 +325,7 @@ impl Raft {
         output.explain(|| Decision::Ignore { from, because });
     }
 
-    /// All other servers.
+    /// Returns all members except this server.
     pub(super) fn peers(&self) -> impl Iterator<Item = ServerId> + use<> {
         let me = self.id;
         self.members.iter().filter(move |server| *server != me)

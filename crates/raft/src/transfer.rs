@@ -1,6 +1,6 @@
-//! Leadership transfer (Ongaro's thesis, §3.10): the leader takes no more commands, brings the transferee's log up to
-//! date, and tells it to start an election at once. If that takes longer than an election timeout, the transfer ends and
-//! the leader takes commands again.
+//! Leadership transfer (Ongaro's thesis, §3.10): the leader stops accepting commands, brings the transferee's
+//! log up to date, and asks it to start an election immediately. If this takes longer than an election
+//! timeout, the leader aborts the transfer and accepts commands again.
 
 use super::decision::{Decision, Ignored};
 use super::ids::{ServerId, Term};
@@ -11,8 +11,9 @@ use super::role::{Progress, Role};
 use super::server::Raft;
 
 impl Raft {
-    /// Hands leadership over to another server, as soon as its log is complete. Until then, at most for an election
-    /// timeout, this server takes no commands; asking for the same server again does not begin that time anew.
+    /// Transfers leadership to `to` as soon as that server's log is up to date. Until then, and for at most
+    /// one election timeout, this server refuses commands. Repeating the call for the same server does not
+    /// extend that time.
     ///
     /// ```
     /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -27,7 +28,7 @@ impl Raft {
     /// let granted = Body::RequestVoteReply { vote_granted: true };
     /// raft.receive(Message { from: s2, to: s1, term: Term(1), body: granted }, &mut output);
     ///
-    /// // The leader takes no more commands, and S2, whose log is complete, is told to start an election.
+    /// // The leader refuses commands, and sends TimeoutNow once S2's log is known to be up to date.
     /// raft.transfer_leadership(s2, &mut output)?;
     /// # output.messages.clear();
     /// assert_eq!(raft.propose(b"x".as_slice(), &mut output), Err(Refusal::HandingOver { to: s2 }));
@@ -38,7 +39,8 @@ impl Raft {
     /// ```
     ///
     /// # Errors
-    /// [`Refusal`] when this server is not the leader, or `to` is not another member; nothing has changed then.
+    /// Returns a [`Refusal`] and changes nothing if this server is not the leader or `to` is not another
+    /// member.
     pub fn transfer_leadership(&mut self, to: ServerId, output: &mut Output) -> Result<(), Refusal> {
         let refusal = Refusal::NotLeader { leader: self.leader() };
         let Role::Leader(leader) = &mut self.role else { return Err(refusal) };
@@ -50,23 +52,23 @@ impl Raft {
         if before != Some(to) {
             output.arm(Timer::Election, TimerReason::HandsOver);
         }
-        self.tell_transferee(to, output);
+        self.send_timeout_now_if_ready(to, output);
         Ok(())
     }
 
-    /// Takes a transfer back: this server takes commands again. `false` if there is none. A transferee that was told to
-    /// start an election by then does so.
+    /// Cancels a leadership transfer, so that this server accepts commands again. Returns whether one was in
+    /// progress. A transferee that has already been sent TimeoutNow still starts its election.
     pub fn cancel_transfer(&mut self, output: &mut Output) -> bool {
-        let cancelled = self.give_up_transfer(output);
+        let cancelled = self.abort_transfer(output);
         if cancelled && !self.options.check_quorum {
             output.stop(Timer::Election);
         }
         cancelled
     }
 
-    /// Tells the transferee to start an election if this is it and its log is complete; again with each of its replies,
-    /// since a message may be lost. One that comes late is of an older term.
-    pub(super) fn tell_transferee(&mut self, follower: ServerId, output: &mut Output) {
+    /// Sends TimeoutNow if `follower` is the transferee and its log is up to date. Called after each of its
+    /// replies, because the message may be lost. A late duplicate has an older term and is rejected.
+    pub(super) fn send_timeout_now_if_ready(&mut self, follower: ServerId, output: &mut Output) {
         let Role::Leader(leader) = &self.role else { return };
         if leader.transferee() != Some(follower) {
             return;
@@ -77,8 +79,8 @@ impl Raft {
         }
     }
 
-    /// As if its election timer had fired (thesis §3.10), and without asking before: the others hear from the leader
-    /// until now, and would say no.
+    /// Starts an election as if the election timer had fired (thesis §3.10). Skips the pre-vote, which the
+    /// other servers would not grant because they have a current leader.
     pub(super) fn handle_timeout_now(&mut self, leader: ServerId, term: Term, output: &mut Output) {
         match self.role {
             _ if term < self.term() => self.refuse_stale_term(leader, term, None, output),
@@ -87,8 +89,8 @@ impl Raft {
         }
     }
 
-    /// The transferee has not taken over in time: this server goes on. `false` if there is none.
-    pub(super) fn give_up_transfer(&mut self, output: &mut Output) -> bool {
+    /// Aborts the transfer in progress, if any. Returns whether there was one.
+    pub(super) fn abort_transfer(&mut self, output: &mut Output) -> bool {
         let Role::Leader(leader) = &mut self.role else { return false };
         let Some(to) = leader.set_transferee(None) else { return false };
         output.explain(|| Decision::KeepLeadership { to });

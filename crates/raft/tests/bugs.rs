@@ -1,8 +1,10 @@
-//! Bugs that other Rafts have had, each as a regression test of this one: named after the bug, with where it happened
-//! and what is right by the paper. They are the twenty classes that come up again and again in the trackers of public
+//! Regression tests for bugs that other Raft implementations have had. Each is named after the bug, and cites
+//! its source and the paper's rule. They cover the twenty classes of bugs that recur in the issue trackers of
+//! public implementations.
 
 //! implementations.
 
+mod backlog;
 mod commitment;
 mod crashes;
 mod elections;
@@ -12,29 +14,28 @@ mod reads;
 mod redis_raft;
 mod replication;
 mod terms;
-mod work;
 
-use crate::raft::bench;
-use crate::raft::promises::Promise;
-use crate::raft::run::Run;
+use crate::raft::harness;
+use crate::raft::safety::SafetyProperty;
+use crate::raft::scripted_run::Run;
 use raftglass_raft::{Options, Rules};
 
-/// Servers in `term` with these logs, all rules on.
+/// Starts servers in `term` with these logs and all rules on.
 fn run(term: u64, logs: &[&[u64]]) -> Run {
     Run::new(Rules::default(), term, logs)
 }
 
-/// The same with options.
+/// Like [`run`], with the given options.
 fn run_with(options: Options, term: u64, logs: &[&[u64]]) -> Run {
     Run::with(options, Rules::default(), term, logs)
 }
 
-/// None of Figure 3's promises was broken.
+/// Asserts that no safety property of Figure 3 was violated.
 #[track_caller]
-fn keeps_its_promises(run: &Run) {
-    let broken: Vec<&Promise> = run.promises.broken.iter().collect();
+fn assert_safe(run: &Run) {
+    let broken: Vec<&SafetyProperty> = run.safety.violated.iter().collect();
     assert!(broken.is_empty(), "{broken:?}");
 }
 
-/// Three servers that have nothing yet.
+/// The logs of three new servers.
 const EMPTY: &[&[u64]] = &[&[], &[], &[]];

@@ -1,7 +1,8 @@
-//! What the paper promises, sentence by sentence: each test is named after the sentence that it holds the core to.
+//! Tests of the paper's statements. Each test is named after the sentence that it checks.
 //!
-//! The cases are those that the public Raft libraries test themselves with. Where a library's own ways are in a case
-//! (a no-op on election that takes an index, time in ticks, a candidate that gives up), it is translated to what the
+//! The cases come from the test suites of public Raft libraries. Where a case depends on a library's own
+//! behaviour (a no-op on election, time in ticks, a candidate that gives up), it is adapted to the paper, and
+//! its comment notes that.
 
 //! paper says, and the test says so.
 
@@ -13,4 +14,4 @@ mod leader_election;
 mod log_replication;
 mod raft_basics;
 
-use crate::raft::bench;
+use crate::raft::harness;

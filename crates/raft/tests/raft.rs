@@ -1,17 +1,17 @@
-//! The core by itself: one server or a few, message by message.
+//! Tests of the core alone, which drive one or a few servers message by message.
 
-pub mod bench;
+mod basic_types;
 mod durability;
 mod followers;
-mod impossible;
+pub mod harness;
+mod invalid_messages;
 mod leaders;
 mod logs;
 mod model;
-mod names;
 mod options;
 mod partitions;
-pub mod promises;
 mod rules;
-pub mod run;
+pub mod safety;
 mod schedules;
-mod timed;
+pub mod scripted_run;
+mod timed_cluster;

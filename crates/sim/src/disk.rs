@@ -129,7 +129,7 @@ impl Disk {
         let changes = store::changes(&self.cells, write);
         self.put(&changes);
         self.durable.complete(write);
-        Some(Ok(write.name()))
+        Some(Ok(write.id()))
     }
 
     /// The server is gone. The write under way is left somewhere between nothing and all of it; none of those that
@@ -143,7 +143,7 @@ impl Disk {
             let done = generator.below(most as u64) as usize;
             self.change(changes.get(..done).unwrap_or_default(), true);
         }
-        (torn.map(|write| write.name()), self.abandon())
+        (torn.map(|write| write.id()), self.abandon())
     }
 
     /// All that is under way is lost without a trace, and what the disk has lied about. Returns the events that will

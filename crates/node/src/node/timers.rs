@@ -17,7 +17,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.set_timers();
         let silence = self.now().saturating_sub(self.election_timer_started);
         if silence >= self.host.shortest_election_timeout() {
-            self.raft.doubt_leader();
+            self.raft.forget_leader();
         }
     }
 

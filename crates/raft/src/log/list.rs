@@ -1,18 +1,18 @@
-//! A sequence that only grows, shared by all its clones.
+//! An append-only list whose clones share their elements.
 
-use super::room::Room;
+use super::slots::Slots;
 
-/// A sequence whose clones share their elements, and their [`Room`]: an append copies nothing, whether the list is
-/// shared or not. Only where another clone has gone on differently, or the room ends, is the list copied.
+/// A list whose clones share one array of [`Slots`]. Appending copies nothing, even while the list is shared,
+/// unless another clone has appended a different element or the array is full.
 pub(super) struct List<T> {
-    room: Room<T>,
+    slots: Slots<T>,
     length: usize,
 }
 
 impl<T: Clone + PartialEq> List<T> {
     pub(super) fn push(&mut self, element: T) {
-        if let Err(element) = self.room.put(self.length, element) {
-            self.room = self.room.copy(self.length, element);
+        if let Err(element) = self.slots.put(self.length, element) {
+            self.slots = self.slots.copy(self.length, element);
         }
         self.length += 1;
     }
@@ -24,11 +24,11 @@ impl<T> List<T> {
     }
 
     pub(super) fn get(&self, position: usize) -> Option<&T> {
-        if position < self.length { self.room.get(position) } else { None }
+        if position < self.length { self.slots.get(position) } else { None }
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &T> {
-        self.room.iter_from(0).take(self.length)
+        self.slots.iter_from(0).take(self.length)
     }
 
     /// Keeps the first `length` elements.
@@ -42,12 +42,12 @@ impl<T> List<T> {
 
 impl<T> Clone for List<T> {
     fn clone(&self) -> List<T> {
-        List { room: self.room.clone(), length: self.length }
+        List { slots: self.slots.clone(), length: self.length }
     }
 
     fn clone_from(&mut self, source: &List<T>) {
-        if !self.room.is(&source.room) {
-            self.room = source.room.clone();
+        if !self.slots.ptr_eq(&source.slots) {
+            self.slots = source.slots.clone();
         }
         self.length = source.length;
     }
@@ -55,13 +55,13 @@ impl<T> Clone for List<T> {
 
 impl<T> Default for List<T> {
     fn default() -> List<T> {
-        List { room: Room::default(), length: 0 }
+        List { slots: Slots::default(), length: 0 }
     }
 }
 
 impl<T: PartialEq> PartialEq for List<T> {
     fn eq(&self, other: &List<T>) -> bool {
-        self.length == other.length && (self.room.is(&other.room) || self.iter().eq(other.iter()))
+        self.length == other.length && (self.slots.ptr_eq(&other.slots) || self.iter().eq(other.iter()))
     }
 }
 
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn clones_that_go_on_differently_do_not_see_each_other() {
+    fn diverging_clones_are_independent() {
         for shared in [0, 1, 63, 64, 65, 200] {
             let mut one = list(0..shared);
             let (mut other, before) = (one.clone(), one.clone());
@@ -94,17 +94,17 @@ mod tests {
     }
 
     #[test]
-    fn clones_that_go_on_alike_share_what_they_have() {
+    fn clones_that_append_the_same_element_keep_sharing() {
         let mut one = list(0..5);
         let mut other = one.clone();
         one.push(5);
         other.push(5);
-        assert!(one.room.is(&other.room));
+        assert!(one.slots.ptr_eq(&other.slots));
         assert!(one == other);
     }
 
     #[test]
-    fn what_was_cut_comes_back_only_as_what_is_appended() {
+    fn truncated_elements_do_not_reappear() {
         let mut cut = list(0..10);
         let whole = cut.clone();
         cut.truncate(4);

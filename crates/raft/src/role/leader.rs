@@ -1,4 +1,4 @@
-//! What a leader keeps about its followers.
+//! The state of a leader.
 
 use super::progress::Progress;
 use super::reads::Reads;
@@ -7,17 +7,17 @@ use crate::message::ReadId;
 use crate::output::{Output, ReadOutcome};
 use std::mem;
 
-/// What a leader knows (Figure 2, "Volatile state on leaders"), reinitialized after each election.
+/// The state of a leader (Figure 2, "Volatile state on leaders"), reinitialized after each election.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Leader {
     members: ServerSet,
-    /// How many of them are a majority.
+    /// Number of members that form a majority.
     majority: usize,
-    /// One for each member in order, the leader's own place included but unused, so that a look-up is one step.
+    /// Indexed by `ServerId::position`. The leader's own slot is unused.
     followers: Vec<Progress>,
-    /// The last index of the leader's own log that is durable: what it may count itself for.
+    /// The last durable index of the leader's own log, which serves as its own matchIndex.
     durable_index: Index,
-    /// Who has answered since the quorum was last checked; nobody where it is not checked.
+    /// The followers that replied since the last quorum check. Empty without `check_quorum`.
     heard: ServerSet,
     transferee: Option<ServerId>,
     reads: Reads,
@@ -26,11 +26,11 @@ pub struct Leader {
 impl Leader {
     /// "Reinitialized after election" (Figure 2, State): nextIndex is one past the last index, matchIndex is 0.
     pub(super) fn elected(members: ServerSet, last_index: Index, durable_index: Index) -> Leader {
-        let places = members.iter().last().map_or(0, |server| server.position() + 1);
+        let slots = members.iter().last().map_or(0, |server| server.position() + 1);
         Leader {
             members,
             majority: members.majority(),
-            followers: vec![Progress::new(last_index.next()); places],
+            followers: vec![Progress::new(last_index.next()); slots],
             durable_index,
             heard: ServerSet::EMPTY,
             transferee: None,
@@ -38,7 +38,7 @@ impl Leader {
         }
     }
 
-    /// What is known about a follower; `None` for a server that is not a member.
+    /// Returns the replication progress of `follower`, or `None` if it is not a member.
     #[must_use]
     pub fn progress(&self, follower: ServerId) -> Option<&Progress> {
         self.followers.get(follower.position()).filter(|_| self.members.contains(follower))
@@ -48,21 +48,22 @@ impl Leader {
         self.followers.get_mut(follower.position()).filter(|_| self.members.contains(follower))
     }
 
-    /// The last index of the leader's own log that is durable.
+    /// Returns the last durable index of the leader's own log.
     #[must_use]
     pub fn durable_index(&self) -> Index {
         self.durable_index
     }
 
-    /// More of the leader's own log is durable; `true` if that is news.
+    /// Records that the leader's own log is durable up to `index`. Returns whether the durable index
+    /// increased.
     pub(crate) fn advance_durable(&mut self, index: Index) -> bool {
-        let news = index > self.durable_index;
+        let advanced = index > self.durable_index;
         self.durable_index = self.durable_index.max(index);
-        news
+        advanced
     }
 
-    /// The highest N for which "N > commitIndex, a majority of matchIndex\[i\] ≥ N" (Figure 2, Leaders). The leader counts
-    /// itself with what is durable of its own log.
+    /// Returns the highest N for which "N > commitIndex, a majority of matchIndex\[i\] ≥ N" (Figure 2,
+    /// Leaders). The leader counts itself with its durable index.
     #[must_use]
     pub fn majority_index(&self, commit_index: Index) -> Option<Index> {
         let match_indexes = || self.followers.iter().map(Progress::match_index).chain([self.durable_index]);
@@ -70,20 +71,20 @@ impl Leader {
         match_indexes().filter(|n| *n > commit_index).filter(on_majority).max()
     }
 
-    /// The servers whose disks are known to hold the log up to `index`.
+    /// Returns the servers that are known to have the log on disk up to `index`. `me` is the leader's own ID.
     #[must_use]
     pub fn stored_on(&self, index: Index, me: ServerId) -> ServerSet {
         self.members.iter().filter(|server| self.matched(*server, me) >= index).collect()
     }
 
-    /// Who has answered since the leader last checked that it has a quorum
-    /// ([`Options::check_quorum`](crate::Options::check_quorum)); nobody where it does not check.
+    /// Returns the followers that replied since the last quorum check. Empty without
+    /// [`Options::check_quorum`](crate::Options::check_quorum).
     #[must_use]
     pub fn heard(&self) -> ServerSet {
         self.heard
     }
 
-    pub(crate) fn hear(&mut self, follower: ServerId) {
+    pub(crate) fn record_contact(&mut self, follower: ServerId) {
         self.heard.insert(follower);
     }
 
@@ -91,7 +92,7 @@ impl Leader {
         mem::take(&mut self.heard)
     }
 
-    /// The server to which it transfers its leadership.
+    /// Returns the target of the leadership transfer in progress, if any.
     #[must_use]
     pub fn transferee(&self) -> Option<ServerId> {
         self.transferee
@@ -104,7 +105,7 @@ impl Leader {
         self.transferee
     }
 
-    /// Returns the one until now.
+    /// Sets the transferee and returns the previous one.
     pub(crate) fn set_transferee(&mut self, to: Option<ServerId>) -> Option<ServerId> {
         mem::replace(&mut self.transferee, to)
     }
@@ -113,7 +114,7 @@ impl Leader {
         self.reads.push(read, me);
     }
 
-    /// The newest of the reads that wait.
+    /// Returns the newest pending read, if any.
     #[must_use]
     pub fn newest_read(&self) -> Option<ReadId> {
         self.reads.newest()
@@ -123,17 +124,17 @@ impl Leader {
         self.reads.confirm(by, read);
     }
 
-    /// Takes out the reads that a majority has confirmed, with who did.
+    /// Removes and returns the reads that a majority has confirmed, each with the servers that confirmed it.
     pub(crate) fn take_confirmed(&mut self) -> Vec<(ReadId, ServerSet)> {
         self.reads.take_confirmed(self.majority)
     }
 
-    /// Reads that wait will not be served here.
+    /// Fails all pending reads, because the server is stepping down.
     pub(crate) fn abandon_reads(&mut self, output: &mut Output) {
         output.reads.extend(self.reads.take().map(|read| ReadOutcome { read, index: None }));
     }
 
-    /// How far a server's disk is known to hold the log.
+    /// Returns the highest index known to be durable on `server`. `me` is the leader's own ID.
     pub(crate) fn matched(&self, server: ServerId, me: ServerId) -> Index {
         if server == me {
             return self.durable_index;

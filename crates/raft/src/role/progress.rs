@@ -1,17 +1,18 @@
-//! How far a leader has come with one follower.
+//! A leader's replication progress and flow control for one follower.
 
 use crate::entry::Entry;
 use crate::ids::Index;
 use crate::log::Log;
 use crate::options::Options;
 
-/// The most bytes of a command that counts as one entry of the window and no more, where messages are smaller.
-const USUAL_COMMAND: usize = 64 * 1024;
+/// Bytes that the window allows per entry, unless `max_bytes_per_message` is larger.
+const WINDOW_BYTES_PER_ENTRY: usize = 64 * 1024;
 
-/// nextIndex and matchIndex for one follower (Figure 2): a guess and a measurement, never confused.
+/// A leader's nextIndex and matchIndex for one follower (Figure 2). nextIndex is an estimate; matchIndex has
+/// been acknowledged.
 ///
-/// matchIndex never goes back within a term; nextIndex is beyond it, unless the follower refuses what it has
-/// acknowledged before.
+/// matchIndex never decreases within a term. nextIndex is greater, unless the follower refuses entries that
+/// it acknowledged earlier.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Progress {
     /// nextIndex\[\]: "for each server, index of the next log entry to send to that server (initialized to leader last
@@ -23,15 +24,16 @@ pub struct Progress {
     replication: Replication,
 }
 
-/// Whether the leader knows where the follower's log agrees with its own.
+/// The mode in which a leader replicates to a follower.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Replication {
-    /// Looking for it: one request at a time.
+    /// The leader is searching for the last matching entry, with one request at a time.
     Probe {
-        /// Whether a request is on its way whose answer is waited for. A heartbeat asks again if it was lost.
+        /// Whether a request is awaiting its reply. The next heartbeat repeats a lost request.
         awaiting_reply: bool,
     },
-    /// Found: entries are sent one message after the other without waiting, up to the window.
+    /// The last matching entry is known, and the leader sends entries without waiting for replies, up to the
+    /// window.
     Pipeline,
 }
 
@@ -44,65 +46,66 @@ impl Progress {
         }
     }
 
-    /// The next entry to send.
+    /// Returns the index of the next entry to send.
     #[must_use]
     pub fn next_index(&self) -> Index {
         self.next_index
     }
 
-    /// The highest entry known to be durable on the follower.
+    /// Returns the highest index known to be durable on the follower.
     #[must_use]
     pub fn match_index(&self) -> Index {
         self.match_index
     }
 
-    /// Whether the place of agreement is known.
+    /// Returns the replication mode.
     #[must_use]
     pub fn replication(&self) -> Replication {
         self.replication
     }
 
-    /// How many entries may be sent now; `None` if an answer has to come first. A window has room for so many entries, and for as
-    /// many bytes as that many usual ones have.
+    /// Returns the number of entries that may be sent now, or `None` if a reply must arrive first. The window
+    /// limits both the number of entries in flight and their total size.
     pub(crate) fn window(&self, log: &Log, options: &Options) -> Option<usize> {
-        let most = options.max_entries_in_flight.max(1);
+        let max_in_flight = options.max_entries_in_flight.max(1);
         match self.replication {
-            Replication::Probe { awaiting_reply } => (!awaiting_reply).then_some(usize::from(most)),
+            Replication::Probe { awaiting_reply } => (!awaiting_reply).then_some(usize::from(max_in_flight)),
             Replication::Pipeline => {
                 let in_flight = self.next_index.previous().0.saturating_sub(self.match_index.0);
-                let room = u64::from(most).saturating_sub(in_flight);
+                let available = u64::from(max_in_flight).saturating_sub(in_flight);
                 // At most u16::MAX.
-                (room > 0 && self.has_room_for_next(log, options)).then_some(room as usize)
+                (available > 0 && self.has_room_for_next(log, options)).then_some(available as usize)
             }
         }
     }
 
-    /// Usual commands never fill the window by their bytes, so only for a large one those on their way are counted. One by
-    /// itself always fits.
+    /// Returns whether the next entry fits in the window's byte limit. Entries of normal size cannot exceed
+    /// it, so the bytes in flight are only summed for a large entry. An entry always fits if nothing is in
+    /// flight.
     fn has_room_for_next(&self, log: &Log, options: &Options) -> bool {
         let bytes = |index| log.get(index).map_or(0, Entry::command_bytes);
-        let usual = USUAL_COMMAND.max(options.max_bytes_per_message as usize);
+        let bytes_per_entry = WINDOW_BYTES_PER_ENTRY.max(options.max_bytes_per_message as usize);
         let next = bytes(self.next_index);
-        if next <= usual {
+        if next <= bytes_per_entry {
             return true;
         }
         let in_flight: usize =
             (self.match_index.0 + 1..self.next_index.0).map(|index| bytes(Index(index))).sum();
-        in_flight == 0 || in_flight + next <= usual * usize::from(options.max_entries_in_flight)
+        in_flight == 0 || in_flight + next <= bytes_per_entry * usize::from(options.max_entries_in_flight)
     }
 
-    /// A request with `count` entries was sent.
-    pub(crate) fn note_sent(&mut self, count: usize) {
+    /// Records that a request with `count` entries was sent.
+    pub(crate) fn record_sent(&mut self, count: usize) {
         match &mut self.replication {
             Replication::Probe { awaiting_reply } => *awaiting_reply = true,
             Replication::Pipeline => self.next_index = self.next_index.plus(count),
         }
     }
 
-    /// The follower's log equals the leader's up to `index`; `true` if that is news. matchIndex comes from what the
-    /// answered request carried, never from nextIndex.
-    pub(crate) fn note_match(&mut self, index: Index) -> bool {
-        let news = index > self.match_index;
+    /// Records that the follower's log matches the leader's up to `index`. Returns whether the progress
+    /// changed. matchIndex comes from the entries of the acknowledged request, never from nextIndex.
+    pub(crate) fn record_match(&mut self, index: Index) -> bool {
+        let advanced = index > self.match_index;
         self.match_index = self.match_index.max(index);
         let found = matches!(self.replication, Replication::Probe { .. }) && index.next() >= self.next_index;
         if found {
@@ -113,20 +116,21 @@ impl Progress {
         } else if self.replication == Replication::Pipeline {
             self.next_index = self.next_index.max(self.match_index.next());
         }
-        news || found
+        advanced || found
     }
 
-    /// The follower refused what came after `prev_log_index`: go back to `next_index`. `false` if the refusal is an old
-    /// one that says nothing about what is asked now.
+    /// Records that the follower refused the entries after `prev_log_index`, and lowers nextIndex to
+    /// `next_index`. Returns `false` and changes nothing if the refusal belongs to an outdated request.
     ///
-    /// A refusal of what is asked now counts even where matchIndex says that the follower has it: that follower's disk
-    /// has lost what it had acknowledged. matchIndex stays, as in Figure 2, which is why a server must not forget.
-    pub(crate) fn note_mismatch(&mut self, prev_log_index: Index, next_index: Index) -> bool {
-        let asked = match self.replication {
+    /// A refusal of the current request counts even below matchIndex, which happens if the follower's disk
+    /// lost acknowledged entries. matchIndex is not lowered, as in Figure 2; this is why a server must never
+    /// lose durable state.
+    pub(crate) fn record_mismatch(&mut self, prev_log_index: Index, next_index: Index) -> bool {
+        let is_current = match self.replication {
             Replication::Probe { .. } => prev_log_index.next() == self.next_index,
             Replication::Pipeline => prev_log_index >= self.match_index && prev_log_index < self.next_index,
         };
-        if !asked || prev_log_index == Index::ZERO {
+        if !is_current || prev_log_index == Index::ZERO {
             return false;
         }
         self.next_index = next_index.min(prev_log_index).max(Index(1));

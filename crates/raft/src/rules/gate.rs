@@ -1,8 +1,8 @@
-//! Gates: what has to be durable before a message may leave its server.
+//! Gates, which hold a message back until the state that it depends on is durable.
 //!
-//! "Before you make it possible for anything else to observe the new state": Figure 2 says it in one line, "Updated
-//! on stable storage before responding to RPCs". Here the type says it: the message inside a [`Gated`] can only be
-//! had against a [`Durable`] that bears out what the message claims.
+//! Figure 2 requires persistent state to be "Updated on stable storage before responding to RPCs", that is,
+//! before anything else can observe it. The types enforce this: the message in a [`Gated`] can only be taken
+//! out with a [`Durable`] that contains the state that the message claims.
 
 use super::Rules;
 use crate::durable::Durable;
@@ -11,49 +11,51 @@ use crate::log::Log;
 use crate::message::Message;
 use std::cmp::Ordering;
 
-/// What has to be durable before something may leave: a term, a vote in it, the log up to an entry.
+/// The state that must be durable before a message may be sent: a term, and optionally a vote in that term or
+/// the log up to an entry.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Gate {
     term: Term,
     vote: Option<ServerId>,
-    /// `0@0`, which every log holds, where none is claimed.
+    /// `0@0`, which every log contains, if no entry is required.
     entry: EntryId,
 }
 
-/// Whether a gate lets its message pass.
+/// The result of checking a gate against the durable state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Passage {
-    /// The disk bears out what the message claims.
+    /// The required state is durable, and the message may be sent.
     Open,
-    /// A write is still under way.
+    /// The required state is not durable yet.
     Waiting,
-    /// The disk has moved on to a newer term in which the claim no longer holds: nobody may see the message.
+    /// The disk is in a newer term and lacks the required state. The message must be dropped.
     Never,
 }
 
 impl Gate {
-    /// The sender's term must be durable: every message says it.
+    /// Requires the sender's term, which every message carries.
     pub(super) fn term(term: Term) -> Gate {
         Gate { term, vote: None, entry: EntryId::default() }
     }
 
-    /// The vote must be durable too: for a request for votes, which implies one's own, and for a granted vote.
+    /// Requires the term and the vote: for a granted vote, and for a RequestVote, which implies the
+    /// candidate's own vote.
     pub(super) fn vote(term: Term, vote: ServerId) -> Gate {
         Gate { vote: Some(vote), ..Gate::term(term) }
     }
 
-    /// The log up to this entry must be durable too: for an acknowledgement.
+    /// Requires the term and the log up to `entry`: for an acknowledgement.
     pub(super) fn entry(term: Term, entry: EntryId) -> Gate {
         Gate { entry, ..Gate::term(term) }
     }
 
-    /// Nothing must be durable, not even a term: each is at least 0. Private to `rules`: only a rule that is off opens a
-    /// gate.
+    /// Requires nothing, because every term is at least 0. Private to `rules`, so that only a disabled rule
+    /// can bypass a gate.
     pub(super) fn open() -> Gate {
         Gate::term(Term::ZERO)
     }
 
-    /// Whether what is durable lets the message pass.
+    /// Checks whether `durable` contains the state that this gate requires.
     #[must_use]
     pub fn check(&self, durable: &Durable) -> Passage {
         match durable.term().cmp(&self.term) {
@@ -64,9 +66,10 @@ impl Gate {
         }
     }
 
-    /// Whether the disk, in this term or a newer one, bears out what is claimed besides the term.
+    /// Returns whether the disk, which is in the gate's term or a newer one, has the required vote and entry.
     fn holds(&self, durable: &Durable) -> bool {
-        // A newer term on the disk bears the vote out as well: no other can follow it in the older one.
+        // A newer durable term also satisfies the vote, because the server can never vote in the older term
+        // again.
         let voted = |vote| durable.term() > self.term || durable.vote() == Some(vote);
         self.vote.is_none_or(voted)
             && (self.entry == EntryId::default() || durable.log().contains(self.entry))
@@ -74,19 +77,18 @@ impl Gate {
 }
 
 impl Rules {
-    /// The gate of a message that claims its sender's term only.
+    /// Returns the gate for a message that depends only on its sender's term.
     pub(crate) fn term_gate(&self, term: Term) -> Gate {
         if self.persist_vote_before_answer { Gate::term(term) } else { Gate::open() }
     }
 
-    /// The gate of a message that claims a vote: a grant, or a request for votes by a candidate that has voted for
-    /// itself.
+    /// Returns the gate for a message that depends on a vote: a granted vote, or a candidate's RequestVote.
     pub(crate) fn vote_gate(&self, term: Term, vote: ServerId) -> Gate {
         if self.persist_vote_before_answer { Gate::vote(term, vote) } else { Gate::open() }
     }
 
-    /// The gate of an acknowledgement of the log up to `entry`. Where a rule is off and the log does not have that entry, its last one
-    /// has to be durable.
+    /// Returns the gate for an acknowledgement of the log up to `entry`. If the log lacks that entry because
+    /// a rule is off, the gate requires the log's last entry instead.
     pub(crate) fn acknowledgement_gate(&self, term: Term, log: &Log, entry: EntryId) -> Gate {
         if !self.persist_entries_before_ack {
             return self.term_gate(term);
@@ -95,7 +97,8 @@ impl Rules {
     }
 }
 
-/// A message and its gate. The message can be seen, but only [`Gated::release`] hands it out for sending.
+/// An outgoing message with its gate. The message can be inspected, but only [`Gated::release`] yields it for
+/// sending.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
@@ -105,7 +108,7 @@ impl Rules {
 /// let (mut disk, mut output) = (Durable::default(), Output::default());
 /// let mut raft = Raft::start(s1, ServerSet::up_to(3), Options::default(), Rules::default(), &disk, &mut output);
 ///
-/// // S2 asks for a vote and gets it, but must not hear of it yet: a restart could still forget it.
+/// // S1 grants its vote to S2, but must not send the reply yet: a restart could still lose the vote.
 /// let body = Body::RequestVote { last_log: EntryId::default() };
 /// raft.receive(Message { from: s2, to: s1, term: Term(1), body }, &mut output);
 /// let gated = output.messages.remove(0);
@@ -113,7 +116,7 @@ impl Rules {
 /// let (passage, gated) = gated.release(&disk).unwrap_err();
 /// assert_eq!(passage, Passage::Waiting);
 ///
-/// // Once the vote is on the disk, it leaves.
+/// // Once the vote is on disk, the reply can be sent.
 /// disk.complete(&output.writes.remove(0));
 /// assert_eq!(gated.release(&disk).unwrap().to, s2);
 /// ```
@@ -128,13 +131,13 @@ impl Gated {
         Gated { gate, message }
     }
 
-    /// The gate.
+    /// Returns the state that must be durable before the message is sent.
     #[must_use]
     pub fn gate(&self) -> &Gate {
         &self.gate
     }
 
-    /// The message, for looking at.
+    /// Returns the message for inspection.
     #[must_use]
     pub fn message(&self) -> &Message {
         &self.message
@@ -147,10 +150,10 @@ impl Gated {
         &self.message
     }
 
-    /// Hands the message out if what is durable bears it out.
+    /// Returns the message if the state that it depends on is durable.
     ///
     /// # Errors
-    /// The gated message itself, unchanged, with the reason; it is to be dropped on [`Passage::Never`].
+    /// Returns the reason and the unchanged `Gated` otherwise. Drop it if the reason is [`Passage::Never`].
     pub fn release(self, durable: &Durable) -> Result<Message, (Passage, Gated)> {
         match self.gate.check(durable) {
             Passage::Open => Ok(self.message),

@@ -1,16 +1,19 @@
-//! hashicorp/raft #661, nebula pull request 3415, akka-raft #56, and the Raft among stateright 0.31's examples: term or
-//! vote were not on stable storage when the reply left, or not both, or not the candidate's own. A server that is made
-//! again then votes a second time. Figure 2: "Updated on stable storage before responding to RPCs".
+//! Bugs in which a crash loses the term or the vote.
+//!
+//! hashicorp/raft #661, nebula pull request 3415, akka-raft #56, and the Raft among stateright 0.31's
+//! examples: the term, the vote or the candidate's own vote was not on stable storage when the message was
+//! sent. A restarted server then votes a second time. Figure 2: "Updated on stable storage before responding
+//! to RPCs".
 
-use super::bench::*;
+use super::harness::*;
 use super::*;
 use raftglass_raft::*;
 use raftglass_sim::chaos;
 use raftglass_sim::{Action, Micros, Setup, World};
 
-/// The counterexample that stateright finds for its example: S2 votes for S3, crashes, comes back, campaigns in the same
-/// term with S1's vote; then its vote for S3 arrives. And the same with a voter that is in that term already, so that
-/// only the vote is new.
+/// The counterexample that stateright finds for its example: S2 votes for S3, crashes, restarts and campaigns
+/// in the same term with S1's vote; then its vote for S3 arrives. Also tested with a voter that is already in
+/// that term, so that only the vote changes.
 #[test]
 fn voter_forgets_its_vote_in_a_crash() {
     for term_is_known in [false, true] {
@@ -35,7 +38,7 @@ fn voter_crashes(term_is_known: bool) {
     run.arrive(vote);
     assert!(run.leads(3) && run.leads(2));
     assert_ne!(run.at(3).raft.term(), run.at(2).raft.term(), "each in a term of its own");
-    keeps_its_promises(&run);
+    assert_safe(&run);
 }
 
 /// A candidate asks for votes before its own is on disk, crashes, and votes for another in that term.
@@ -44,14 +47,14 @@ fn candidate_forgets_its_own_vote_in_a_crash() {
     let mut run = run(0, EMPTY);
     run.block_disk(1);
     run.timeout(1);
-    assert!(run.in_flight.is_empty(), "nobody hears of it");
+    assert!(run.in_flight.is_empty(), "no message is sent");
     run.crash(1);
     run.restart(1);
     run.elect(3, &[1]);
     assert!(run.leads(3));
-    keeps_its_promises(&run);
+    assert_safe(&run);
 
-    // Nor does it count that vote before.
+    // The candidate does not count its own vote before it is durable, either.
     let mut candidate = Server::with_log(1, 3, 0, &[]);
     candidate.timeout(Timer::Election);
     let Role::Candidate(role) = candidate.raft.role() else { panic!("a candidate") };
@@ -61,7 +64,8 @@ fn candidate_forgets_its_own_vote_in_a_crash() {
     assert_eq!(role.votes(), ServerSet::up_to(1));
 }
 
-/// Term and vote in two writes, with a crash between: the new term without its vote.
+/// The term and the vote are written separately, so a crash between the writes leaves the new term without
+/// its vote.
 #[test]
 fn term_and_vote_are_written_one_after_the_other() {
     let mut voter = Server::with_log(1, 3, 1, &[]);
@@ -74,8 +78,8 @@ fn term_and_vote_are_written_one_after_the_other() {
     }
 }
 
-/// A crash after any event of an election and of the next one, of any server: in no case anything is forgotten. (All
-/// points of longer runs are tried in `crates/sim/tests/sim/crash_points.rs`.)
+/// Crashes every server after every event of the first elections, and checks that no state is lost.
+/// `crates/sim/tests/sim/crash_points.rs` does the same for longer runs.
 #[test]
 fn crash_after_some_event_makes_a_server_forget() {
     let mut crashes = 0;

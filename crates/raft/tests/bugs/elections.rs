@@ -1,11 +1,12 @@
-//! Votes that are given, forgotten or counted twice.
+//! Bugs in which votes are granted twice, lost or counted twice.
 
-use super::bench::*;
+use super::harness::*;
 use super::*;
 use raftglass_raft::*;
 
-/// CCF #5891 and pull request 8094: a candidate that heard of the term's leader became a follower, cleared its vote, and
-/// gave it to another. Figure 2: votedFor is of the "current term", and only a newer one clears it.
+/// CCF #5891 and pull request 8094: a candidate that received a message from the term's leader became a
+/// follower, cleared its vote, and voted again. Figure 2: votedFor belongs to the "current term", and only a
+/// newer term clears it.
 #[test]
 fn former_candidate_votes_a_second_time_in_its_term() {
     let mut server = Server::with_log(1, 3, 0, &[]);
@@ -17,8 +18,8 @@ fn former_candidate_votes_a_second_time_in_its_term() {
     assert_eq!(server.disk.vote(), Some(s(1)));
 }
 
-/// The same project's pre_vote_double_leader: whatever else makes a server a follower in its term, it keeps its vote:
-/// a leader that has lost its majority, a follower or candidate that asks for pre-votes.
+/// CCF's pre_vote_double_leader: a server keeps its vote whenever it becomes a follower within its term,
+/// whether as a leader that lost its quorum or by starting a pre-vote round.
 #[test]
 fn vote_is_cleared_when_a_server_steps_down_or_asks_in_its_term() {
     let options = Options { pre_vote: true, check_quorum: true, ..Options::default() };
@@ -29,15 +30,15 @@ fn vote_is_cleared_when_a_server_steps_down_or_asks_in_its_term() {
     leader.receive(2, 1, Body::RequestVoteReply { vote_granted: true });
     assert!(matches!(leader.raft.role(), Role::Leader(_)));
     leader.timeout(Timer::Election);
-    assert!(matches!(leader.raft.role(), Role::Follower(_)), "it has heard nobody");
+    assert!(matches!(leader.raft.role(), Role::Follower(_)), "no follower replied");
     leader.timeout(Timer::Election);
     leader.sent();
     assert!(!granted(&leader.answer(3, 1, request_vote(id(9, 1)))));
     assert_eq!((leader.raft.term(), leader.raft.voted_for()), (Term(1), Some(s(1))));
 }
 
-/// The coyote sample, and many a first attempt: votes were counted, not voters, and a reply that was delivered twice
-/// made a leader of a minority. §5.2: "votes from a majority of the servers".
+/// The coyote sample, and many first implementations: votes were counted instead of voters, so a duplicated
+/// reply elected a leader with a minority. §5.2: "votes from a majority of the servers".
 #[test]
 fn vote_that_is_delivered_twice_counts_twice() {
     for pre_vote in [false, true] {
@@ -60,8 +61,9 @@ fn vote_that_is_delivered_twice_counts_twice() {
     }
 }
 
-/// akka-raft #29: a voter refused the candidate to which it had given its vote, so that a lost reply was lost for good.
-/// Figure 2: "If votedFor is null or candidateId … grant vote", before and after a restart of the voter.
+/// akka-raft #29: a voter refused the candidate that it had already voted for, so a lost reply could not be
+/// recovered. Figure 2: "If votedFor is null or candidateId … grant vote", before and after a restart of the
+/// voter.
 #[test]
 fn vote_is_refused_to_the_candidate_that_has_it() {
     let mut run = run(0, EMPTY);
@@ -77,5 +79,5 @@ fn vote_is_refused_to_the_candidate_that_has_it() {
     }
     run.deliver(2, 1);
     assert!(run.leads(1));
-    keeps_its_promises(&run);
+    assert_safe(&run);
 }

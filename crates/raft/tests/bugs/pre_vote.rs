@@ -1,6 +1,6 @@
-//! Pre-votes that keep a cluster without a leader, and rejected candidates that do (Ongaro's thesis, §9.6).
+//! Bugs in which pre-votes or rejected candidates keep a cluster without a leader (Ongaro's thesis, §9.6).
 
-use super::bench::*;
+use super::harness::*;
 use super::*;
 use raftglass_raft::*;
 
@@ -8,8 +8,9 @@ fn pre_vote() -> Options {
     Options { pre_vote: true, check_quorum: true, ..Options::default() }
 }
 
-/// Their election timers fire by turns, and each speaks with each, until one leads.
-fn leads_in_the_end(run: &mut Run, numbers: &[u8]) -> bool {
+/// Fires the servers' election timers in turn and exchanges all their messages. Returns whether one becomes
+/// leader within four rounds.
+fn elects_a_leader(run: &mut Run, numbers: &[u8]) -> bool {
     (0..4).any(|_| {
         numbers.iter().any(|number| {
             if !run.leads(*number) {
@@ -25,9 +26,9 @@ fn leads_in_the_end(run: &mut Run, numbers: &[u8]) -> bool {
     })
 }
 
-/// etcd #8243, canonical/raft #142: pre-votes of a server in an older term were dropped without an answer, those of
-/// others meant nothing to it, and a cluster that needed it had no leader. §5.1: the answer shows the newer term, which
-/// it adopts. S1 was the leader and is gone; S3 was cut off.
+/// etcd #8243, canonical/raft #142: a server in an older term got no reply to its pre-vote requests and
+/// ignored those of others, so a cluster that needed it had no leader. §5.1: the reply carries the newer
+/// term, which the server adopts. Here the former leader S1 is down, and S3 was partitioned.
 #[test]
 fn server_in_an_older_term_never_gets_through_its_pre_vote() {
     for last in [&[1, 5][..], &[1]] {
@@ -40,15 +41,15 @@ fn server_in_an_older_term_never_gets_through_its_pre_vote() {
         run.timeout(3);
         run.deliver(3, 2);
         run.deliver(2, 3);
-        assert_eq!(run.at(3).raft.term(), Term(5), "it is told");
-        assert!(leads_in_the_end(&mut run, &[2, 3]));
-        keeps_its_promises(&run);
+        assert_eq!(run.at(3).raft.term(), Term(5), "it learns the newer term");
+        assert!(elects_a_leader(&mut run, &[2, 3]));
+        assert_safe(&run);
     }
 }
 
-/// etcd #8501: while pre-vote was being introduced, a server without it, in a newer term but with an older log, could
-/// not win, and one with it and the newer log, in an older term, was not heard. It is told the newer term, whichever of
-/// the two times out, and wins with its next attempt.
+/// etcd #8501: during the rollout of pre-vote, a server without it had the newer term but the older log and
+/// could not win, while a server with it had the newer log but the older term and was ignored. Whichever
+/// times out first, the latter must learn the newer term and win its next attempt.
 #[test]
 fn servers_with_and_without_pre_vote_lock_each_other_out() {
     for first in [1, 2] {
@@ -68,12 +69,12 @@ fn servers_with_and_without_pre_vote_lock_each_other_out() {
     }
 }
 
-/// etcd #10355 and #9586: the leader was gone, and its followers, each asking, took it for alive still and answered
-/// nobody. Who asks has given the leader up.
+/// etcd #10355 and #9586: after the leader failed, its followers all requested pre-votes, but still
+/// considered it alive and granted none. A server that starts a pre-vote round must forget its leader.
 #[test]
 fn followers_that_ask_at_the_same_time_refuse_each_other_for_ever() {
     let mut run = run_with(pre_vote(), 1, &[&[1], &[1], &[1]]);
-    assert!(leads_in_the_end(&mut run, &[1, 2, 3]));
+    assert!(elects_a_leader(&mut run, &[1, 2, 3]));
     let leader = (1..=3).find(|number| run.leads(*number)).expect("a leader");
     let left = Vec::from_iter((1..=3).filter(|number| *number != leader));
     run.crash(leader);
@@ -83,12 +84,12 @@ fn followers_that_ask_at_the_same_time_refuse_each_other_for_ever() {
         run.timeout(*number);
     }
     run.exchange(left[0], left[1]);
-    assert!(leads_in_the_end(&mut run, &left));
-    keeps_its_promises(&run);
+    assert!(elects_a_leader(&mut run, &left));
+    assert_safe(&run);
 }
 
-/// etcd #9241: a server that came and went raised its term each time, and deposed a leader that all others heard. With
-/// pre-votes it raises nothing, and those who hear a leader do not even take its term.
+/// etcd #9241: a server with an intermittent connection kept increasing its term and deposed a working
+/// leader. With pre-vote its term stays the same, and servers that have a leader ignore its requests.
 #[test]
 fn server_that_comes_and_goes_deposes_a_working_leader() {
     let mut run = run_with(pre_vote(), 1, &[&[1], &[1], &[1]]);
@@ -98,7 +99,7 @@ fn server_that_comes_and_goes_deposes_a_working_leader() {
     assert!(run.leads(1));
     let term = run.at(1).raft.term();
     for _ in 0..5 {
-        // It is cut off, asks in vain, and is back.
+        // S3 is partitioned, requests pre-votes in vain, and reconnects.
         for _ in 0..3 {
             run.timeout(3);
             run.lose(3, 1);
@@ -115,11 +116,11 @@ fn server_that_comes_and_goes_deposes_a_working_leader() {
     assert_eq!([1, 2, 3].map(|number| run.at(number).raft.term()), [term; 3]);
 }
 
-/// etcd #17455: voters that refused a vote started their election timers anew, so that one with an old log kept those
-/// quiet who could have won. Figure 2, Followers: only "receiving AppendEntries RPC from current leader or granting
-/// vote" does that.
+/// etcd #17455: voters reset their election timers when they refused a vote, so a candidate with an old log
+/// kept electable servers from timing out. Figure 2, Followers: only "receiving AppendEntries RPC from
+/// current leader or granting vote" resets the timer.
 #[test]
-fn refused_vote_keeps_the_voter_quiet() {
+fn refused_vote_resets_the_election_timer() {
     for options in [Options::default(), pre_vote()] {
         let mut run = run_with(options, 1, &[&[], &[1], &[1]]);
         run.rearmed(2);
@@ -133,8 +134,8 @@ fn refused_vote_keeps_the_voter_quiet() {
     }
 }
 
-/// canonical/raft #386, #196: an answer to the question who would vote was taken for a vote, or the question itself
-/// changed the vote. It is a kind of its own, and a promise of nothing.
+/// canonical/raft #386, #196: a granted pre-vote was counted as a vote, or a pre-vote request changed
+/// votedFor. Pre-votes are separate messages and bind no server.
 #[test]
 fn pre_vote_is_taken_for_a_vote() {
     let mut candidate = Server::new(1, 3, Durable::default(), Options::default(), Rules::default());

@@ -1,6 +1,6 @@
-//! nextIndex and matchIndex.
+//! Bugs in the handling of nextIndex and matchIndex.
 
-use super::bench::*;
+use super::harness::*;
 use super::*;
 use raftglass_raft::*;
 
@@ -10,14 +10,14 @@ fn progress(leader: &Server, follower: u8) -> (u64, u64) {
     (progress.match_index().0, progress.next_index().0)
 }
 
-fn refused(leader: &mut Server, prev: u64, first: u64) {
+fn receive_refusal(leader: &mut Server, prev: u64, first: u64) {
     let reply =
         AppendReply::Mismatch { prev_log_index: Index(prev), conflict_term: None, first_index: Index(first) };
     leader.receive(2, leader.raft.term().0, Body::AppendEntriesReply(reply));
 }
 
-/// A leader of five that has sent five entries to all, each in a message of its own.
-fn pipelining() -> Server {
+/// Returns the leader of five servers, which has sent five entries to each follower in separate messages.
+fn pipelining_leader() -> Server {
     let mut leader = Server::with_log(1, 5, 0, &[]);
     leader.elect(&[2, 3]);
     for follower in 2..=5 {
@@ -31,21 +31,23 @@ fn pipelining() -> Server {
     leader
 }
 
-/// The Students' Guide to Raft ("setting matchIndex to nextIndex − 1"), CCF #2803: matchIndex was taken from nextIndex,
-/// which is a guess and runs ahead. §5.3: it is "the highest log entry known to be replicated".
+/// The Students' Guide to Raft ("setting matchIndex to nextIndex − 1"), CCF #2803: matchIndex was derived
+/// from nextIndex, which can be ahead of the follower. §5.3: it is "the highest log entry known to be
+/// replicated".
 #[test]
 fn match_index_taken_from_next_index() {
-    let mut leader = pipelining();
+    let mut leader = pipelining_leader();
     leader.matched(2, 1);
     assert_eq!(progress(&leader, 2), (1, 6), "four entries are still on their way");
     leader.matched(3, 2);
     assert_eq!(leader.commit(), 1);
 }
 
-/// The same ones: acknowledgements that overtake each other. Figure 2: matchIndex "increases monotonically".
+/// From the same sources: reordered acknowledgements lowered matchIndex. Figure 2: it "increases
+/// monotonically".
 #[test]
 fn match_index_goes_back_when_acknowledgements_overtake_each_other() {
-    let mut leader = pipelining();
+    let mut leader = pipelining_leader();
     leader.matched(3, 5);
     for index in [3, 1, 2] {
         leader.matched(2, index);
@@ -56,26 +58,26 @@ fn match_index_goes_back_when_acknowledgements_overtake_each_other() {
 /// CCF ("must not advance commit on NACK"): a refusal was counted like a success, with the index in it.
 #[test]
 fn refusal_moves_match_index_and_commit_index() {
-    let mut leader = pipelining();
+    let mut leader = pipelining_leader();
     leader.matched(3, 5);
-    refused(&mut leader, 5, 4);
+    receive_refusal(&mut leader, 5, 4);
     assert_eq!((progress(&leader, 2).0, leader.commit()), (0, 0));
 }
 
-/// etcd #149, raft-rs #555: a late refusal took nextIndex back to or below matchIndex, and the leader sent again and
-/// again what was acknowledged, or panicked. "A guess and a measurement": the guess is never below what is known.
+/// etcd #149, raft-rs #555: a late refusal lowered nextIndex to matchIndex or below, and the leader kept
+/// resending acknowledged entries, or panicked. nextIndex must stay above matchIndex.
 #[test]
 fn next_index_falls_to_match_index_on_a_late_refusal() {
-    let mut leader = pipelining();
+    let mut leader = pipelining_leader();
     leader.matched(2, 4);
     for prev in [1, 2, 3] {
-        refused(&mut leader, prev, 1);
+        receive_refusal(&mut leader, prev, 1);
         assert_eq!(progress(&leader, 2), (4, 6));
     }
     assert!(appends(&leader.sent()).is_empty(), "nothing is sent again");
 }
 
-/// The same: nextIndex became 0, whose entry before is none.
+/// From the same sources: nextIndex became 0, which has no previous entry.
 #[test]
 fn next_index_falls_to_zero() {
     for backtracking in [Backtracking::ByTerm, Backtracking::OneByOne] {
@@ -85,15 +87,15 @@ fn next_index_falls_to_zero() {
         leader.elect(&[3]);
         for _ in 0..2 {
             for prev in [3, 2, 1, 0] {
-                refused(&mut leader, prev, 0);
+                receive_refusal(&mut leader, prev, 0);
                 assert!(progress(&leader, 2).1 >= 1, "{backtracking:?} {prev}");
             }
         }
     }
 }
 
-/// CCF #5341: after a refusal nextIndex was never repaired, and the follower stayed behind. §5.3: "After a rejection,
-/// the leader decrements nextIndex and retries", at once, until they agree.
+/// CCF #5341: nextIndex was not lowered after a refusal, and the follower stayed behind. §5.3: "After a
+/// rejection, the leader decrements nextIndex and retries", immediately and until the logs match.
 #[test]
 fn next_index_is_never_repaired_after_a_refusal() {
     for backtracking in [Backtracking::ByTerm, Backtracking::OneByOne] {
@@ -107,8 +109,9 @@ fn next_index_is_never_repaired_after_a_refusal() {
     }
 }
 
-/// akka-raft #58: a new leader took a command before it had set nextIndex, and nobody was ever sent it. Figure 2:
-/// nextIndex is "initialized to leader last log index + 1", of the log with which the election was won.
+/// akka-raft #58: a new leader accepted a command before it initialized nextIndex, and never replicated it.
+/// Figure 2: nextIndex is "initialized to leader last log index + 1", using the log at the time of the
+/// election.
 #[test]
 fn next_index_is_initialised_after_the_first_command() {
     for noop_on_election in [false, true] {

@@ -1,4 +1,4 @@
-//! Reads that miss what was acknowledged before (§8; Ongaro's thesis, §6.4).
+//! Bugs in which a read misses an acknowledged write (§8; Ongaro's thesis, §6.4).
 
 use super::*;
 use raftglass_raft::*;
@@ -9,15 +9,15 @@ fn read(run: &mut Run, number: u8, read: u64) {
     run.step(number);
 }
 
-/// What has been answered since this was asked last: which read, and from the state at which index.
+/// Takes the reads served since the last call, as pairs of read ID and read index.
 fn answered(run: &mut Run, number: u8) -> Vec<(u64, u64)> {
     let reads = std::mem::take(&mut run.at(number).output.reads);
     reads.iter().filter_map(|outcome| Some((outcome.read.0, outcome.index?.0))).collect()
 }
 
-/// RedisRaft #18 and #19 (mended by a no-op, pull request 22): a new leader answered from a state that lacked what its
-/// predecessor had committed. §8: "a leader must have the latest information on which entries are committed", which it
-/// has only with an entry of its own term.
+/// RedisRaft #18 and #19 (fixed with a no-op in pull request 22): a new leader answered from a state that
+/// lacked its predecessor's commits. §8: "a leader must have the latest information on which entries are
+/// committed", which requires committing an entry of its own term.
 #[test]
 fn read_right_after_an_election_misses_what_was_committed() {
     for noop_on_election in [false, true] {
@@ -32,7 +32,7 @@ fn read_right_after_an_election_misses_what_was_committed() {
         run.elect(2, &[3]);
         assert!(run.at(2).commit() < committed, "S2 has the entry and does not know that it is committed");
         read(&mut run, 2, 1);
-        // S3 confirms before it has anything.
+        // S3 confirms the term before it receives any entry.
         let confirms = |message: &Message| matches!(message.body, Body::ConfirmTerm { .. });
         let asked: Vec<Message> = run.in_flight.iter().filter(|message| confirms(message)).cloned().collect();
         run.arrive(asked);
@@ -46,9 +46,9 @@ fn read_right_after_an_election_misses_what_was_committed() {
     }
 }
 
-/// etcd/raft pull request 397: of two reads with the same name the second was answered with what had been confirmed for
-/// the first. Here names rise, and an answer to an earlier question confirms no later read, however often it comes. S1 is
-/// deposed, and S3's answer from before is still on its way.
+/// etcd/raft pull request 397: of two reads with the same ID, the second was served with the confirmations of
+/// the first. Here IDs increase, so an earlier confirmation never counts for a later read, even if it is
+/// duplicated. S1 has been deposed while S3's earlier confirmation is still in flight.
 #[test]
 fn confirmation_of_one_read_counts_for_the_next() {
     let mut run = run(1, &[&[1], &[1], &[1]]);

@@ -1,12 +1,12 @@
-//! What Jepsen found in RedisRaft (jepsen.io/analyses/redis-raft-1b3fbf6, 2020: 21 issues), as far as it concerns
-//! elections, replication and persistence.
+//! The bugs that Jepsen found in RedisRaft (jepsen.io/analyses/redis-raft-1b3fbf6, 2020: 21 issues) that
+//! concern elections, replication and persistence.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 use raftglass_sim::{Action, Micros, RequestId, RequestOutcome, Setup, World};
 use std::collections::BTreeSet;
 
-/// The leader of the newest term.
+/// Returns the leader with the highest term.
 fn leader(world: &World) -> Option<ServerId> {
     let leads = world.servers().filter_map(|server| {
         let raft = server.raft()?;
@@ -15,12 +15,13 @@ fn leader(world: &World) -> Option<ServerId> {
     leads.max().map(|(_, id)| id)
 }
 
-fn pass(world: &mut World, millis: u64) {
+fn advance(world: &mut World, millis: u64) {
     world.advance_to(world.now().plus(Micros::from_millis(millis)));
 }
 
-/// Split brain, #28 and #44: after restarts two servers led at a time, each for some, and updates were lost. All are
-/// restarted again and again, some with what they had not finished writing: one leader a term, §5.2.
+/// Split brain, #28 and #44: after restarts, two servers led different parts of the cluster, and updates were
+/// lost. Restarts all servers repeatedly, some with unfinished writes, and expects one leader per term
+/// (§5.2).
 #[test]
 fn restarts_make_two_leaders() {
     let mut world = World::new(Setup::new(1, 5)).expect("a setup");
@@ -28,7 +29,7 @@ fn restarts_make_two_leaders() {
     for round in 0..12 {
         world.act(Action::ReloadAll).expect("it can always be");
         for _ in 0..(6 + round) {
-            pass(&mut world, 53);
+            advance(&mut world, 53);
             for server in world.servers() {
                 let raft = server.raft().expect("it runs");
                 if matches!(raft.role(), Role::Leader(_)) {
@@ -43,26 +44,27 @@ fn restarts_make_two_leaders() {
     assert_eq!(world.violations(), []);
 }
 
-/// Lost updates, #52, and the loss of everything on any failover: what was acknowledged was not in the next leader's
-/// log. Leaders are killed under load; every acknowledged write is applied by all in the end, at its index.
+/// Lost updates, #52, and total data loss on failover: acknowledged writes were missing from the next
+/// leader's log. Crashes leaders under load, and expects every server to apply every acknowledged write at
+/// its index.
 #[test]
 fn failover_loses_acknowledged_writes() {
     let mut world = World::new(Setup::new(2, 5)).expect("a setup");
     let mut requests: Vec<RequestId> = Vec::new();
     for round in 0..10 {
-        pass(&mut world, 700);
+        advance(&mut world, 700);
         let leader = leader(&world).expect("a leader");
         for number in 0..5 {
             let command = format!("set k{} v", round * 5 + number);
             world.act(Action::Propose { server: leader, command }).expect("the leader takes it");
             requests.push(world.requests().last().expect("a request").id);
-            pass(&mut world, 8);
+            advance(&mut world, 8);
         }
         world.act(Action::Crash { server: leader }).expect("it runs");
-        pass(&mut world, 500);
+        advance(&mut world, 500);
         world.act(Action::Restart { server: leader }).expect("it is down");
     }
-    pass(&mut world, 1500);
+    advance(&mut world, 1500);
     let answered: Vec<_> = world
         .requests()
         .iter()
@@ -79,8 +81,8 @@ fn failover_loses_acknowledged_writes() {
     assert_eq!(world.violations(), []);
 }
 
-/// Aborted reads: an update that its client was told had failed took place nevertheless. A proposal that is refused
-/// leaves nothing behind, in no role and at no disk.
+/// Aborted reads: an update that was reported as failed took effect anyway. A refused proposal must not
+/// change the server or its disk in any role.
 #[test]
 fn refused_command_takes_place_nevertheless() {
     let mut candidate = Server::with_log(1, 3, 1, &[1]);
@@ -95,30 +97,30 @@ fn refused_command_takes_place_nevertheless() {
     }
 }
 
-/// Unavailability in healthy clusters: nobody touches anything, and yet commands are not answered for long. A leader
-/// once elected stays, and answers each within two round trips and two writes.
+/// Unavailability in healthy clusters: commands went unanswered for a long time without any fault. An elected
+/// leader must remain leader, and answer each command within two round trips and two writes.
 #[test]
 fn healthy_cluster_stops_answering() {
     for seed in 1..=5 {
         let mut world = World::new(Setup::new(seed, 3)).expect("a setup");
-        pass(&mut world, 1500);
+        advance(&mut world, 1500);
         let (first, term) =
             (leader(&world), world.servers().filter_map(|server| Some(server.raft()?.term())).max());
         for _ in 0..50 {
             let server = first.expect("a leader");
             world.act(Action::Propose { server, command: "incr n".into() }).expect("it leads still");
-            pass(&mut world, 70);
+            advance(&mut world, 70);
             let outcome = &world.requests().last().expect("a request").outcome;
             assert!(matches!(outcome, RequestOutcome::Answered { .. }), "seed {seed}: {outcome:?}");
         }
-        pass(&mut world, 2000);
-        assert_eq!(leader(&world), first, "and nobody misses it while nothing is asked");
+        advance(&mut world, 2000);
+        assert_eq!(leader(&world), first, "an idle cluster keeps its leader");
         assert_eq!(world.servers().filter_map(|server| Some(server.raft()?.term())).max(), term);
     }
 }
 
-/// Crashes on messages, #42 and #43: assertions on entries and indexes failed. What points outside of the log, wherever
-/// an index or a term stands, panics nowhere; nobody takes more for committed than it has, and nobody gives up what is.
+/// Crashes on messages, #42 and #43: assertions on entries and indexes failed. An out-of-range index or term
+/// in any field must not cause a panic, move commitIndex past the log, or delete a committed entry.
 #[test]
 fn message_that_points_outside_of_the_log_panics() {
     let far = [0, 1, 2, 3, u64::MAX - 1, u64::MAX];
@@ -152,7 +154,7 @@ fn message_that_points_outside_of_the_log_panics() {
             }
         }
     }
-    // Nor does a leader count somebody for entries that it does not have itself.
+    // A leader also ignores acknowledgements of entries that it does not have.
     for beyond in [3, u64::MAX - 1, u64::MAX] {
         let mut leader = Server::with_log(1, 3, 1, &[1]);
         leader.elect(&[2]);

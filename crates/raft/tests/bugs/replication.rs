@@ -1,12 +1,12 @@
-//! What followers do to their logs, and what they say about them.
+//! Bugs in how followers update and acknowledge their logs.
 
-use super::bench::*;
+use super::harness::*;
 use super::*;
 use raftglass_raft::*;
 
-/// async-raft (databend pull request 3914), and the first of the errors in the Students' Guide to Raft: a message that
-/// came late cut off what followed its entries, though all of it was there, and committed. Figure 2: delete "if an
-/// existing entry conflicts with a new one", and only then.
+/// async-raft (databend pull request 3914), and the first error in the Students' Guide to Raft: a late
+/// message truncated the log after its entries, although they all matched and the rest was committed. Figure
+/// 2: delete only "if an existing entry conflicts with a new one".
 #[test]
 fn late_message_cuts_off_what_is_committed() {
     let mut run = run(0, EMPTY);
@@ -17,7 +17,7 @@ fn late_message_cuts_off_what_is_committed() {
     run.propose(1, "b");
     run.exchange(1, 2);
     assert_eq!(run.at(1).commit(), 2);
-    // The leader has sent the first again; now the first one comes, alone and again.
+    // The leader has resent the first entry. Now the original message arrives, twice.
     for _ in 0..2 {
         run.arrive(late.clone());
         assert_eq!(run.at(2).terms(), [1, 1]);
@@ -25,12 +25,12 @@ fn late_message_cuts_off_what_is_committed() {
     }
     run.crash(1);
     run.elect(2, &[3]);
-    keeps_its_promises(&run);
+    assert_safe(&run);
 }
 
-/// apache/ratis pull request 1519, akka-raft #41: a follower answered a heartbeat with the last index of its own log,
-/// and the leader took its tail, which was another's, for replicated. §5.3: only what the message has shown to be equal
-/// counts. S2's log has two entries of term 2 that S1 does not know.
+/// apache/ratis pull request 1519, akka-raft #41: a follower acknowledged a heartbeat with the last index of
+/// its own log, so the leader counted another leader's entries as its own. §5.3: only entries that the
+/// request has verified count. S2's log has two entries of term 2 that S1 does not have.
 #[test]
 fn heartbeat_acknowledges_a_tail_that_is_not_the_leaders() {
     let mut follower = Server::with_log(2, 3, 2, &[1, 2, 2]);
@@ -47,12 +47,12 @@ fn heartbeat_acknowledges_a_tail_that_is_not_the_leaders() {
     assert_eq!(run.at(1).commit(), 0, "nobody else has them");
     run.exchange(1, 2);
     assert_eq!((run.at(1).commit(), run.at(2).terms()), (3, vec![1, 3, 3]));
-    keeps_its_promises(&run);
+    assert_safe(&run);
 }
 
-/// openraft #1500, #1795 and #1802: a heartbeat that was ahead of the entries before it was refused, and the refusal was
-/// taken for a follower that has lost its log: what it had acknowledged was forgotten, or the leader panicked. Figure 2:
-/// the refusal only says where to try next; matchIndex "increases monotonically".
+/// openraft #1500, #1795 and #1802: a heartbeat overtook earlier entries and was refused. The leader
+/// concluded that the follower had lost its log, and reset matchIndex or panicked. Figure 2: a refusal only
+/// changes nextIndex; matchIndex "increases monotonically".
 #[test]
 fn refused_heartbeat_taken_for_a_log_that_went_back() {
     let mut run = run(0, EMPTY);
@@ -69,11 +69,12 @@ fn refused_heartbeat_taken_for_a_log_that_went_back() {
     run.arrive(entries);
     run.exchange(1, 2);
     assert_eq!((match_index(&mut run, 2), run.at(1).commit()), (2, 2));
-    keeps_its_promises(&run);
+    assert_safe(&run);
 }
 
-/// The same ones, with a follower that really has lost its log: it gets all of it again, and what was committed stays
-/// so. (No server may forget, and the leader does not go on as if it had not: it refuses nothing and loses nothing.)
+/// From the same sources, with a follower that really has lost its log: it receives the whole log again, and
+/// committed entries stay committed. Raft does not allow a server to lose its log, but the leader should
+/// still recover.
 #[test]
 fn follower_that_lost_its_log_is_never_brought_up_to_date() {
     let mut cluster = Cluster::new((1..=3).map(|number| Server::with_log(number, 3, 0, &[])).collect());
@@ -92,7 +93,7 @@ fn follower_that_lost_its_log_is_never_brought_up_to_date() {
     assert_eq!(cluster.at(1).commit(), 5);
 }
 
-/// What S1 knows of this follower.
+/// Returns S1's matchIndex for `follower`.
 fn match_index(run: &mut Run, follower: u8) -> u64 {
     let Role::Leader(leader) = run.at(1).raft.role() else { panic!("S1 leads") };
     leader.progress(s(follower)).expect("a member").match_index().0

@@ -1,13 +1,14 @@
-//! What belongs to one term and turns up in another.
+//! Bugs in which messages or entries of one term take effect in another.
 
-use super::bench::*;
+use super::harness::*;
 use super::*;
 use raftglass_raft::*;
 
-/// akka-raft #47: a leader built its messages after it had learned of a newer term, and spoke for a term in which
-/// another led. §5.1: it "immediately reverts to follower state", and what it has sent is of the term in which it led.
+/// akka-raft #47: a leader built its messages after it had adopted a newer term, and so acted as leader in
+/// another server's term. §5.1: it "immediately reverts to follower state", and the messages that it sent
+/// before keep the old term.
 #[test]
-fn deposed_leader_speaks_in_the_newer_term() {
+fn deposed_leader_sends_requests_in_the_newer_term() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
     leader.elect(&[2]);
     leader.propose("x");
@@ -25,8 +26,9 @@ fn deposed_leader_speaks_in_the_newer_term() {
     assert!(follower.terms().is_empty() && follower.raft.leader().is_none());
 }
 
-/// camunda #5360: a leader that stepped down in the middle of taking a command appended it with the newer term, in which
-/// another may have an entry at that index. §5.3: an entry has the term "when the entry was received by the leader".
+/// camunda #5360: a leader that stepped down while accepting a command appended it with the newer term, in
+/// which another leader may have an entry at that index. §5.3: an entry has the term "when the entry was
+/// received by the leader".
 #[test]
 fn entry_gets_a_term_in_which_its_server_does_not_lead() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
@@ -40,8 +42,9 @@ fn entry_gets_a_term_in_which_its_server_does_not_lead() {
     assert_eq!((leader.disk.term(), leader.disk.log().last()), (Term(5), id(1, 1)));
 }
 
-/// camunda #10640: answers that were on their way when leadership changed were taken for answers of the new one. S1
-/// leads term 1, has two entries acknowledged by S3, is overruled by S2 and leads again: S3 no longer has the second.
+/// camunda #10640: replies that were in flight during a change of leader were counted in the new term. S1
+/// leads term 1, S3 acknowledges two entries, S2 overwrites them, and S1 leads again. S3 no longer has the
+/// second entry.
 #[test]
 fn acknowledgement_of_an_earlier_leadership_counts() {
     let mut run = run(0, &[&[], &[], &[], &[], &[]]);
@@ -63,10 +66,10 @@ fn acknowledgement_of_an_earlier_leadership_counts() {
     assert_eq!(run.at(1).commit(), commit);
     run.crash(1);
     run.elect(3, &[2, 5]);
-    keeps_its_promises(&run);
+    assert_safe(&run);
 }
 
-/// The same for a vote: that of term 1 comes when its candidate is in term 2, in which the voter has another.
+/// A vote of term 1 arrives when its candidate is in term 2, in which the voter has voted for another server.
 #[test]
 fn vote_of_an_earlier_election_counts() {
     let mut run = run(0, EMPTY);
@@ -78,11 +81,11 @@ fn vote_of_an_earlier_election_counts() {
     run.elect(3, &[2]);
     run.arrive(vote);
     assert!(run.leads(3) && !run.leads(1));
-    keeps_its_promises(&run);
+    assert_safe(&run);
 }
 
-/// etcd's SelfVoteAfterLostElection: a candidate's own vote became durable after it had lost, and was counted. It is no
-/// candidate any more, or one of a newer term, whose vote is not durable yet.
+/// etcd's SelfVoteAfterLostElection: a candidate's own vote became durable after it had lost, and was
+/// counted. By then the server is a follower, or a candidate of a newer term whose vote is not durable yet.
 #[test]
 fn own_vote_counts_after_the_election_is_lost() {
     let mut server = Server::with_log(1, 2, 0, &[]);

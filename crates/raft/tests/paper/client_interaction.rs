@@ -1,6 +1,6 @@
 //! §8: client interaction.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
 /// §8: "If the client's first choice is not the leader, that server will reject the client's request and supply
@@ -17,9 +17,9 @@ fn that_server_will_reject_the_clients_request_and_supply_information_about_the_
     assert!(server.raft.log().last_index() == Index(0) && server.output.writes.is_empty());
 }
 
-/// §8: "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term." With
-/// it all that the leader has inherited is committed without a client. (An option: it takes an index, which the lab
-/// forbids.)
+/// §8: "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its
+/// term." The no-op commits the entries of earlier terms without a client. It is optional because it uses an
+/// index, which the lab forbids.
 #[test]
 fn each_leader_commits_a_blank_no_op_entry_into_the_log_at_the_start_of_its_term() {
     let options = Options { noop_on_election: true, ..Options::default() };

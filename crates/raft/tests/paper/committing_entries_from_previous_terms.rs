@@ -1,6 +1,6 @@
 //! §5.4.2: committing entries from previous terms.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
 /// §5.4.2: "Raft never commits log entries from previous terms by counting replicas. Only log entries from the leader's
@@ -25,8 +25,8 @@ fn only_log_entries_from_the_leaders_current_term_are_committed_by_counting_repl
     }
 }
 
-/// Figure 8 up to (c): S1 leads term 4 and has put the entry of term 2 on S3, so that a majority holds it; S5 has one of
-/// term 3 there. S4 has neither.
+/// Builds Figure 8 up to (c): S1 leads term 4 and has replicated the entry of term 2 to S3, so that a
+/// majority holds it. S5 has an entry of term 3 at that index, and S4 has neither.
 fn figure_8_c() -> Cluster {
     let logs: [(u8, u64, &[u64]); 5] =
         [(1, 3, &[1, 2]), (2, 3, &[1, 2]), (3, 3, &[1]), (4, 3, &[1]), (5, 3, &[1, 3])];

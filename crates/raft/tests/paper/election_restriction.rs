@@ -1,6 +1,6 @@
 //! §5.4.1: election restriction.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
 /// §5.4.1: "The RequestVote RPC implements this restriction: the RPC includes information about the candidate's log."

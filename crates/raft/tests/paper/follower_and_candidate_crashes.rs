@@ -1,6 +1,6 @@
 //! §5.5: follower and candidate crashes.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
 /// §5.5: "If a follower or candidate crashes, then future RequestVote and AppendEntries RPCs sent to it will fail. Raft

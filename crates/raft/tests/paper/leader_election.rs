@@ -1,6 +1,6 @@
 //! §5.2: leader election.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 use raftglass_sim::{Action, Micros, Setup, World};
 use std::collections::BTreeSet;
@@ -14,10 +14,11 @@ fn when_servers_start_up_they_begin_as_followers() {
     }
 }
 
-/// §5.2: "Leaders send periodic heartbeats (AppendEntries RPCs that carry no log entries) to all followers in order to
-/// maintain their authority": at once, and whenever it is time; ten entries that wait for the answer to the first one
-/// are not in it. (The libraries' heartbeat is a message of its own without an index; the paper's is an AppendEntries
-/// and has prevLogIndex. Their tick between two is the host's timer here.)
+/// §5.2: "Leaders send periodic heartbeats (AppendEntries RPCs that carry no log entries) to all followers in
+/// order to maintain their authority": on election, and whenever the timer fires. The ten new entries are not
+/// included, because the first request is still unanswered. (In the libraries a heartbeat is a separate
+/// message without an index; in the paper it is an AppendEntries with prevLogIndex. The host's timer replaces
+/// their ticks.)
 #[test]
 fn leaders_send_periodic_heartbeats_to_all_followers_in_order_to_maintain_their_authority() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
@@ -72,9 +73,9 @@ fn each_candidate_restarts_its_randomized_election_timeout_at_the_start_of_an_el
     }
 }
 
-/// §5.2: "A candidate wins an election if it receives votes from a majority of the servers in the full cluster for the
-/// same term." (In a library's case a majority of refusals makes the candidate a follower. In the paper it stays one
-/// "until one of three things happens", of which that is none.)
+/// §5.2: "A candidate wins an election if it receives votes from a majority of the servers in the full
+/// cluster for the same term." (In one library, a majority of refusals makes the candidate a follower. In the
+/// paper it remains a candidate "until one of three things happens", and that is not among them.)
 #[test]
 fn a_candidate_wins_an_election_if_it_receives_votes_from_a_majority_of_the_servers_in_the_full_cluster() {
     let table: &[(u8, &[u8], &[u8], bool)] = &[
@@ -125,8 +126,8 @@ fn votes_count_for_the_same_term_only() {
     assert!(matches!(server.raft.role(), Role::Leader(_)));
 }
 
-/// §5.2: "Each server will vote for at most one candidate in a given term, on a first-come-first-served basis." A reply
-/// can be lost, so the same candidate is told again.
+/// §5.2: "Each server will vote for at most one candidate in a given term, on a first-come-first-served
+/// basis." A reply can be lost, so a repeated request from the same candidate is granted again.
 #[test]
 fn each_server_will_vote_for_at_most_one_candidate_in_a_given_term_on_a_first_come_first_served_basis() {
     let table = [
@@ -179,8 +180,8 @@ fn the_candidate_rejects_the_rpc_of_a_smaller_term_and_continues_in_candidate_st
     assert!(matches!(server.raft.role(), Role::Candidate(_)));
 }
 
-/// The length of each server's running election timer in a cluster of five: of followers that have just started, or of
-/// candidates, whose first timer has fired while they were all cut off.
+/// Returns the election timeouts of five servers: followers that have just started, or candidates whose first
+/// timer fired while they were disconnected.
 fn timeouts(seed: u64, candidates: bool) -> Vec<Micros> {
     let mut world = World::new(Setup::new(seed, 5)).expect("a valid setup");
     if candidates {
@@ -199,15 +200,16 @@ fn timeouts(seed: u64, candidates: bool) -> Vec<Micros> {
         .collect()
 }
 
-/// In etcd's cases an election timeout takes from 10 up to 20 ticks. The host draws it here, from 150 to 300 ms: a
-/// tenth of the way from one to the other stands for a tick.
+/// Converts a timeout of 150 to 300 ms to one of ten ticks, because etcd's cases use timeouts of 10 to 20
+/// ticks.
 fn tick(timeout: Micros) -> u64 {
     assert!((150_000..=300_000).contains(&timeout.0), "{timeout}");
     (timeout.0 - 150_000).min(149_999) / 15_000
 }
 
-/// §5.2: "Election timeouts are chosen randomly from a fixed interval (e.g., 150–300ms)": in 500 rounds every part of
-/// the interval comes, and nothing outside of it. The core knows no time; its host draws.
+/// §5.2: "Election timeouts are chosen randomly from a fixed interval (e.g., 150–300ms)": 500 rounds cover
+/// every tenth of the interval, and nothing outside it. The host draws the timeouts, because the core has no
+/// clock.
 #[test]
 fn election_timeouts_are_chosen_randomly_from_a_fixed_interval() {
     for candidates in [false, true] {
@@ -216,8 +218,8 @@ fn election_timeouts_are_chosen_randomly_from_a_fixed_interval() {
     }
 }
 
-/// §5.2: "This spreads out the servers so that in most cases only a single server will time out": of 1000 rounds with
-/// five servers, in at most 30 in a hundred another one's timeout ends in the same tick as the first.
+/// §5.2: "This spreads out the servers so that in most cases only a single server will time out": in at most
+/// 30 % of 1000 rounds with five servers, a second timeout ends in the same tick as the first.
 #[test]
 fn this_spreads_out_the_servers_so_that_in_most_cases_only_a_single_server_will_time_out() {
     for candidates in [false, true] {

@@ -1,10 +1,10 @@
 //! §5.3: log replication.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
-/// A leader of term 1 among three whose first command is committed and known to be on both followers. (A library's
-/// no-op on election stands there in these cases; off in the lab's configuration.)
+/// Returns the leader of three servers in term 1, with one command that is committed and acknowledged by both
+/// followers. The command replaces the libraries' no-op, which is off by default here.
 fn leader_with_one_committed_entry() -> Server {
     let mut leader = Server::with_log(1, 3, 0, &[]);
     leader.elect(&[2]);
@@ -83,8 +83,8 @@ fn a_log_entry_is_committed_once_the_leader_has_replicated_it_on_a_majority_of_t
     }
 }
 
-/// §5.3: "This also commits all preceding entries in the leader's log, including entries created by previous leaders."
-/// They are applied in order. (In a library's case the no-op stands between them and the command.)
+/// §5.3: "This also commits all preceding entries in the leader's log, including entries created by previous
+/// leaders." The entries are applied in order. (The library's case has a no-op before the command.)
 #[test]
 fn this_also_commits_all_preceding_entries_in_the_leaders_log_including_entries_created_by_previous_leaders()
 {
@@ -133,8 +133,8 @@ fn once_a_follower_learns_that_a_log_entry_is_committed_it_applies_the_entry_to_
     }
 }
 
-/// Figure 2, AppendEntries RPC, step 5: "set commitIndex = min(leaderCommit, index of last new entry)". What stands
-/// beyond is not known to be the leader's.
+/// Figure 2, AppendEntries RPC, step 5: "set commitIndex = min(leaderCommit, index of last new entry)". Later
+/// entries are not known to match the leader's.
 #[test]
 fn set_commit_index_to_the_minimum_of_leader_commit_and_index_of_last_new_entry() {
     let table: &[(EntryId, &[u64], u64, u64)] =
@@ -146,10 +146,10 @@ fn set_commit_index_to_the_minimum_of_leader_commit_and_index_of_last_new_entry(
     }
 }
 
-/// §5.3: "If the follower does not find an entry in its log with the same index and term, then it refuses the new
-/// entries", for heartbeats as for any other. (A library acknowledges its commit index where prevLogIndex is below it,
-/// and hints at an entry; here the reply is what the request carried, and the hint a term and its first index: "the
-/// term of the conflicting entry and the first index it stores for that term".)
+/// §5.3: "If the follower does not find an entry in its log with the same index and term, then it refuses the
+/// new entries", also for heartbeats. (One library acknowledges its commit index if prevLogIndex is below it,
+/// and its hint is an entry. Here the reply acknowledges the request's entries, and the hint is "the term of
+/// the conflicting entry and the first index it stores for that term".)
 #[test]
 fn if_the_follower_does_not_find_an_entry_with_the_same_index_and_term_then_it_refuses_the_new_entries() {
     let matched = |match_index: u64| AppendReply::Matched { match_index: Index(match_index) };
@@ -175,9 +175,9 @@ fn if_the_follower_does_not_find_an_entry_with_the_same_index_and_term_then_it_r
     }
 }
 
-/// §5.3: "Conflicting entries in follower logs will be overwritten with entries from the leader's log"; what does not
-/// conflict stays, and only what has changed is written (from which index on, 0 for nothing). (In a library's case the
-/// leader's entries are of newer terms than the leader, which no leader can have.)
+/// §5.3: "Conflicting entries in follower logs will be overwritten with entries from the leader's log".
+/// Matching entries stay, and only changed entries are written; the last column is the first index written,
+/// or 0. (In the library's case the entries have newer terms than their leader, which is impossible.)
 #[test]
 fn conflicting_entries_in_follower_logs_will_be_overwritten_with_entries_from_the_leaders_log() {
     let table: &[(EntryId, &[u64], &[u64], u64)] = &[
@@ -230,9 +230,10 @@ fn to_bring_a_followers_log_into_consistency_with_its_own_the_leader_finds_the_l
     }
 }
 
-/// Figure 7 as a whole: "the leader at the top comes to power" by the votes of (a), (b), (e) and (f), and all logs come
-/// to be its own. Going back by terms takes few refusals ("one AppendEntries RPC will be required for each term with
-/// conflicting entries, rather than one RPC per entry"); one by one takes what the figure makes one expect.
+/// Figure 7 with all servers: "the leader at the top comes to power" with the votes of (a), (b), (e) and (f),
+/// and all logs converge to its own. Backtracking by term takes few refusals ("one AppendEntries RPC will be
+/// required for each term with conflicting entries, rather than one RPC per entry"); backtracking by entry
+/// takes one per differing entry.
 #[test]
 fn when_the_leader_at_the_top_comes_to_power_all_logs_of_figure_7_come_to_be_its_own() {
     for (backtracking, expected) in
@@ -262,8 +263,8 @@ fn when_the_leader_at_the_top_comes_to_power_all_logs_of_figure_7_come_to_be_its
     }
 }
 
-/// §5.3: "A leader never overwrites or deletes entries in its own log (the Leader Append-Only Property in Figure 3)",
-/// whatever it is told.
+/// §5.3: "A leader never overwrites or deletes entries in its own log (the Leader Append-Only Property in
+/// Figure 3)", whatever it receives.
 #[test]
 fn a_leader_never_overwrites_or_deletes_entries_in_its_own_log() {
     let mut leader = leader_with_one_committed_entry();

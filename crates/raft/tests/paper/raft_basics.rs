@@ -1,9 +1,9 @@
 //! §5.1: Raft basics.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
-/// A server of term 1 with one entry, in each role.
+/// Returns a follower, a candidate and a leader, all in term 1.
 fn in_each_role() -> [Server; 3] {
     let follower = Server::with_log(1, 3, 1, &[1]);
     let mut candidate = Server::with_log(1, 3, 0, &[]);
@@ -41,8 +41,8 @@ fn if_a_candidate_or_leader_discovers_that_its_term_is_out_of_date_it_immediatel
     }
 }
 
-/// §5.1: "If a server receives a request with a stale term number, it rejects the request." It tells its own term with
-/// it, for "current terms are exchanged whenever servers communicate"; nothing else happens.
+/// §5.1: "If a server receives a request with a stale term number, it rejects the request." The reply carries
+/// its own term, because "current terms are exchanged whenever servers communicate". Nothing else changes.
 #[test]
 fn if_a_server_receives_a_request_with_a_stale_term_number_it_rejects_the_request() {
     for body in [request_vote(id(9, 9)), append(id(0, 0), &[1], 1)] {

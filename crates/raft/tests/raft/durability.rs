@@ -1,11 +1,11 @@
-//! "Updated on stable storage before responding to RPCs" (Figure 2): what may leave, and count, before the disk is
-//! done.
+//! Tests of "Updated on stable storage before responding to RPCs" (Figure 2): which messages are sent, and
+//! which votes and entries count, before a write completes.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
 #[test]
-fn a_vote_leaves_only_once_it_is_durable() {
+fn a_vote_is_sent_only_once_it_is_durable() {
     let mut voter = Server::with_log(1, 3, 0, &[]);
     voter.receive(2, 1, request_vote(id(0, 0)));
     assert!(voter.sendable().is_empty(), "the vote is not on disk yet");
@@ -13,16 +13,16 @@ fn a_vote_leaves_only_once_it_is_durable() {
     assert_eq!(voter.sendable().len(), 1);
 }
 
-/// What waits for the disk can be looked at, with what it waits for.
+/// A gated message and its gate can be inspected.
 #[test]
-fn what_waits_can_be_seen() {
+fn a_gated_message_can_be_inspected() {
     let mut voter = Server::with_log(1, 3, 0, &[]);
     voter.receive(2, 1, request_vote(id(0, 0)));
     let waiting = voter.output.messages[0].clone();
     assert!(granted(&waiting.message().body));
     assert_eq!(waiting.gate().check(&voter.disk), Passage::Waiting);
     voter.sync();
-    assert_eq!(voter.raft.durable(), voter.disk.name());
+    assert_eq!(voter.raft.durable(), voter.disk.id());
     assert_eq!(waiting.gate().check(&voter.disk), Passage::Open);
 }
 
@@ -36,7 +36,7 @@ fn a_candidate_asks_only_once_its_own_vote_is_durable() {
 }
 
 #[test]
-fn an_acknowledgement_leaves_only_once_its_entries_are_durable() {
+fn an_acknowledgement_is_sent_only_once_its_entries_are_durable() {
     let mut follower = Server::with_log(1, 3, 1, &[1]);
     follower.receive(2, 1, append(id(1, 1), &[1, 1], 0));
     assert!(follower.sendable().is_empty());
@@ -49,7 +49,8 @@ fn an_acknowledgement_leaves_only_once_its_entries_are_durable() {
     assert_eq!(match_of(&follower.sent()[0].body), Some(3));
 }
 
-/// A leader's AppendEntries may leave before its own entries are durable; its own disk counts only once it is done.
+/// A leader may send entries before they are durable on its own disk, but counts its own copy only
+/// afterwards.
 #[test]
 fn a_leader_sends_before_its_disk_is_done_but_does_not_count_itself() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
@@ -71,11 +72,12 @@ fn a_leader_sends_before_its_disk_is_done_but_does_not_count_itself() {
 }
 
 #[test]
-fn a_claim_that_the_disk_has_passed_by_is_never_sent() {
+fn an_acknowledgement_of_overwritten_entries_is_never_sent() {
     let mut voter = Server::with_log(1, 3, 0, &[]);
     voter.receive(2, 1, request_vote(id(0, 0)));
     voter.receive(3, 2, append(id(0, 0), &[], 0));
-    // The disk takes both writes at once. Term 2 on it bears the vote of term 1 out: no other can follow it.
+    // Both writes complete at once. A durable term 2 satisfies the gate of the vote in term 1, because no
+    // other vote in term 1 can follow.
     let last = voter.output.writes.pop().expect("a write");
     voter.output.writes = vec![last];
     let sent: Vec<Kind> = voter.sent().iter().map(Message::kind).collect();
@@ -91,8 +93,8 @@ fn a_claim_that_the_disk_has_passed_by_is_never_sent() {
     assert_eq!(sent[0].term, Term(2));
 }
 
-/// Whether a host reports its writes one by one or all at once, disk, server and the next writes are the same: over the
-/// borders of blocks, and where a new leader takes entries back.
+/// Completing writes one by one or all at once gives the same disk, server and further writes, also across
+/// block boundaries and truncations.
 #[test]
 fn writes_may_be_reported_together() {
     let [mut one, mut other] = [(); 2].map(|()| Server::with_log(1, 3, 1, &[1; 30]));
@@ -115,9 +117,9 @@ fn writes_may_be_reported_together() {
     }
 }
 
-/// A restart keeps what was durable and nothing else.
+/// A restart keeps only the durable state.
 #[test]
-fn a_restart_knows_what_was_durable() {
+fn a_restart_restores_the_durable_state() {
     let mut server = Server::with_log(1, 3, 0, &[]);
     server.answer(2, 1, request_vote(id(0, 0)));
     server.answer(2, 1, append(id(0, 0), &[1, 1], 2));
@@ -135,7 +137,7 @@ fn a_restart_knows_what_was_durable() {
     assert!(!granted(&restarted.answer(3, 1, request_vote(id(9, 1)))), "the vote is not forgotten");
 }
 
-/// The rule's twin: without it a restarted voter votes twice in one term.
+/// With the rule off, a restarted voter votes twice in one term.
 #[test]
 fn without_the_rule_a_vote_can_be_given_twice() {
     let rules = Rules { persist_vote_before_answer: false, ..Rules::default() };
@@ -148,7 +150,7 @@ fn without_the_rule_a_vote_can_be_given_twice() {
     assert!(granted(&voter.sendable()[0].body), "and again, to another");
 }
 
-/// The rule's twin: without it an acknowledged entry can be lost.
+/// With the rule off, an acknowledged entry can be lost.
 #[test]
 fn without_the_rule_an_acknowledged_entry_can_be_lost() {
     let rules = Rules { persist_entries_before_ack: false, ..Rules::default() };
@@ -160,11 +162,11 @@ fn without_the_rule_an_acknowledged_entry_can_be_lost() {
 }
 
 #[test]
-fn a_write_says_where_the_log_changes() {
+fn a_write_has_the_first_changed_index() {
     let mut follower = Server::with_log(1, 3, 1, &[1, 1, 1]);
     follower.receive(2, 2, append(id(1, 1), &[2], 0));
     let write = follower.output.writes.last().expect("a write").clone();
-    assert_eq!((write.changed_from, write.name().last), (Index(2), id(2, 2)));
+    assert_eq!((write.changed_from, write.id().last), (Index(2), id(2, 2)));
     assert_eq!(write.term, Term(2));
     follower.sync();
     follower.receive(3, 3, request_vote(id(9, 2)));
@@ -173,9 +175,9 @@ fn a_write_says_where_the_log_changes() {
     assert_eq!(follower.output.writes.len(), 1, "term and vote in one write");
 }
 
-/// Servers in the same state are equal, however they came there: no counters that only count.
+/// Servers in the same state are equal regardless of their history, because they have no sequence counters.
 #[test]
-fn equal_servers_are_equal() {
+fn servers_in_the_same_state_are_equal() {
     let mut one = Server::with_log(1, 3, 0, &[]);
     one.answer(2, 1, append(id(0, 0), &[1, 1], 2));
     let mut other = Server::with_log(1, 3, 0, &[]);
@@ -185,7 +187,7 @@ fn equal_servers_are_equal() {
     assert_eq!(one.raft, other.raft);
 }
 
-/// The term alone on disk does not bear out a vote in it.
+/// A durable term does not make a later vote in that term durable.
 #[test]
 fn a_vote_waits_for_its_own_write() {
     let mut voter = Server::with_log(1, 3, 2, &[]);
@@ -194,9 +196,9 @@ fn a_vote_waits_for_its_own_write() {
     assert!(granted(&voter.sent()[0].body));
 }
 
-/// A write from before a cut names a tail that is gone: a leader must not count its disk for it.
+/// A write from before a truncation ends with entries that no longer exist, so a leader must not count it.
 #[test]
-fn an_old_write_does_not_count_for_a_log_that_was_cut_since() {
+fn a_write_from_before_a_truncation_does_not_count() {
     let mut server = Server::with_log(1, 3, 1, &[1]);
     server.receive(2, 2, append(id(1, 1), &[2, 2, 2], 0));
     server.receive(3, 3, append(id(1, 1), &[3], 0));
@@ -205,7 +207,7 @@ fn an_old_write_does_not_count_for_a_log_that_was_cut_since() {
     server.receive(3, 4, Body::RequestVoteReply { vote_granted: true });
     server.propose("x");
     let old = server.output.writes.remove(0);
-    assert_eq!(old.name().last, id(4, 2));
+    assert_eq!(old.id().last, id(4, 2));
     server.disk.complete(&old);
     server.raft.written(&server.disk, &mut server.output);
     let Role::Leader(leader) = server.raft.role() else { panic!("elected by the others' votes") };
@@ -215,9 +217,9 @@ fn an_old_write_does_not_count_for_a_log_that_was_cut_since() {
     assert_eq!(leader.durable_index(), Index(3));
 }
 
-/// The no-op of a leader that is elected by its own vote's reaching the disk is written like any other entry.
+/// If a completed write elects the leader through its own vote, the resulting no-op is written too.
 #[test]
-fn what_a_finished_write_leads_to_is_written_too() {
+fn changes_caused_by_a_completed_write_are_written() {
     let options = Options { noop_on_election: true, ..Options::default() };
     let mut one = Server::new(1, 1, Durable::default(), options, Rules::default());
     one.timeout(Timer::Election);

@@ -1,11 +1,11 @@
-//! AppendEntries RPC, receiver implementation (Figure 2), when messages are late or refused.
+//! Tests of the AppendEntries receiver (Figure 2) with late and refused messages.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
-/// A late AppendEntries must not take away what a newer one has brought.
+/// A late AppendEntries must not delete entries of a newer one.
 #[test]
-fn a_late_message_takes_nothing_away() {
+fn a_late_message_deletes_no_entries() {
     let mut server = Server::with_log(1, 3, 1, &[1]);
     assert_eq!(match_of(&server.answer(2, 1, append(id(1, 1), &[1, 1, 1, 1], 5))), Some(5));
     assert_eq!(match_of(&server.answer(2, 1, append(id(1, 1), &[1, 1], 3))), Some(3));
@@ -32,7 +32,7 @@ fn a_refusal_commits_nothing() {
     assert_eq!(server.commit(), 0);
 }
 
-/// What is explained to be new is what was not there before: this message is older than the log.
+/// The decision counts only the entries that were not in the log yet.
 #[test]
 fn entries_that_are_there_already_are_not_counted_as_new() {
     let mut server = Server::with_log(1, 3, 1, &[1]);

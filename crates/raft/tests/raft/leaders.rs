@@ -1,10 +1,10 @@
 //! Rules for Servers, Leaders (Figure 2): replication and commitment.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 
-/// §5.3: "The leader appends the command to its log as a new entry, then issues AppendEntries RPCs in parallel"; once
-/// the place is known it sends on without waiting, each entry once.
+/// §5.3: "The leader appends the command to its log as a new entry, then issues AppendEntries RPCs in
+/// parallel". Once it has found the matching entry, it sends each entry once, without waiting for replies.
 #[test]
 fn entries_are_pipelined_and_a_heartbeat_resends_nothing() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
@@ -20,9 +20,9 @@ fn entries_are_pipelined_and_a_heartbeat_resends_nothing() {
     assert_eq!(appends(&leader.sent()), [(2, id(3, 1), 0, 0), (3, id(3, 1), 0, 0)]);
 }
 
-/// Several commands taken at once are one write, and one message for each follower.
+/// A batch of commands needs one write, and one message per follower.
 #[test]
-fn commands_that_come_together_travel_together() {
+fn a_batch_of_commands_is_written_and_sent_together() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
     leader.elect(&[2]);
     leader.matched(2, 0);
@@ -40,7 +40,7 @@ fn commands_that_come_together_travel_together() {
     assert_eq!(entries.to_vec(), sent, "in their order");
 }
 
-/// The N of Figure 2's last rule: the highest that a majority of five holds, if that is beyond what is asked about.
+/// The N of Figure 2's last rule is the highest index on a majority, if it is above the given commit index.
 #[test]
 fn the_majority_index_is_the_third_highest_of_five() {
     let mut leader = Server::with_log(1, 5, 0, &[]);
@@ -63,7 +63,7 @@ fn the_majority_index_is_the_third_highest_of_five() {
 }
 
 #[test]
-fn the_window_bounds_what_is_in_flight() {
+fn the_window_limits_the_entries_in_flight() {
     let options = Options { max_entries_in_flight: 4, max_entries_per_message: 3, ..Options::default() };
     let mut leader = Server::new(1, 2, Durable::default(), options, Rules::default());
     leader.elect(&[2]);
@@ -94,7 +94,7 @@ fn the_window_bounds_the_bytes_of_large_commands() {
     assert_eq!(appends(&leader.sent()), [(2, id(3, 1), 1, 2), (2, id(4, 1), 1, 2)]);
 }
 
-/// What a small message bound lets through one by one is no large command yet.
+/// Commands that only exceed a small message limit do not count as large.
 #[test]
 fn the_window_counts_usual_commands_and_not_their_bytes() {
     let options = Options { max_entries_in_flight: 4, max_bytes_per_message: 1, ..Options::default() };
@@ -108,9 +108,9 @@ fn the_window_counts_usual_commands_and_not_their_bytes() {
     assert_eq!(appends(&leader.sent()).len(), 4);
 }
 
-/// While the place of agreement is looked for there is one message at a time: no entry has to wait for the bytes before it.
+/// A probe is the only message in flight, so the window's byte limit does not delay it.
 #[test]
-fn a_large_command_is_sent_again_as_soon_as_its_place_is_known() {
+fn a_probe_with_a_large_command_is_not_delayed() {
     let options = Options { max_entries_in_flight: 1, ..Options::default() };
     let log = (0..3).map(|_| Entry::command(Term(1), vec![0; 100 * 1024])).collect();
     let mut leader = Server::new(1, 2, Durable::recovered(Term(1), None, log), options, Rules::default());
@@ -122,9 +122,9 @@ fn a_large_command_is_sent_again_as_soon_as_its_place_is_known() {
     assert_eq!(appends(&leader.sent()), [(2, id(1, 1), 1, 0)]);
 }
 
-/// A lost message is found out by the next heartbeat and sent again.
+/// The follower refuses the entry after a lost one, and the leader resends both.
 #[test]
-fn what_was_lost_is_sent_again() {
+fn lost_entries_are_resent() {
     let mut cluster = Cluster::new(vec![Server::with_log(1, 2, 0, &[]), Server::with_log(2, 2, 0, &[])]);
     cluster.at(1).timeout(Timer::Election);
     cluster.settle();
@@ -136,8 +136,8 @@ fn what_was_lost_is_sent_again() {
     assert_eq!(cluster.at(1).commit(), 2);
 }
 
-/// §5.3: "the leader can decrement nextIndex to bypass all of the conflicting entries in that term", but keeps what it
-/// has of that term itself.
+/// §5.3: "the leader can decrement nextIndex to bypass all of the conflicting entries in that term", except
+/// for those that it has itself.
 #[test]
 fn a_refusal_is_answered_a_term_further_back() {
     let table: &[(&[u64], Option<u64>, u64, EntryId)] = &[
@@ -160,7 +160,7 @@ fn a_refusal_is_answered_a_term_further_back() {
     }
 }
 
-/// matchIndex is what was sent, never a guess; late, doubled and older replies change nothing.
+/// matchIndex comes from acknowledged requests, so late, duplicate and stale replies change nothing.
 #[test]
 fn old_replies_change_nothing() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
@@ -203,7 +203,7 @@ fn a_follower_that_has_lost_its_disk_is_brought_up_to_date() {
     assert_eq!(cluster.at(2).terms().len(), 31);
 }
 
-/// A refusal for an old term says nothing about the log: nextIndex stays.
+/// A refusal for a stale term carries no information about the log, so nextIndex stays.
 #[test]
 fn a_refusal_for_its_term_is_no_log_mismatch() {
     let mut leader = Server::with_log(1, 3, 2, &[1, 2]);
@@ -248,7 +248,7 @@ fn next_index_stays_within_the_log_and_match_index_never_goes_back() {
     }
 }
 
-/// A commitIndex that moves is explained, once, by the leader and by its follower.
+/// The leader and the follower each record one decision when commitIndex advances.
 #[test]
 fn a_commit_is_explained() {
     let mut cluster = Cluster::new(vec![Server::with_log(1, 2, 0, &[]), Server::with_log(2, 2, 0, &[])]);
@@ -260,7 +260,7 @@ fn a_commit_is_explained() {
         cluster.at(1).timeout(Timer::Heartbeat);
         cluster.settle();
     }
-    let mut told = |number| {
+    let mut commit_decisions = |number| {
         let decisions = cluster.at(number).output.decisions.take().unwrap_or_default();
         let commits = decisions
             .into_iter()
@@ -270,13 +270,13 @@ fn a_commit_is_explained() {
     let (from, to, stored_on) = (Index(0), Index(1), ServerSet::up_to(2));
     let (term, current) = (Term(1), Term(1));
     let matched = Matched::new(stored_on, |_| to);
-    assert_eq!(told(1), [Decision::Commit { from, to, stored_on, term, current, matched }]);
-    assert_eq!(told(2), [Decision::FollowCommit { from, to, leader_commit: to, matched: to }]);
+    assert_eq!(commit_decisions(1), [Decision::Commit { from, to, stored_on, term, current, matched }]);
+    assert_eq!(commit_decisions(2), [Decision::FollowCommit { from, to, leader_commit: to, matched: to }]);
 }
 
-/// A follower that comes up to the commitIndex is no news of it.
+/// An acknowledgement up to commitIndex causes no further commit decision.
 #[test]
-fn what_is_committed_is_not_committed_again() {
+fn a_committed_entry_is_not_committed_again() {
     let mut leader = Server::with_log(1, 3, 0, &[]);
     leader.elect(&[2]);
     leader.matched(2, 0);
@@ -286,39 +286,39 @@ fn what_is_committed_is_not_committed_again() {
     assert_eq!(leader.commit(), 1);
     leader.output = Output::explained();
     leader.matched(3, 1);
-    assert_eq!(explained(&mut leader), []);
+    assert_eq!(take_decisions(&mut leader), []);
 }
 
-fn explained(server: &mut Server) -> Vec<Decision> {
+fn take_decisions(server: &mut Server) -> Vec<Decision> {
     server.output.decisions.replace(Vec::new()).unwrap_or_default()
 }
 
-/// What brings no news is explained as that, and nothing is weighed anew for it.
+/// A reply without new information is recorded as ignored, and does not recompute commitIndex.
 #[test]
-fn what_is_known_already_is_not_explained_again() {
+fn a_redundant_acknowledgement_is_ignored() {
     let mut leader = Server::with_log(1, 3, 2, &[1, 2]);
     leader.timeout(Timer::Election);
     for voter in [2, 3] {
         leader.receive(voter, 3, Body::RequestVoteReply { vote_granted: true });
     }
-    explained(&mut leader);
+    take_decisions(&mut leader);
     leader.matched(2, 2);
     let (index, stored_on) = (Index(2), ServerSet::up_to(2));
     let waits = Decision::WaitForOwnTerm { index, term: Term(2), current: Term(3), stored_on };
-    assert_eq!(explained(&mut leader), [waits]);
+    assert_eq!(take_decisions(&mut leader), [waits]);
     let nothing_new = Decision::Ignore { from: s(2), because: Ignored::NothingNew };
     for index in [2, 1, 2] {
         leader.matched(2, index);
-        assert_eq!(explained(&mut leader), [nothing_new]);
+        assert_eq!(take_decisions(&mut leader), [nothing_new]);
     }
-    // Its own vote reaches the disk: of its log that says nothing.
+    // The leader's own vote becomes durable, which does not affect its log.
     leader.sync();
-    assert_eq!(explained(&mut leader), []);
+    assert_eq!(take_decisions(&mut leader), []);
 }
 
-/// A refusal answers a request; one of a request that was never made is no answer.
+/// A refusal that matches no pending request is ignored.
 #[test]
-fn a_refusal_of_what_was_never_asked_changes_nothing() {
+fn a_refusal_of_no_pending_request_changes_nothing() {
     let mut leader = Server::with_log(1, 3, 1, &[1, 1, 1]);
     leader.elect(&[3]);
     let refusal = |leader: &mut Server, prev| {
@@ -341,8 +341,8 @@ fn a_refusal_of_what_was_never_asked_changes_nothing() {
     assert_ne!(leader.raft, before);
 }
 
-/// A follower that refuses what it has acknowledged is looked for below matchIndex. As long as nextIndex is not beyond
-/// that again, its place is not known, and it is asked one thing at a time.
+/// If a follower refuses entries that it had acknowledged, the leader probes below matchIndex, one request at
+/// a time, until nextIndex is above matchIndex again.
 #[test]
 fn a_follower_that_has_lost_entries_is_probed_until_it_has_them_again() {
     let options = Options { max_entries_per_message: 2, ..Options::default() };
@@ -353,7 +353,7 @@ fn a_follower_that_has_lost_entries_is_probed_until_it_has_them_again() {
     let reply =
         AppendReply::Mismatch { prev_log_index: Index(6), conflict_term: None, first_index: Index(1) };
     leader.receive(2, 2, Body::AppendEntriesReply(reply));
-    let mut place = |index: u64| {
+    let mut acknowledge = |index: u64| {
         leader.sent();
         leader.matched(2, index);
         let Role::Leader(role) = leader.raft.role() else { panic!("still leader") };
@@ -361,13 +361,13 @@ fn a_follower_that_has_lost_entries_is_probed_until_it_has_them_again() {
         assert_eq!(progress.match_index(), Index(6), "what was acknowledged is not taken back");
         (progress.next_index().0, progress.replication() == Replication::Pipeline)
     };
-    assert_eq!(place(2), (3, false));
-    assert_eq!(place(4), (5, false));
-    assert_eq!(place(5), (6, false), "the sixth is still to be sent");
-    assert_eq!(place(6), (7, true));
+    assert_eq!(acknowledge(2), (3, false));
+    assert_eq!(acknowledge(4), (5, false));
+    assert_eq!(acknowledge(5), (6, false), "the sixth is still to be sent");
+    assert_eq!(acknowledge(6), (7, true));
 }
 
-/// nextIndex stays beyond matchIndex, however far ahead of what was sent an acknowledgement is.
+/// nextIndex stays above matchIndex, even if an acknowledgement is ahead of the entries sent.
 #[test]
 fn next_index_stays_beyond_match_index() {
     let options = Options { max_entries_in_flight: 2, ..Options::default() };

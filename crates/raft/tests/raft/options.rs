@@ -1,29 +1,29 @@
-//! The options beyond the paper, message by message.
+//! Tests of the extensions beyond the paper, message by message.
 
+mod check_quorum;
 mod pre_vote;
-mod quorum;
+mod random_faults;
 mod reads;
-mod tail;
 mod transfer;
-mod trouble;
+mod uncommitted_limit;
 
-use super::bench::*;
-use super::run::Run;
+use super::harness::*;
+use super::scripted_run::Run;
 use raftglass_raft::*;
 
 #[test]
-fn a_service_gets_what_keeps_it_available() {
+fn service_options_enable_the_availability_extensions() {
     let Options { noop_on_election, pre_vote, check_quorum, max_uncommitted_entries, .. } =
         Options::for_service();
     assert_eq!((noop_on_election, pre_vote, check_quorum, max_uncommitted_entries), (true, true, true, 1024));
 }
 
-/// Servers in term 1 with these logs and options.
+/// Starts servers in term 1 with these logs and options.
 fn run(options: Options, logs: &[&[u64]]) -> Run {
     Run::with(options, Rules::default(), 1, logs)
 }
 
-/// Makes it the leader of term 2, known to all.
+/// Elects this server in term 2 and lets it contact all followers.
 fn lead(run: &mut Run, number: u8) {
     run.timeout(number);
     for _ in 0..3 {
@@ -34,7 +34,7 @@ fn lead(run: &mut Run, number: u8) {
     assert!(run.leads(number));
 }
 
-/// What is on its way from one to the other.
+/// Returns the kinds of the messages in flight from `from` to `to`.
 fn kinds(run: &Run, from: u8, to: u8) -> Vec<Kind> {
     let between = |message: &&Message| message.from == s(from) && message.to == s(to);
     run.in_flight.iter().filter(between).map(Message::kind).collect()

@@ -1,7 +1,7 @@
-//! Networks in which some links are down. Raft by itself elects one leader after the other; pre-vote and check-quorum
-//! together bring it to rest wherever a server that reaches a majority may win. Either alone does not.
+//! Tests of partial partitions. Basic Raft keeps electing new leaders. Pre-vote and check quorum together
+//! give a stable leader whenever an electable server reaches a majority; either alone does not.
 
-use super::timed::Timed;
+use super::timed_cluster::TimedCluster;
 use raftglass_raft::*;
 
 const PAPER: (bool, bool) = (false, false);
@@ -9,15 +9,15 @@ const PRE_VOTE_ALONE: (bool, bool) = (true, false);
 const CHECK_QUORUM_ALONE: (bool, bool) = (false, true);
 const BOTH: (bool, bool) = (true, true);
 
-/// Clients ask ten times a second, for a minute.
+/// A minute in milliseconds, during which clients send ten commands per second.
 const MINUTE: u64 = 60_000;
-const ASKED: u64 = 600;
+const COMMANDS_PER_MINUTE: u64 = 600;
 
 fn with((pre_vote, check_quorum): (bool, bool)) -> Options {
     Options { pre_vote, check_quorum, ..Options::default() }
 }
 
-/// What a minute brought, after two seconds to settle: how many leaders came new, how many commands were committed.
+/// The new leaders and committed commands in one minute, measured after two seconds of settling.
 #[derive(Debug)]
 struct Minute {
     new_leaders: usize,
@@ -25,9 +25,9 @@ struct Minute {
     leader: Option<u8>,
 }
 
-/// `first` leads `size` servers, then only these links are up.
+/// Elects `first` among `size` servers, cuts all links but `links`, and measures one minute.
 fn minute(seed: u64, options: (bool, bool), size: usize, first: u8, links: &[(u8, u8)]) -> Minute {
-    let mut timed = Timed::new(seed, with(options), &vec![&[] as &[u64]; size]);
+    let mut timed = TimedCluster::new(seed, with(options), &vec![&[] as &[u64]; size]);
     timed.time_out(first);
     timed.run(1000);
     assert_eq!(timed.leader(), Some(first), "seed {seed}");
@@ -39,36 +39,37 @@ fn minute(seed: u64, options: (bool, bool), size: usize, first: u8, links: &[(u8
     Minute { new_leaders, committed: timed.commit() - commit, leader: timed.leader() }
 }
 
-/// Holds for several seeds.
+/// Asserts that `holds` for ten seeds.
 #[track_caller]
-fn always(what: &str, holds: impl Fn(u64) -> (bool, Minute)) {
+fn always(description: &str, holds: impl Fn(u64) -> (bool, Minute)) {
     for seed in 0..10 {
         let (held, minute) = holds(seed);
-        assert!(held, "{what}, seed {seed}: {minute:?}");
+        assert!(held, "{description}, seed {seed}: {minute:?}");
     }
 }
 
-fn at_rest(minute: Minute) -> (bool, Minute) {
-    (minute.new_leaders == 0 && minute.committed == ASKED, minute)
+fn is_stable(minute: Minute) -> (bool, Minute) {
+    (minute.new_leaders == 0 && minute.committed == COMMANDS_PER_MINUTE, minute)
 }
 
-fn churning(minute: Minute) -> (bool, Minute) {
-    (minute.new_leaders > 60 && minute.committed < ASKED * 2 / 3, minute)
+fn is_churning(minute: Minute) -> (bool, Minute) {
+    (minute.new_leaders > 60 && minute.committed < COMMANDS_PER_MINUTE * 2 / 3, minute)
 }
 
-/// Howard and Abraham, "Raft does not guarantee liveness in the face of network faults" (2020): S1, S2 and S3 reach
-/// each other, S4 only S2, S5 only S3. Whoever leads, S4 or S5 does not hear it, and deposes it.
+/// Howard and Abraham, "Raft does not guarantee liveness in the face of network faults" (2020): S1, S2 and S3
+/// reach each other, S4 only S2, and S5 only S3. Any leader is out of reach of S4 or S5, which then deposes
+/// it.
 #[test]
 fn the_livelock_of_five_servers() {
     let links = [(1, 2), (1, 3), (2, 3), (2, 4), (3, 5)];
     for options in [PAPER, CHECK_QUORUM_ALONE] {
-        always("a leader each second", |seed| churning(minute(seed, options, 5, 1, &links)));
+        always("a leader each second", |seed| is_churning(minute(seed, options, 5, 1, &links)));
     }
-    always("S1 goes on", |seed| at_rest(minute(seed, BOTH, 5, 1, &links)));
+    always("S1 goes on", |seed| is_stable(minute(seed, BOTH, 5, 1, &links)));
 }
 
-/// OmniPaxos (2023), the quorum-loss scenario: S4, the leader, reaches S1 only, and so does everybody. S4 commits
-/// nothing, yet S1 hears from it: who asks S1 for a pre-vote gets none, unless S4 notices and steps down.
+/// OmniPaxos (2023), the quorum-loss scenario: all servers, including the leader S4, reach only S1. S4
+/// commits nothing, but S1 still receives its heartbeats and grants no pre-votes unless S4 steps down.
 #[test]
 fn a_leader_that_has_lost_its_quorum() {
     let links = [(1, 2), (1, 3), (1, 4), (1, 5)];
@@ -78,13 +79,13 @@ fn a_leader_that_has_lost_its_quorum() {
         (minute.committed == 0 && minute.leader == Some(4), minute)
     });
     always("S1, in the middle, leads", |seed| {
-        let (rest, minute) = at_rest(star(seed, BOTH));
-        (rest && minute.leader == Some(1), minute)
+        let (stable, minute) = is_stable(star(seed, BOTH));
+        (stable && minute.leader == Some(1), minute)
     });
 }
 
-/// OmniPaxos, the chained scenario: the ends do not hear each other, and each deposes the other's leader, until by
-/// chance the middle leads. With five in a chain nobody is heard by all, and it never ends.
+/// OmniPaxos, the chained scenario: the ends cannot reach each other and depose each other until the middle
+/// server happens to win. In a chain of five no server reaches all others, so the elections never end.
 #[test]
 fn servers_in_a_chain() {
     let three = [(1, 2), (2, 3)];
@@ -93,24 +94,24 @@ fn servers_in_a_chain() {
         (minute.leader == Some(2), minute)
     });
     always("S1 goes on", |seed| {
-        let (rest, minute) = at_rest(minute(seed, BOTH, 3, 1, &three));
-        (rest && minute.leader == Some(1), minute)
+        let (stable, minute) = is_stable(minute(seed, BOTH, 3, 1, &three));
+        (stable && minute.leader == Some(1), minute)
     });
     let five = [(1, 2), (2, 3), (3, 4), (4, 5)];
-    always("a leader each second", |seed| churning(minute(seed, PAPER, 5, 3, &five)));
-    always("S3 goes on", |seed| at_rest(minute(seed, BOTH, 5, 3, &five)));
-    always("S1 hands on to one who reaches a majority", |seed| at_rest(minute(seed, BOTH, 5, 1, &five)));
+    always("a leader each second", |seed| is_churning(minute(seed, PAPER, 5, 3, &five)));
+    always("S3 goes on", |seed| is_stable(minute(seed, BOTH, 5, 3, &five)));
+    always("S1 hands on to one who reaches a majority", |seed| is_stable(minute(seed, BOTH, 5, 1, &five)));
 }
 
-/// OmniPaxos, the constrained election: the leader S5 is cut off, all others reach only S1, and S1's log is behind
-/// those of a majority. Nobody can win: this is not what the options help with. But no terms are wasted on it, and one
-/// more link is enough.
+/// OmniPaxos, the constrained election: the leader S5 is disconnected, all others reach only S1, and S1's log
+/// is behind those of a majority. No server can win, even with the options. But they keep the term from
+/// growing, and one more link suffices.
 #[test]
 fn a_server_in_the_middle_that_may_not_win() {
     let logs: [&[u64]; 5] = [&[1], &[1, 1], &[1, 1], &[1, 1], &[1, 1]];
     for (options, wastes_terms) in [(PAPER, true), (BOTH, false)] {
         for seed in 0..10 {
-            let mut timed = Timed::new(seed, with(options), &logs);
+            let mut timed = TimedCluster::new(seed, with(options), &logs);
             timed.link(&[(1, 2), (1, 3), (1, 4)]);
             timed.run(MINUTE);
             assert!(timed.leaders.is_empty(), "seed {seed}: {:?}", timed.leaders);
@@ -123,14 +124,14 @@ fn a_server_in_the_middle_that_may_not_win() {
     }
 }
 
-/// A server that was cut off comes back in a far newer term, and deposes a leader that everybody hears (Ongaro's
-/// thesis, §9.6). With pre-vote it has stayed in its term.
+/// A partitioned server rejoins with a much higher term and deposes a working leader (Ongaro's thesis, §9.6).
+/// With pre-vote its term does not increase.
 #[test]
-fn a_server_that_comes_back_disturbs_nobody() {
+fn a_rejoining_server_does_not_depose_the_leader() {
     let all = |size: u8| Vec::from_iter((1..=size).flat_map(|one| (1..one).map(move |other| (other, one))));
     for (options, deposed) in [(PAPER, true), (BOTH, false)] {
         for seed in 0..10 {
-            let mut timed = Timed::new(seed, with(options), &[&[] as &[u64]; 5]);
+            let mut timed = TimedCluster::new(seed, with(options), &[&[] as &[u64]; 5]);
             timed.time_out(1);
             timed.run(1000);
             timed.link(&all(4));

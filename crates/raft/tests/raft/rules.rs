@@ -1,8 +1,8 @@
-//! Each rule of the paper turned off: the smallest run in which exactly what it protects breaks, and nothing while it
-//! is on.
+//! For each rule of the paper, the smallest run that violates the expected properties with the rule off, and
+//! none with it on.
 
-use super::promises::Promise::{self, *};
-use super::run::Run;
+use super::safety::SafetyProperty::{self, *};
+use super::scripted_run::Run;
 use raftglass_raft::*;
 
 mod combinations;
@@ -12,18 +12,25 @@ mod replication;
 
 const ON: fn() -> Rules = Rules::default;
 
-/// Three servers that have nothing yet.
+/// The logs of three new servers.
 const EMPTY: &[&[u64]] = &[&[], &[], &[]];
 
-/// The story of servers in `term` with these logs breaks exactly these promises without the rule, and none with it.
+/// Runs `scenario` on servers in `term` with these logs. Asserts that it violates exactly `expected` with the
+/// rules `off`, and nothing with all rules on.
 #[track_caller]
-fn breaks(off: Rules, expected: &[Promise], term: u64, logs: &[&[u64]], story: impl Fn(&mut Run)) {
+fn assert_violates(
+    off: Rules,
+    expected: &[SafetyProperty],
+    term: u64,
+    logs: &[&[u64]],
+    scenario: impl Fn(&mut Run),
+) {
     assert!(off.modified());
-    let broken = |rules: Rules| {
+    let violations = |rules: Rules| {
         let mut run = Run::new(rules, term, logs);
-        story(&mut run);
-        Vec::from_iter(run.promises.broken)
+        scenario(&mut run);
+        Vec::from_iter(run.safety.violated)
     };
-    assert_eq!(broken(Rules::default()), [], "with the rule");
-    assert_eq!(broken(off), expected, "without the rule");
+    assert_eq!(violations(Rules::default()), [], "with the rule");
+    assert_eq!(violations(off), expected, "without the rule");
 }

@@ -1,9 +1,9 @@
-//! Any schedule: messages delivered in any order, twice or never, timers firing at any moment, disks finishing late,
-//! servers crashing at any point, with and without options, reads and transfers of leadership. Figure 3's promises hold
-//! after every step, and reads are linearizable.
+//! Random schedules: messages are reordered, duplicated or lost, timers fire at any moment, writes complete
+//! late and servers crash, with and without options, reads and leadership transfers. The properties of Figure
+//! 3 hold after every step, and reads are linearizable.
 
-use super::bench::*;
-use super::promises::Promises;
+use super::harness::*;
+use super::safety::SafetyChecker;
 use raftglass_raft::*;
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
@@ -11,13 +11,14 @@ use rand_pcg::rand_core::Rng;
 struct World {
     servers: Vec<Server>,
     network: Vec<Message>,
-    /// Nothing reaches it or comes from it, for a while.
+    /// The server that is currently disconnected, if any.
     cut: Option<ServerId>,
     options: Options,
     rules: Rules,
     random: Pcg32,
-    promises: Promises,
-    /// How many indexes had been applied somewhere when each read came: that much it has to see.
+    safety: SafetyChecker,
+    /// For each read, the number of indexes that had been applied anywhere when it arrived. The read must
+    /// include them.
     reads: Vec<usize>,
     served: usize,
     stale: bool,
@@ -42,7 +43,7 @@ impl World {
             options,
             rules,
             random: Pcg32::new(seed, 1),
-            promises: Promises::default(),
+            safety: SafetyChecker::default(),
             reads: Vec::new(),
             served: 0,
             stale: false,
@@ -54,28 +55,28 @@ impl World {
     }
 
     fn step(&mut self) {
-        let place = self.draw(self.servers.len());
+        let position = self.draw(self.servers.len());
         if self.draw(100) == 0 {
             self.cut = ServerId::new(self.draw(2 * self.servers.len()) as u8);
         }
         match self.draw(100) {
-            0..=2 => self.servers[place].timeout(Timer::Election),
-            3..=7 => self.servers[place].timeout(Timer::Heartbeat),
-            8 => self.transfer(place),
-            9..=11 => self.read(place),
+            0..=2 => self.servers[position].timeout(Timer::Election),
+            3..=7 => self.servers[position].timeout(Timer::Heartbeat),
+            8 => self.transfer(position),
+            9..=11 => self.read(position),
             12..=17 => {
                 let command = format!("{}", self.draw(1000));
-                let server = &mut self.servers[place];
+                let server = &mut self.servers[position];
                 let _ = server.raft.propose(command.into_bytes(), &mut server.output);
             }
-            18 => self.restart(place),
-            19..=49 => self.finish_one_write(place),
+            18 => self.restart(position),
+            19..=49 => self.finish_one_write(position),
             _ => self.deliver_one(),
         }
         let sent: Vec<Message> = self.servers.iter_mut().flat_map(Server::sendable).collect();
         self.network.extend(sent);
         for server in &mut self.servers {
-            self.promises.check(server);
+            self.safety.check(server);
             for outcome in std::mem::take(&mut server.output.reads) {
                 let seen = outcome.index.map(|index| index.0 as usize);
                 self.served += usize::from(seen.is_some());
@@ -84,26 +85,26 @@ impl World {
         }
     }
 
-    fn transfer(&mut self, place: usize) {
+    fn transfer(&mut self, position: usize) {
         let to = s(self.draw(self.servers.len()) as u8 + 1);
-        let server = &mut self.servers[place];
+        let server = &mut self.servers[position];
         let _ = server.raft.transfer_leadership(to, &mut server.output);
     }
 
-    fn read(&mut self, place: usize) {
-        let server = &mut self.servers[place];
+    fn read(&mut self, position: usize) {
+        let server = &mut self.servers[position];
         if server.raft.read(ReadId(self.reads.len() as u64), &mut server.output).is_ok() {
-            self.reads.push(self.promises.applied());
+            self.reads.push(self.safety.applied());
         }
     }
 
-    fn restart(&mut self, place: usize) {
-        let (size, disk) = (self.servers.len() as u8, self.servers[place].disk.clone());
-        self.servers[place] = Server::new(place as u8 + 1, size, disk, self.options, self.rules);
+    fn restart(&mut self, position: usize) {
+        let (size, disk) = (self.servers.len() as u8, self.servers[position].disk.clone());
+        self.servers[position] = Server::new(position as u8 + 1, size, disk, self.options, self.rules);
     }
 
-    fn finish_one_write(&mut self, place: usize) {
-        let server = &mut self.servers[place];
+    fn finish_one_write(&mut self, position: usize) {
+        let server = &mut self.servers[position];
         if !server.output.writes.is_empty() {
             let write = server.output.writes.remove(0);
             server.disk.complete(&write);
@@ -129,35 +130,35 @@ impl World {
     }
 }
 
-/// How many indexes were applied and reads served, or the first promises that broke.
+/// Runs one schedule. Returns the numbers of applied indexes and served reads, or the first violation.
 fn run(seed: u64, rules: Rules, steps: usize) -> Result<[usize; 2], String> {
     let mut world = World::new(seed, [3, 5][seed as usize % 2], rules);
     for step in 0..steps {
         world.step();
         if step % 200 == 0 {
-            world.promises.check_logs(&world.servers.iter().collect::<Vec<_>>());
+            world.safety.check_logs(&world.servers.iter().collect::<Vec<_>>());
         }
-        if !world.promises.broken.is_empty() {
-            return Err(format!("seed {seed}, step {step}: {:?}", world.promises.broken));
+        if !world.safety.violated.is_empty() {
+            return Err(format!("seed {seed}, step {step}: {:?}", world.safety.violated));
         }
         if world.stale {
             return Err(format!("seed {seed}, step {step}: a read that misses what was applied before"));
         }
     }
-    Ok([world.promises.applied(), world.served])
+    Ok([world.safety.applied(), world.served])
 }
 
 #[test]
-fn any_schedule_keeps_the_promises_of_figure_3() {
+fn random_schedules_satisfy_figure_3() {
     let done: Vec<[usize; 2]> =
         (0..200).map(|seed| run(seed, Rules::default(), 4000).expect("safe")).collect();
     let [applied, served] = [0, 1].map(|which| done.iter().map(|done| done[which]).sum::<usize>());
     assert!(applied > 5000 && served > 500, "and something is done: {applied} applied, {served} read");
 }
 
-/// The same schedules tell: without each rule of safety a promise breaks.
+/// Shows that the schedules are effective: each safety rule that is off leads to a violation.
 #[test]
-fn without_a_rule_some_schedule_breaks_a_promise() {
+fn without_a_rule_some_schedule_violates_safety() {
     let on = Rules::default();
     for rules in [
         Rules { ignore_old_replies: false, ..on },

@@ -103,7 +103,7 @@ impl fmt::Display for Status<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let server = self.0;
         ServerLine::of(server).fmt(f)?;
-        let durable = server.disk().durable().name();
+        let durable = server.disk().durable().id();
         let Some(raft) = server.raft() else { return write!(f, " {}", OnDisk(durable.vote, durable.last)) };
         write!(f, " {}", OnDisk(raft.voted_for(), raft.log().last()))?;
         if raft.durable() != raft_wants(raft) {

@@ -172,7 +172,7 @@ impl World {
         self.requests.abandoned(id, WhyUnknown::ServerStopped, self.now);
         let Some(server) = self.server_mut(id) else { return };
         let (torn, events) = server.disk.tear(&mut running.generator);
-        let name = server.disk.durable().name();
+        let name = server.disk.durable().id();
         if let Some(invariants) = &mut self.invariants {
             invariants.disk_changed(id, Index::ZERO);
         }

@@ -110,7 +110,7 @@ fn print_disk(disk: &Disk, ink: &mut DigestInput) {
     ink.tag(u8::from(disk.full()));
     ink.number(disk.pending().len() as u64);
     for pending in disk.pending() {
-        ink.write(pending.write.name()).index(pending.write.changed_from);
+        ink.write(pending.write.id()).index(pending.write.changed_from);
         ink.time(pending.begun).time(pending.done);
     }
     print_cells(disk.cells(), ink);

@@ -164,7 +164,7 @@ impl World {
         let Some(running) = server.running_mut() else { return };
         let done = begun.plus(running.generator.within(span));
         let key = self.queue.plan(done, Event::Written(id));
-        self.chronicle.ink().tag(Mark::Writes as u8).write(write.name()).time(done);
+        self.chronicle.ink().tag(Mark::Writes as u8).write(write.id()).time(done);
         if let Some(invariants) = &mut self.invariants {
             invariants.wrote(id, write.changed_from);
         }

@@ -76,7 +76,7 @@ impl Sweep {
         let last_writes: Vec<_> = world
             .servers()
             .map(|server| {
-                (server.id(), server.disk().pending().last().map(|last| (last.done, last.write.name())))
+                (server.id(), server.disk().pending().last().map(|last| (last.done, last.write.id())))
             })
             .collect();
         for (server, last) in &last_writes {

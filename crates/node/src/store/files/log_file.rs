@@ -258,7 +258,7 @@ impl<D: Directory> LogFile<D> {
 
     /// Whether this is what the disk holds: all that a server can be started from.
     pub(crate) fn check_held(&self, durable: &Durable) -> Result<(), StorageError> {
-        let is_held = self.failed.is_none() && durable.name() == self.held.name();
+        let is_held = self.failed.is_none() && durable.id() == self.held.id();
         if is_held {
             Ok(())
         } else {

@@ -1,38 +1,38 @@
-//! Servers, disks, network and budgets as a state, and all that may happen next.
+//! The model: the state of servers, disks, network and budgets, and its transitions.
 
-use crate::raft::bench::Server;
-use crate::raft::promises::Promise;
-use crate::raft::run::Run;
+use crate::raft::harness::Server;
+use crate::raft::safety::SafetyProperty;
+use crate::raft::scripted_run::Run;
 use raftglass_node::wire;
 use raftglass_raft::*;
 use stateright::{Model, Property};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// How often what may happen to each server, the first of the list being S1.
+/// The remaining number of events of each kind, per server, starting with S1.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Budgets {
-    /// The election timer fires.
+    /// Election timeouts.
     pub elections: Vec<u8>,
-    /// The heartbeat timer fires.
+    /// Heartbeat timeouts.
     pub heartbeats: Vec<u8>,
-    /// A client asks.
+    /// Commands proposed.
     pub proposals: Vec<u8>,
-    /// Memory and unfinished writes are lost, and it is made from its disk.
+    /// Crashes, each of which loses memory and pending writes and restarts the server from its disk.
     pub crashes: Vec<u8>,
-    /// Whether disks finish at any later moment, instead of at once.
+    /// Whether writes may complete at any later moment instead of immediately.
     pub late_disks: bool,
 }
 
 impl Budgets {
-    fn take(budget: &mut [u8], place: usize) -> Option<()> {
-        let left = budget.get_mut(place)?;
+    fn take(budget: &mut [u8], position: usize) -> Option<()> {
+        let left = budget.get_mut(position)?;
         *left = left.checked_sub(1)?;
         Some(())
     }
 }
 
-/// A server, its disk, and what it waits for.
+/// A server with its disk, pending writes and gated messages.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Node {
     raft: Raft,
@@ -41,24 +41,24 @@ struct Node {
     waiting: Vec<Gated>,
 }
 
-/// A message as bytes: in an order, and cheap to clone.
+/// An encoded message, which is ordered and cheap to clone.
 type Bytes = Arc<[u8]>;
 
-/// Everything there is. A message once sent may arrive again and again, or never: that is loss, duplication and
-/// reordering at once, so nothing is ever taken from the network.
+/// The complete state of the model. Messages are never removed from the network, so each may arrive any
+/// number of times, which models loss, duplication and reordering.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct State {
     nodes: Vec<Arc<Node>>,
     network: Arc<BTreeSet<Bytes>>,
     left: Budgets,
-    /// What has been committed, and in which term.
+    /// The committed entries, each with the term in which it was committed.
     committed: Vec<(Entry, Term)>,
     leaders: Vec<(Term, ServerId)>,
     restarts: u8,
-    pub broken: Option<Promise>,
+    pub violated: Option<SafetyProperty>,
 }
 
-/// Something that happens.
+/// A transition of the model.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Step {
     Deliver(Bytes),
@@ -68,7 +68,7 @@ pub enum Step {
     CrashAndRestart(ServerId),
 }
 
-/// What is checked.
+/// The model to check: an initial state and the servers' configuration.
 pub struct Cluster {
     pub start: State,
     pub options: Options,
@@ -76,7 +76,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Goes on from where a run has come to. What was on its way there still is.
+    /// Creates a model that starts from the current state of `run`, including its messages in flight.
     pub fn after(run: Run, options: Options, rules: Rules, budgets: Budgets) -> Cluster {
         let (servers, in_flight) = run.into_parts();
         let nodes = servers.into_iter().map(|Server { raft, disk, output }| {
@@ -89,54 +89,54 @@ impl Cluster {
             committed: Vec::new(),
             leaders: Vec::new(),
             restarts: 0,
-            broken: None,
+            violated: None,
         };
-        for place in 0..start.nodes.len() {
-            start.observe(place);
+        for position in 0..start.nodes.len() {
+            start.observe(position);
         }
-        assert_eq!(start.broken, None, "the start is sound");
+        assert_eq!(start.violated, None, "the start is sound");
         Cluster { start, options, rules }
     }
 
-    fn carry_out(&self, state: &State, step: &Step) -> Option<State> {
+    fn apply(&self, state: &State, step: &Step) -> Option<State> {
         let mut next = state.clone();
-        let (place, mut node) = match step {
+        let (position, mut node) = match step {
             Step::Deliver(bytes) => {
-                // What was encoded can be decoded: crates/node/tests/wire.rs.
+                // Decoding cannot fail here; see crates/node/tests/wire.rs.
                 let message = wire::decode(bytes).ok()?;
-                let place = message.to.position();
-                (place, state.handle(place, |raft, output| raft.receive(message, output))?)
+                let position = message.to.position();
+                (position, state.handle(position, |raft, output| raft.receive(message, output))?)
             }
             Step::TimeOut(server, timer) => {
-                let place = server.position();
+                let position = server.position();
                 let budget = match timer {
                     Timer::Election => &mut next.left.elections,
                     Timer::Heartbeat => &mut next.left.heartbeats,
                 };
-                Budgets::take(budget, place)?;
-                (place, state.handle(place, |raft, output| raft.timeout(*timer, output))?)
+                Budgets::take(budget, position)?;
+                (position, state.handle(position, |raft, output| raft.timeout(*timer, output))?)
             }
             Step::Propose(server) => {
-                let place = server.position();
-                Budgets::take(&mut next.left.proposals, place)?;
-                let command = [b'a' + next.left.proposals[place]];
+                let position = server.position();
+                Budgets::take(&mut next.left.proposals, position)?;
+                let command = [b'a' + next.left.proposals[position]];
                 let propose = |raft: &mut Raft, output: &mut Output| {
-                    // A server that does not lead says so, and nothing has changed.
+                    // A server that is not the leader refuses and stays unchanged.
                     let _ = raft.propose(command.as_slice(), output);
                 };
-                (place, state.handle(place, propose)?)
+                (position, state.handle(position, propose)?)
             }
             Step::FinishWrite(server) => {
-                let place = server.position();
-                let mut node = Node::clone(&state.nodes[place]);
+                let position = server.position();
+                let mut node = Node::clone(&state.nodes[position]);
                 node.finish_write()?;
-                (place, node)
+                (position, node)
             }
             Step::CrashAndRestart(server) => {
-                let place = server.position();
-                Budgets::take(&mut next.left.crashes, place)?;
+                let position = server.position();
+                Budgets::take(&mut next.left.crashes, position)?;
                 next.restarts += 1;
-                (place, state.nodes[place].restarted(self.options, self.rules, state.nodes.len()))
+                (position, state.nodes[position].restarted(self.options, self.rules, state.nodes.len()))
             }
         };
         if !next.left.late_disks {
@@ -146,15 +146,15 @@ impl Cluster {
         if sent.iter().any(|message| !next.network.contains(message)) {
             Arc::make_mut(&mut next.network).extend(sent);
         }
-        next.nodes[place] = Arc::new(node);
-        next.observe(place);
+        next.nodes[position] = Arc::new(node);
+        next.observe(position);
         Some(next)
     }
 }
 
 impl Node {
-    /// Takes up what a call has brought.
-    fn take(&mut self, output: Output) {
+    /// Queues the writes and messages of `output`.
+    fn enqueue(&mut self, output: Output) {
         self.writes.extend(output.writes);
         for gated in output.messages {
             if !self.waiting.contains(&gated) {
@@ -171,11 +171,11 @@ impl Node {
         self.disk.complete(&write);
         let mut output = Output::default();
         self.raft.written(&self.disk, &mut output);
-        self.take(output);
+        self.enqueue(output);
         Some(())
     }
 
-    /// What may leave now; what waits for the disk stays.
+    /// Takes the messages that may be sent now. Those that wait for a write remain.
     fn release(&mut self) -> Vec<Bytes> {
         let mut sent = Vec::new();
         for gated in std::mem::take(&mut self.waiting) {
@@ -193,46 +193,46 @@ impl Node {
         let members = ServerSet::up_to(size as u8);
         let raft = Raft::start(self.raft.id(), members, options, rules, &self.disk, &mut output);
         let mut node = Node { raft, disk: self.disk.clone(), writes: Vec::new(), waiting: Vec::new() };
-        node.take(output);
+        node.enqueue(output);
         node
     }
 }
 
 impl State {
-    /// A server after a call; `None` if the call has changed nothing.
-    fn handle(&self, place: usize, call: impl FnOnce(&mut Raft, &mut Output)) -> Option<Node> {
-        let before = &*self.nodes[place];
+    /// Returns the node after `call`, or `None` if the call changed nothing.
+    fn handle(&self, position: usize, call: impl FnOnce(&mut Raft, &mut Output)) -> Option<Node> {
+        let before = &*self.nodes[position];
         let (mut raft, mut output) = (before.raft.clone(), Output::default());
         call(&mut raft, &mut output);
         if raft == before.raft && output.writes.is_empty() && output.messages.is_empty() {
             return None;
         }
         let mut node = Node { raft, ..before.clone() };
-        node.take(output);
+        node.enqueue(output);
         Some(node)
     }
 
-    fn has_seen_everything(&self) -> bool {
+    fn has_commit_crash_and_second_leader(&self) -> bool {
         !self.committed.is_empty() && self.restarts > 0 && self.leaders.len() > 1
     }
 
-    /// Holds Figure 3 against the server that has just done something.
-    fn observe(&mut self, place: usize) {
-        let node = self.nodes[place].clone();
-        self.broken = self.leads_unsoundly(&node);
-        if self.broken.is_none() && self.mismatched(&node) {
-            self.broken = Some(Promise::LogMatching);
+    /// Checks the properties of Figure 3 for the server that has just made a step.
+    fn observe(&mut self, position: usize) {
+        let node = self.nodes[position].clone();
+        self.violated = self.check_leader(&node);
+        if self.violated.is_none() && self.violates_log_matching(&node) {
+            self.violated = Some(SafetyProperty::LogMatching);
         }
-        self.broken = self.broken.or_else(|| self.commits_unsoundly(&node));
+        self.violated = self.violated.or_else(|| self.check_commits(&node));
     }
 
-    fn leads_unsoundly(&mut self, node: &Node) -> Option<Promise> {
+    fn check_leader(&mut self, node: &Node) -> Option<SafetyProperty> {
         let (raft, term) = (&node.raft, node.raft.term());
         if !matches!(raft.role(), Role::Leader(_)) {
             return None;
         }
         match self.leaders.iter().find(|(led, _)| *led == term) {
-            Some((_, leader)) if *leader != raft.id() => return Some(Promise::ElectionSafety),
+            Some((_, leader)) if *leader != raft.id() => return Some(SafetyProperty::ElectionSafety),
             Some(_) => {}
             None => {
                 self.leaders.push((term, raft.id()));
@@ -242,15 +242,19 @@ impl State {
         let lacks = |(index, (entry, then)): (u64, &(Entry, Term))| {
             *then < term && raft.log().get(Index(index)) != Some(entry)
         };
-        (1..).zip(&self.committed).any(lacks).then_some(Promise::LeaderCompleteness)
+        (1..).zip(&self.committed).any(lacks).then_some(SafetyProperty::LeaderCompleteness)
     }
 
-    fn commits_unsoundly(&mut self, node: &Node) -> Option<Promise> {
+    fn check_commits(&mut self, node: &Node) -> Option<SafetyProperty> {
         let raft = &node.raft;
         for index in 1..=raft.commit_index().0 {
-            let Some(entry) = raft.log().get(Index(index)) else { return Some(Promise::StateMachineSafety) };
+            let Some(entry) = raft.log().get(Index(index)) else {
+                return Some(SafetyProperty::StateMachineSafety);
+            };
             match self.committed.get(index as usize - 1) {
-                Some((committed, _)) if committed != entry => return Some(Promise::StateMachineSafety),
+                Some((committed, _)) if committed != entry => {
+                    return Some(SafetyProperty::StateMachineSafety);
+                }
                 Some(_) => {}
                 None => self.committed.push((entry.clone(), raft.term())),
             }
@@ -258,8 +262,9 @@ impl State {
         None
     }
 
-    /// Log Matching: where two logs have an entry of the same index and term, they are equal up to there.
-    fn mismatched(&self, node: &Node) -> bool {
+    /// Returns whether Log Matching is violated: two logs share an index and term, but differ at or before
+    /// it.
+    fn violates_log_matching(&self, node: &Node) -> bool {
         let log = node.raft.log();
         self.nodes.iter().any(|other| {
             let other = other.raft.log();
@@ -275,11 +280,11 @@ fn bytes(message: &Message) -> Bytes {
     wire::encode(message).into()
 }
 
-/// What must hold in every state: all promises of Figure 3.
-pub const PROMISES: &str = "Figure 3";
-/// A run in which something is committed, a server crashes, and two terms have a leader.
-pub const EVERYTHING: &str = "a commit, a crash and a second leader";
-const BEYOND: &str = "beyond every state";
+/// Name of the property that all safety properties of Figure 3 hold in every state.
+pub const SAFETY: &str = "Figure 3";
+/// Name of the property that some run has a commit, a crash, and leaders in two terms.
+pub const COVERAGE: &str = "a commit, a crash and a second leader";
+const UNREACHABLE: &str = "beyond every state";
 
 impl Model for Cluster {
     type State = State;
@@ -290,13 +295,13 @@ impl Model for Cluster {
     }
 
     fn actions(&self, state: &State, steps: &mut Vec<Step>) {
-        if state.broken.is_some() {
+        if state.violated.is_some() {
             return;
         }
         steps.extend(state.network.iter().cloned().map(Step::Deliver));
         for node in &state.nodes {
-            let (id, place) = (node.raft.id(), node.raft.id().position());
-            let left = |budget: &[u8]| budget.get(place).is_some_and(|left| *left > 0);
+            let (id, position) = (node.raft.id(), node.raft.id().position());
+            let left = |budget: &[u8]| budget.get(position).is_some_and(|left| *left > 0);
             let leads = matches!(node.raft.role(), Role::Leader(_));
             if left(&state.left.elections) && !leads {
                 steps.push(Step::TimeOut(id, Timer::Election));
@@ -317,15 +322,15 @@ impl Model for Cluster {
     }
 
     fn next_state(&self, state: &State, step: Step) -> Option<State> {
-        self.carry_out(state, &step)
+        self.apply(state, &step)
     }
 
     fn properties(&self) -> Vec<Property<Cluster>> {
         vec![
-            Property::always(PROMISES, |_, state: &State| state.broken.is_none()),
-            Property::sometimes(EVERYTHING, |_, state: &State| state.has_seen_everything()),
-            // Never true, and so never found: the search goes on to the end.
-            Property::sometimes(BEYOND, |_, _| false),
+            Property::always(SAFETY, |_, state: &State| state.violated.is_none()),
+            Property::sometimes(COVERAGE, |_, state: &State| state.has_commit_crash_and_second_leader()),
+            // Never true, which makes the checker explore all states.
+            Property::sometimes(UNREACHABLE, |_, _| false),
         ]
     }
 }

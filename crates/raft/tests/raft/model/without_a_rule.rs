@@ -1,21 +1,21 @@
-//! From the paper's own situations and the lessons': each rule of safety off has its counterexample, and with all rules
-//! on the same bounds have none.
+//! Model checks that start from situations in the paper and the lessons. Turning off a safety rule yields a
+//! counterexample, and the same bounds yield none with all rules on.
 
-use super::cluster::{Budgets, Cluster, PROMISES, State};
-use crate::raft::promises::Promise::{self, *};
-use crate::raft::run::Run;
+use super::cluster::{Budgets, Cluster, SAFETY, State};
+use crate::raft::safety::SafetyProperty::{self, *};
+use crate::raft::scripted_run::Run;
 use raftglass_raft::*;
 use stateright::{Checker, HasDiscoveries, Model};
 
-/// Where a search starts, and how far it goes.
+/// The initial state and the bounds of a search.
 struct Situation {
     name: &'static str,
     term: u64,
     logs: &'static [&'static [u64]],
-    /// What has happened already.
-    story: fn(&mut Run),
+    /// The steps that lead to the initial state.
+    prepare: fn(&mut Run),
     budgets: fn() -> Budgets,
-    /// How many steps; `None` where the budgets alone are bound enough.
+    /// Maximum number of steps, or `None` if the budgets suffice as a bound.
     depth: Option<usize>,
 }
 
@@ -24,34 +24,35 @@ const EMPTY: &[&[u64]] = &[&[], &[], &[]];
 impl Situation {
     fn cluster(&self, rules: Rules) -> Cluster {
         let mut run = Run::new(rules, self.term, self.logs);
-        (self.story)(&mut run);
+        (self.prepare)(&mut run);
         Cluster::after(run, Options::default(), rules, (self.budgets)())
     }
 
-    /// Searches until something breaks; what did, if so, and how many states were seen.
-    fn search(&self, rules: Rules) -> (Option<(Promise, usize)>, usize) {
+    /// Searches for a violation. Returns the violated property with the number of steps to it, if any, and
+    /// the number of states visited.
+    fn search(&self, rules: Rules) -> (Option<(SafetyProperty, usize)>, usize) {
         let mut checker = self.cluster(rules).checker().threads(2).finish_when(HasDiscoveries::AnyFailures);
         if let Some(depth) = self.depth {
             // stateright counts the states on the way, which are one more than the steps.
             checker = checker.target_max_depth(depth + 1);
         }
         let checked = checker.spawn_bfs().join();
-        let found = checked.discovery(PROMISES).map(|path| {
+        let found = checked.discovery(SAFETY).map(|path| {
             let steps = path.clone().into_actions().len();
             let last: &State = path.last_state();
-            (last.broken.expect("something broke"), steps)
+            (last.violated.expect("something broke"), steps)
         });
         (found, checked.unique_state_count())
     }
 
-    /// With the rule nothing breaks, without it this promise does.
-    fn shows(&self, off: Rules, expected: Promise) {
+    /// Asserts that no property is violated with all rules on, and that `expected` is with the rules `off`.
+    fn assert_violates(&self, off: Rules, expected: SafetyProperty) {
         assert!(off.modified());
-        let (broken, states) = self.search(Rules::default());
-        assert_eq!(broken, None, "{} with all rules", self.name);
-        let (broken, until) = self.search(off);
+        let (violation, states) = self.search(Rules::default());
+        assert_eq!(violation, None, "{} with all rules", self.name);
+        let (violation, until) = self.search(off);
         let (promise, steps) =
-            broken.unwrap_or_else(|| panic!("{}: {until} states, nothing breaks", self.name));
+            violation.unwrap_or_else(|| panic!("{}: {until} states, nothing breaks", self.name));
         println!(
             "{}: {states} states with all rules; {promise:?} after {steps} steps, {until} states",
             self.name
@@ -71,7 +72,7 @@ fn figure_8() {
         name: "Figure 8 (c)",
         term: 4,
         logs: &[&[1, 2], &[1, 2], &[1], &[1], &[1, 3]],
-        story: |run| {
+        prepare: |run| {
             run.timeout(5);
             run.in_flight.clear();
             run.elect(1, &[2, 3]);
@@ -83,7 +84,7 @@ fn figure_8() {
         // The counterexample has 9.
         depth: Some(12),
     };
-    situation.shows(Rules { commit_only_current_term: false, ..on() }, LeaderCompleteness);
+    situation.assert_violates(Rules { commit_only_current_term: false, ..on() }, LeaderCompleteness);
 }
 
 /// L8: S1's entry is committed by S1 and S2; S3 has nothing.
@@ -93,7 +94,7 @@ fn an_empty_log_must_not_win() {
         name: "L8, an empty log",
         term: 0,
         logs: EMPTY,
-        story: |run| {
+        prepare: |run| {
             run.timeout(3);
             run.in_flight.clear();
             run.elect(1, &[2]);
@@ -101,7 +102,7 @@ fn an_empty_log_must_not_win() {
         budgets: || Budgets { elections: vec![0, 0, 1], proposals: vec![1, 0, 0], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { up_to_date: UpToDate::Unchecked, ..on() }, LeaderCompleteness);
+    situation.assert_violates(Rules { up_to_date: UpToDate::Unchecked, ..on() }, LeaderCompleteness);
 }
 
 /// L8 with two entries of an old term against one of a new term.
@@ -111,7 +112,7 @@ fn a_longer_log_must_not_win() {
         name: "L8, a longer log",
         term: 1,
         logs: &[&[1, 1], &[], &[]],
-        story: |run| {
+        prepare: |run| {
             run.timeout(1);
             run.in_flight.clear();
             run.elect(2, &[3]);
@@ -119,7 +120,7 @@ fn a_longer_log_must_not_win() {
         budgets: || Budgets { elections: vec![1, 0, 0], proposals: vec![0, 1, 0], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { up_to_date: UpToDate::LengthOnly, ..on() }, LeaderCompleteness);
+    situation.assert_violates(Rules { up_to_date: UpToDate::LengthOnly, ..on() }, LeaderCompleteness);
 }
 
 /// L9: a voter crashes between its vote and the disk.
@@ -129,7 +130,7 @@ fn a_vote_must_not_be_forgotten() {
         name: "L9, a forgotten vote",
         term: 0,
         logs: EMPTY,
-        story: |_| {},
+        prepare: |_| {},
         budgets: || Budgets {
             elections: vec![1, 0, 1],
             crashes: vec![0, 1, 0],
@@ -138,7 +139,7 @@ fn a_vote_must_not_be_forgotten() {
         },
         depth: None,
     };
-    situation.shows(Rules { persist_vote_before_answer: false, ..on() }, ElectionSafety);
+    situation.assert_violates(Rules { persist_vote_before_answer: false, ..on() }, ElectionSafety);
 }
 
 /// L10: a follower crashes between its acknowledgement and the disk.
@@ -148,7 +149,7 @@ fn an_acknowledged_entry_must_not_be_forgotten() {
         name: "L10, a forgotten entry",
         term: 0,
         logs: EMPTY,
-        story: |run| {
+        prepare: |run| {
             run.timeout(3);
             run.in_flight.clear();
             run.elect(1, &[2]);
@@ -163,7 +164,7 @@ fn an_acknowledged_entry_must_not_be_forgotten() {
         },
         depth: None,
     };
-    situation.shows(Rules { persist_entries_before_ack: false, ..on() }, LeaderCompleteness);
+    situation.assert_violates(Rules { persist_entries_before_ack: false, ..on() }, LeaderCompleteness);
 }
 
 /// L11: two AppendEntries from the same place, the shorter one late.
@@ -173,7 +174,7 @@ fn a_late_append_must_not_truncate() {
         name: "L11, a late AppendEntries",
         term: 0,
         logs: EMPTY,
-        story: |run| {
+        prepare: |run| {
             run.elect(1, &[2]);
             run.exchange(1, 2);
             run.propose(1, "a");
@@ -182,7 +183,7 @@ fn a_late_append_must_not_truncate() {
         budgets: || Budgets { elections: vec![0, 1, 0], proposals: vec![1, 0, 0], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { truncate_only_on_conflict: false, ..on() }, LeaderCompleteness);
+    situation.assert_violates(Rules { truncate_only_on_conflict: false, ..on() }, LeaderCompleteness);
 }
 
 /// L12: a heartbeat that follows an entry which the follower does not have.
@@ -192,7 +193,7 @@ fn a_heartbeat_is_checked_like_any_other() {
         name: "L12, heartbeats are special",
         term: 0,
         logs: EMPTY,
-        story: |run| {
+        prepare: |run| {
             run.elect(1, &[2]);
             run.exchange(1, 3);
         },
@@ -204,7 +205,10 @@ fn a_heartbeat_is_checked_like_any_other() {
         },
         depth: None,
     };
-    situation.shows(Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..on() }, LeaderCompleteness);
+    situation.assert_violates(
+        Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..on() },
+        LeaderCompleteness,
+    );
 }
 
 /// L12 for all AppendEntries: the second entry comes before the first.
@@ -214,14 +218,14 @@ fn entries_must_follow_what_is_there() {
         name: "L12, nothing is checked",
         term: 0,
         logs: EMPTY,
-        story: |run| {
+        prepare: |run| {
             run.elect(1, &[2]);
             run.exchange(1, 3);
         },
         budgets: || Budgets { proposals: vec![2, 0, 0], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { check_prev_log: CheckPrevLog::Never, ..on() }, LogMatching);
+    situation.assert_violates(Rules { check_prev_log: CheckPrevLog::Never, ..on() }, LogMatching);
 }
 
 /// L13: S1's second entry is not the leader's, whatever leaderCommit is.
@@ -231,14 +235,14 @@ fn the_minimum_with_the_last_new_entry() {
         name: "L13, the forgotten minimum",
         term: 1,
         logs: &[&[1, 1], &[1], &[1]],
-        story: |run| {
+        prepare: |run| {
             run.elect(2, &[3]);
             run.lose(2, 1);
         },
         budgets: || Budgets { heartbeats: vec![0, 1, 0], proposals: vec![0, 1, 0], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { commit_to_last_new_entry: false, ..on() }, StateMachineSafety);
+    situation.assert_violates(Rules { commit_to_last_new_entry: false, ..on() }, StateMachineSafety);
 }
 
 /// L14: an AppendEntries that is refused carries a leaderCommit all the same.
@@ -248,7 +252,7 @@ fn a_refusal_does_nothing_else() {
         name: "L14, reply false at once",
         term: 1,
         logs: &[&[1, 1, 1], &[], &[]],
-        story: |run| {
+        prepare: |run| {
             run.elect(2, &[3]);
             run.propose(2, "x");
             run.propose(2, "y");
@@ -258,7 +262,7 @@ fn a_refusal_does_nothing_else() {
         budgets: || Budgets { elections: vec![0, 0, 1], heartbeats: vec![0, 1, 0], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { reply_false_at_once: false, ..on() }, StateMachineSafety);
+    situation.assert_violates(Rules { reply_false_at_once: false, ..on() }, StateMachineSafety);
 }
 
 /// L15: an acknowledgement of S1's first term comes in its second one.
@@ -268,7 +272,7 @@ fn an_old_acknowledgement_does_not_count() {
         name: "L15, an old reply in a new term",
         term: 0,
         logs: &[&[], &[], &[], &[], &[]],
-        story: |run| {
+        prepare: |run| {
             run.elect(1, &[2, 3]);
             run.exchange(1, 3);
             run.propose(1, "a");
@@ -290,7 +294,7 @@ fn an_old_acknowledgement_does_not_count() {
         },
         depth: None,
     };
-    situation.shows(Rules { ignore_old_replies: false, ..on() }, LeaderCompleteness);
+    situation.assert_violates(Rules { ignore_old_replies: false, ..on() }, LeaderCompleteness);
 }
 
 /// L15: a vote of an earlier election counts in this one.
@@ -300,7 +304,7 @@ fn an_old_vote_does_not_count() {
         name: "L15, an old vote",
         term: 0,
         logs: EMPTY,
-        story: |run| {
+        prepare: |run| {
             run.timeout(1);
             run.deliver(1, 2);
             let vote = run.hold(2, 1);
@@ -310,17 +314,17 @@ fn an_old_vote_does_not_count() {
         budgets: || Budgets { elections: vec![1, 0, 1], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { ignore_old_replies: false, ..on() }, ElectionSafety);
+    situation.assert_violates(Rules { ignore_old_replies: false, ..on() }, ElectionSafety);
 }
 
-/// L15: nextIndex - 1 is a guess. S2 has acknowledged the first entry, and the second never came.
+/// L15: nextIndex - 1 is only an estimate. S2 has acknowledged the first entry, and the second never arrived.
 #[test]
-fn a_guess_is_no_measurement() {
+fn match_index_must_not_be_derived_from_next_index() {
     let situation = Situation {
         name: "L15, a guess for a measurement",
         term: 0,
         logs: EMPTY,
-        story: |run| {
+        prepare: |run| {
             run.elect(1, &[2]);
             run.exchange(1, 2);
             run.propose(1, "a");
@@ -329,5 +333,5 @@ fn a_guess_is_no_measurement() {
         budgets: || Budgets { elections: vec![0, 1, 0], proposals: vec![1, 0, 0], ..Budgets::default() },
         depth: None,
     };
-    situation.shows(Rules { match_index_from_what_was_sent: false, ..on() }, LeaderCompleteness);
+    situation.assert_violates(Rules { match_index_from_what_was_sent: false, ..on() }, LeaderCompleteness);
 }

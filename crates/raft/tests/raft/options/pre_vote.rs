@@ -1,4 +1,4 @@
-//! Ongaro's thesis, §9.6: a server asks before it starts an election.
+//! Tests of pre-vote (Ongaro's thesis, §9.6).
 
 use super::*;
 
@@ -23,7 +23,8 @@ fn an_election_takes_a_majority_of_pre_votes() {
     assert!(run.leads(1));
 }
 
-/// A pre-vote is no vote: nothing is written, the voter's election timer runs on, and others may have one too.
+/// Granting a pre-vote writes nothing and does not reset the election timer, and other servers can get one
+/// too.
 #[test]
 fn a_pre_vote_promises_nothing() {
     let mut run = run(pre_vote(), &[&[1], &[1], &[1]]);
@@ -38,7 +39,7 @@ fn a_pre_vote_promises_nothing() {
     assert!(!run.rearmed(3));
 }
 
-/// §5.4.1 holds for it as for a vote.
+/// The election restriction (§5.4.1) also applies to pre-votes.
 #[test]
 fn an_old_log_gets_no_pre_vote() {
     let mut run = run(pre_vote(), &[&[], &[1], &[1]]);
@@ -51,9 +52,10 @@ fn an_old_log_gets_no_pre_vote() {
     assert!(run.leads(2));
 }
 
-/// Who hears from a leader answers nobody, however new the other's term is; who hears from none any more does.
+/// A server with a current leader ignores pre-vote requests of any term. After its own timeout it answers
+/// them.
 #[test]
-fn who_has_a_leader_gives_no_pre_vote_and_adopts_no_term() {
+fn a_server_with_a_leader_ignores_pre_vote_requests() {
     let mut run = run(pre_vote(), &[&[1], &[1], &[1]]);
     lead(&mut run, 1);
     let term = run.at(2).raft.term();
@@ -66,7 +68,7 @@ fn who_has_a_leader_gives_no_pre_vote_and_adopts_no_term() {
     assert_eq!(reply, Body::PreVoteReply { vote_granted: true });
 }
 
-/// One that has fallen behind is told the term, and asks again in it.
+/// A server in an old term learns the newer one, and retries in it.
 #[test]
 fn a_pre_vote_of_an_older_term_shows_the_newer_one() {
     let mut run = Run::with(pre_vote(), Rules::default(), 1, &[&[1], &[1], &[1]]);
@@ -82,9 +84,9 @@ fn a_pre_vote_of_an_older_term_shows_the_newer_one() {
     assert_eq!(run.at(1).raft.term(), Term(6));
 }
 
-/// A server that has given its vote stops asking for itself.
+/// Granting a vote ends the server's own pre-vote round.
 #[test]
-fn who_votes_asks_no_more() {
+fn granting_a_vote_ends_the_pre_vote_round() {
     let mut run = run(pre_vote(), &[&[1], &[1], &[1]]);
     run.timeout(1);
     let reply = run.at(1).answer(3, 1, request_vote(id(1, 1)));
@@ -94,7 +96,8 @@ fn who_votes_asks_no_more() {
     assert_eq!(*run.at(1).raft.role(), Role::Follower(Follower::default()));
 }
 
-/// A candidate that does not win asks again before it goes on to the next term; a cluster of one asks itself.
+/// A candidate that times out runs another pre-vote round before it increases its term. A single server needs
+/// only its own pre-vote.
 #[test]
 fn a_candidate_asks_again() {
     let mut run = run(pre_vote(), &[&[1], &[1], &[1]]);

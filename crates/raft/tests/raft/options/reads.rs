@@ -1,4 +1,4 @@
-//! Ongaro's thesis, §6.4: linearizable reads without an entry in the log.
+//! Tests of linearizable reads without a log entry (Ongaro's thesis, §6.4).
 
 use super::*;
 
@@ -14,7 +14,7 @@ fn outcomes(run: &mut Run, number: u8) -> Vec<(u64, Option<u64>)> {
     reads.iter().map(|outcome| (outcome.read.0, outcome.index.map(|index| index.0))).collect()
 }
 
-/// S1 leads, with one committed entry of its term.
+/// Returns a run in which S1 leads and has committed one entry of its term.
 fn serving() -> Run {
     let mut run = run(Options::default(), &[&[1], &[1], &[1]]);
     lead(&mut run, 1);
@@ -53,7 +53,7 @@ fn a_new_leader_serves_nothing_before_an_entry_of_its_term_is_committed() {
     assert_eq!(*applied, Index(2));
 }
 
-/// Who asks in an older term is told so, and confirms nothing.
+/// A request from an older term is refused instead of confirmed.
 #[test]
 fn a_later_term_confirms_no_read() {
     let mut later = Server::with_log(2, 3, 5, &[]);
@@ -63,7 +63,7 @@ fn a_later_term_confirms_no_read() {
     assert_eq!(reply, Body::ConfirmTermReply { read: ReadId(2) });
 }
 
-/// S1 is deposed without knowing, and must not answer from what it has.
+/// S1 has been deposed without noticing, and must not serve reads from its state.
 #[test]
 fn a_deposed_leader_serves_nothing() {
     let mut run = serving();
@@ -79,7 +79,7 @@ fn a_deposed_leader_serves_nothing() {
     assert_eq!(read(&mut run, 1, 2), Err(Refusal::NotLeader { leader: None }));
 }
 
-/// An answer that was under way when the read came says nothing about it.
+/// A confirmation that was already in flight when the read arrived does not count for it.
 #[test]
 fn an_old_confirmation_does_not_serve_a_new_read() {
     let mut run = serving();
@@ -94,7 +94,7 @@ fn an_old_confirmation_does_not_serve_a_new_read() {
     assert_eq!(outcomes(&mut run, 1), []);
 }
 
-/// A confirmation of a later read is one of those before it; lost ones are asked for again with the heartbeat.
+/// A confirmation also covers earlier reads. The next heartbeat repeats lost requests.
 #[test]
 fn one_confirmation_serves_all_reads_before_it() {
     let mut run = serving();
@@ -114,7 +114,7 @@ fn one_confirmation_serves_all_reads_before_it() {
     );
 }
 
-/// Five servers: two confirmations of the same follower are one.
+/// With five servers, two confirmations from one follower are not a majority.
 #[test]
 fn a_confirmation_that_comes_twice_counts_once() {
     let mut leader = Server::with_log(1, 5, 0, &[]);

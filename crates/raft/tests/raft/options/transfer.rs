@@ -1,4 +1,4 @@
-//! Ongaro's thesis, §3.10: leadership is handed over.
+//! Tests of leadership transfer (Ongaro's thesis, §3.10).
 
 use super::*;
 
@@ -9,7 +9,7 @@ fn hand_over(run: &mut Run, from: u8, to: u8) -> Result<(), Refusal> {
     done
 }
 
-/// The transferee starts an election at once, though nobody has missed the leader, and wins it.
+/// The transferee starts an election without any timeout, and wins it.
 #[test]
 fn the_transferee_takes_over_without_a_timeout() {
     for pre_vote in [false, true] {
@@ -47,9 +47,9 @@ fn the_transferees_log_is_completed_first() {
     assert_eq!(run.at(2).terms(), [1, 2]);
 }
 
-/// A lost TimeoutNow is sent again with the transferee's next answer; one that comes twice or late changes nothing.
+/// A lost TimeoutNow is resent on the transferee's next reply. A duplicate or late one changes nothing.
 #[test]
-fn telling_the_transferee_survives_loss_and_repetition() {
+fn timeout_now_survives_loss_and_duplication() {
     let mut run = run(Options::default(), &[&[1], &[1], &[1]]);
     lead(&mut run, 1);
     hand_over(&mut run, 1, 2).expect("a leader");
@@ -69,7 +69,7 @@ fn telling_the_transferee_survives_loss_and_repetition() {
 /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer and
 /// resumes accepting client requests."
 #[test]
-fn a_leader_goes_on_if_the_transferee_does_not_take_over() {
+fn a_leader_aborts_a_transfer_that_times_out() {
     for check_quorum in [false, true] {
         let mut run = run(Options { check_quorum, ..Options::default() }, &[&[1], &[1], &[1]]);
         lead(&mut run, 1);
@@ -85,7 +85,7 @@ fn a_leader_goes_on_if_the_transferee_does_not_take_over() {
 }
 
 #[test]
-fn a_transfer_can_be_taken_back() {
+fn a_transfer_can_be_cancelled() {
     for check_quorum in [false, true] {
         let mut run = run(Options { check_quorum, ..Options::default() }, &[&[1], &[1], &[1]]);
         lead(&mut run, 1);
@@ -107,7 +107,7 @@ fn a_transfer_can_be_taken_back() {
     }
 }
 
-/// Who asks once more does not make it wait longer; another transferee has a time of its own.
+/// Repeating the request does not restart the timeout, but choosing another transferee does.
 #[test]
 fn asking_again_does_not_prolong_the_wait() {
     for check_quorum in [false, true] {
@@ -140,7 +140,7 @@ fn only_a_leader_hands_over_and_only_to_another_member() {
     assert_eq!(run.at(1).terms(), [1, 2], "nothing has changed");
 }
 
-/// Of two the later counts.
+/// The later request wins.
 #[test]
 fn another_transferee_can_be_chosen() {
     let mut run = run(Options::default(), &[&[1], &[1], &[1]]);
@@ -158,7 +158,7 @@ fn another_transferee_can_be_chosen() {
     assert_eq!(run.at(3).raft.term(), Term(3));
 }
 
-/// A candidate or leader has no use for it.
+/// Candidates and leaders ignore TimeoutNow.
 #[test]
 fn timeout_now_is_for_followers() {
     let mut candidate = Server::with_log(1, 3, 0, &[]);

@@ -1,11 +1,11 @@
-//! Several rules off at once: promises break, but no server panics, and nothing else does.
+//! With several rules off at once, safety is violated but nothing panics.
 
 use super::*;
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Micros, Setup, World};
 
-/// Rules by the bits of a number. A few that would keep anything from happening are off more rarely.
-fn some(bits: u64) -> Rules {
+/// Selects rules by the bits of a number. Rules that are needed for any progress are off less often.
+fn rules_from_bits(bits: u64) -> Rules {
     let on = |bit: u32| bits >> bit & 1 == 1;
     Rules {
         adopt_higher_term: on(0) || on(1),
@@ -26,12 +26,12 @@ fn some(bits: u64) -> Rules {
     }
 }
 
-/// The disks, the service and the checker of invariants see what no Raft would show them.
+/// The disks, the service and the invariant checker must cope with states that Raft never produces.
 #[test]
 fn nothing_panics_whatever_rules_are_off() {
     let mut broken = 0;
     for seed in 1..=200_u64 {
-        let rules = some(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40);
+        let rules = rules_from_bits(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40);
         let mut world = World::new(Setup { rules, ..chaos::setup(seed) }).expect("a setup");
         Chaos::new(seed).run(&mut world, Micros::from_millis(5000), |_| ());
         chaos::heal(&mut world);

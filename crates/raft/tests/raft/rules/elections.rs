@@ -1,4 +1,4 @@
-//! Rules on terms and votes.
+//! Tests of the rules on terms and votes.
 
 use super::*;
 
@@ -6,7 +6,7 @@ use super::*;
 #[test]
 fn a_vote_is_persisted_before_it_is_given() {
     let off = Rules { persist_vote_before_answer: false, ..ON() };
-    breaks(off, &[ElectionSafety], 0, EMPTY, |run| {
+    assert_violates(off, &[ElectionSafety], 0, EMPTY, |run| {
         run.block_disk(2);
         run.elect(1, &[2]);
         run.crash(2);
@@ -19,7 +19,7 @@ fn a_vote_is_persisted_before_it_is_given() {
 #[test]
 fn logs_are_compared_before_voting() {
     let off = Rules { up_to_date: UpToDate::Unchecked, ..ON() };
-    breaks(off, &[LeaderCompleteness], 0, EMPTY, |run| {
+    assert_violates(off, &[LeaderCompleteness], 0, EMPTY, |run| {
         run.elect(1, &[2]);
         run.propose(1, "x");
         run.exchange(1, 2);
@@ -29,12 +29,12 @@ fn logs_are_compared_before_voting() {
     });
 }
 
-/// §5.4.1: the later last term comes before the longer log. S1's two entries of term 1 are committed by nobody, S2's
-/// one entry of term 2 is.
+/// §5.4.1: the last term takes precedence over the length. S1's two entries of term 1 are uncommitted, and
+/// S2's entry of term 2 is committed.
 #[test]
 fn the_last_term_comes_before_the_length() {
     let off = Rules { up_to_date: UpToDate::LengthOnly, ..ON() };
-    breaks(off, &[LeaderCompleteness], 1, &[&[1, 1], &[], &[]], |run| {
+    assert_violates(off, &[LeaderCompleteness], 1, &[&[1, 1], &[], &[]], |run| {
         run.elect(2, &[3]);
         run.propose(2, "x");
         run.exchange(2, 3);
@@ -44,10 +44,10 @@ fn the_last_term_comes_before_the_length() {
     });
 }
 
-/// §5.1: a vote of term 1 that comes late is none for term 2, in which S2 has voted for S3.
+/// §5.1: a late vote of term 1 does not count in term 2, in which S2 has voted for S3.
 #[test]
 fn a_vote_of_an_earlier_election_does_not_count() {
-    breaks(Rules { ignore_old_replies: false, ..ON() }, &[ElectionSafety], 0, EMPTY, |run| {
+    assert_violates(Rules { ignore_old_replies: false, ..ON() }, &[ElectionSafety], 0, EMPTY, |run| {
         run.timeout(1);
         run.deliver(1, 2);
         let vote_of_term_1 = run.hold(2, 1);
@@ -58,12 +58,12 @@ fn a_vote_of_an_earlier_election_does_not_count() {
     });
 }
 
-/// §5.3: the same for an acknowledgement. S3 has acknowledged two entries of S1's first term, of which S2 has left it
-/// none; S1 leads again and must not count S3 for its new second entry.
+/// §5.3: S3 acknowledged two entries of S1's first term, which S2 then overwrote. When S1 leads again, it
+/// must not count S3 for its new second entry.
 #[test]
 fn an_acknowledgement_of_an_earlier_term_does_not_count() {
     let off = Rules { ignore_old_replies: false, ..ON() };
-    breaks(off, &[LeaderCompleteness], 0, &[&[], &[], &[], &[], &[]], |run| {
+    assert_violates(off, &[LeaderCompleteness], 0, &[&[], &[], &[], &[], &[]], |run| {
         run.elect(1, &[2, 3]);
         run.exchange(1, 3);
         run.propose(1, "a");

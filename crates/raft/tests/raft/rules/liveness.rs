@@ -1,9 +1,9 @@
-//! Rules without which nothing goes wrong, but nothing goes on either.
+//! Tests of the rules that are needed for progress, but not for safety.
 
 use super::*;
 use raftglass_sim::{Micros, Setup, World};
 
-/// §5.1: whoever stays behind in an old term hears no candidate, and a candidate no vote.
+/// §5.1: a server that stays in an old term cannot vote in a newer one.
 #[test]
 fn without_adopting_terms_nobody_is_ever_elected() {
     let elected = |rules: Rules| {
@@ -17,14 +17,14 @@ fn without_adopting_terms_nobody_is_ever_elected() {
     assert!(!elected(Rules { adopt_higher_term: false, ..ON() }));
 }
 
-/// Six heartbeats are an election timeout.
-const PATIENCE: u32 = 6;
+/// Number of heartbeats in an election timeout.
+const HEARTBEATS_PER_TIMEOUT: u32 = 6;
 
-/// Figure 2, Followers: "without receiving AppendEntries RPC from current leader or granting vote to candidate". S1
-/// leads term 1 and can send but not hear, so it commits nothing. S2 has gone on to term 2 and would be the next
-/// leader, if S1's heartbeats did not keep it waiting: it refuses them, and must not re-arm its timer for them.
+/// Figure 2, Followers: "without receiving AppendEntries RPC from current leader or granting vote to
+/// candidate". S1 leads term 1 and can send but not receive, so it commits nothing. S2 is in term 2 and would
+/// be the next leader. It refuses S1's heartbeats, and must not reset its timer for them.
 #[test]
-fn what_is_refused_does_not_rearm_the_election_timer() {
+fn a_refused_request_does_not_reset_the_election_timer() {
     let commits = |rules: Rules| {
         let mut run = Run::new(rules, 0, &[&[], &[], &[]]);
         run.elect(1, &[2]);
@@ -36,7 +36,7 @@ fn what_is_refused_does_not_rearm_the_election_timer() {
             run.deliver(1, 2);
             run.deliver(1, 3);
             quiet = if run.rearmed(2) { 0 } else { quiet + 1 };
-            if quiet == PATIENCE {
+            if quiet == HEARTBEATS_PER_TIMEOUT {
                 run.elect(2, &[3]);
                 run.propose(2, "x");
                 run.exchange(2, 3);

@@ -1,13 +1,13 @@
-//! Rules on the log and on what is committed.
+//! Tests of the rules on replication and commitment.
 
 use super::*;
-use crate::raft::bench::*;
+use crate::raft::harness::*;
 
 /// An entry that was acknowledged and committed is lost in a restart, and the next leader lacks it.
 #[test]
 fn entries_are_persisted_before_they_are_acknowledged() {
     let off = Rules { persist_entries_before_ack: false, ..ON() };
-    breaks(off, &[LeaderCompleteness], 0, EMPTY, |run| {
+    assert_violates(off, &[LeaderCompleteness], 0, EMPTY, |run| {
         run.elect(1, &[2]);
         run.exchange(1, 2);
         run.block_disk(2);
@@ -21,11 +21,11 @@ fn entries_are_persisted_before_they_are_acknowledged() {
     });
 }
 
-/// Figure 2, AppendEntries RPC, step 2: S3 has missed the first entry and takes the second for it.
+/// Figure 2, AppendEntries RPC, step 2: S3 misses the first entry, and stores the second at its index.
 #[test]
 fn entries_must_fit() {
     let off = Rules { check_prev_log: CheckPrevLog::Never, ..ON() };
-    breaks(off, &[LogMatching], 0, EMPTY, |run| {
+    assert_violates(off, &[LogMatching], 0, EMPTY, |run| {
         run.elect(1, &[2]);
         run.exchange(1, 3);
         run.propose(1, "a");
@@ -35,11 +35,11 @@ fn entries_must_fit() {
     });
 }
 
-/// The same step for a heartbeat: S3 says yes to one that follows an entry which it does not have, and S1 counts it.
+/// Step 2 for a heartbeat: S3 acknowledges a previous entry that it does not have, and S1 counts it.
 #[test]
 fn heartbeats_must_fit_like_any_other() {
     let off = Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..ON() };
-    breaks(off, &[LeaderCompleteness], 0, EMPTY, |run| {
+    assert_violates(off, &[LeaderCompleteness], 0, EMPTY, |run| {
         run.elect(1, &[2]);
         run.exchange(1, 3);
         run.propose(1, "x");
@@ -52,7 +52,7 @@ fn heartbeats_must_fit_like_any_other() {
     });
 }
 
-/// Where heartbeats are special, an AppendEntries with entries is none: it has to fit.
+/// If only heartbeats skip the check, requests with entries are still checked.
 #[test]
 fn only_heartbeats_are_special() {
     let rules = Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..ON() };
@@ -62,7 +62,7 @@ fn only_heartbeats_are_special() {
     assert_eq!(match_of(&follower.answer(2, 1, append(id(5, 1), &[], 0))), Some(5));
 }
 
-/// Whatever a follower takes for its leader's, it cannot commit what it does not have.
+/// A follower never commits beyond its log, even without the consistency check.
 #[test]
 fn commit_index_stays_within_the_log_whatever_is_off() {
     for check_prev_log in [CheckPrevLog::ExceptHeartbeats, CheckPrevLog::Never] {
@@ -73,12 +73,12 @@ fn commit_index_stays_within_the_log_whatever_is_off() {
     }
 }
 
-/// "Reply false" means: and nothing else. S1 refuses S3's heartbeat, which follows an entry of term 2, and must not
-/// commit its own two of term 1.
+/// "Reply false" ends the processing. S1 refuses S3's heartbeat, which follows an entry of term 2, and must
+/// not commit its own two entries of term 1.
 #[test]
 fn a_refusal_does_nothing_else() {
     let off = Rules { reply_false_at_once: false, ..ON() };
-    breaks(off, &[StateMachineSafety], 1, &[&[1, 1, 1], &[], &[]], |run| {
+    assert_violates(off, &[StateMachineSafety], 1, &[&[1, 1, 1], &[], &[]], |run| {
         run.elect(2, &[3]);
         run.propose(2, "x");
         run.propose(2, "y");
@@ -91,11 +91,11 @@ fn a_refusal_does_nothing_else() {
     });
 }
 
-/// Step 3: a message that comes late, with entries that are all there already, takes nothing away.
+/// Step 3: a late message whose entries are all in the log deletes nothing.
 #[test]
 fn only_a_conflict_truncates() {
     let off = Rules { truncate_only_on_conflict: false, ..ON() };
-    breaks(off, &[LeaderCompleteness], 0, EMPTY, |run| {
+    assert_violates(off, &[LeaderCompleteness], 0, EMPTY, |run| {
         run.elect(1, &[2]);
         run.exchange(1, 2);
         run.propose(1, "a");
@@ -108,12 +108,12 @@ fn only_a_conflict_truncates() {
     });
 }
 
-/// Step 5: S1's second entry is of term 1, the leader's of term 2. A heartbeat that reaches only to the first says
-/// nothing about the second, whatever leaderCommit is.
+/// Step 5: S1's second entry is from term 1, and the leader's from term 2. A heartbeat that verifies only the
+/// first entry must not commit the second, whatever leaderCommit is.
 #[test]
 fn a_follower_commits_at_most_to_the_last_new_entry() {
     let off = Rules { commit_to_last_new_entry: false, ..ON() };
-    breaks(off, &[StateMachineSafety], 1, &[&[1, 1], &[1], &[1]], |run| {
+    assert_violates(off, &[StateMachineSafety], 1, &[&[1, 1], &[1], &[1]], |run| {
         run.elect(2, &[3]);
         run.lose(2, 1);
         run.propose(2, "x");
@@ -123,11 +123,11 @@ fn a_follower_commits_at_most_to_the_last_new_entry() {
     });
 }
 
-/// nextIndex is a guess, matchIndex a measurement: S2 has acknowledged the first entry, and the second never came.
+/// nextIndex is only an estimate: S2 has acknowledged the first entry, and the second never arrived.
 #[test]
 fn match_index_is_what_was_sent() {
     let off = Rules { match_index_from_what_was_sent: false, ..ON() };
-    breaks(off, &[LeaderCompleteness], 0, EMPTY, |run| {
+    assert_violates(off, &[LeaderCompleteness], 0, EMPTY, |run| {
         run.elect(1, &[2]);
         run.exchange(1, 2);
         run.propose(1, "a");
@@ -141,14 +141,15 @@ fn match_index_is_what_was_sent() {
     });
 }
 
-/// Figure 8. (a) S1 leads term 2 and has its entry on S2. (b) S5 leads term 3 and has its entry on nobody. (c) S1 leads
-/// term 4, and its entry of term 2 comes to a majority. (d) S5 leads term 5 and overwrites it: it was not committed.
-/// The figure leaves out the two elections that are lost because S3 and S4 have given their votes.
+/// Figure 8. (a) S1 leads term 2 and replicates its entry to S2. (b) S5 leads term 3 and replicates nothing.
+/// (c) S1 leads term 4, and its entry of term 2 reaches a majority. (d) S5 leads term 5 and overwrites that
+/// entry, so it was not committed. The figure omits the two elections that are lost because S3 and S4 have
+/// already voted.
 #[test]
 fn only_entries_of_the_current_term_are_committed_by_counting() {
     let expected = [LeaderCompleteness, StateMachineSafety];
     let off = Rules { commit_only_current_term: false, ..ON() };
-    breaks(off, &expected, 1, &[&[1], &[1], &[1], &[1], &[1]], |run| {
+    assert_violates(off, &expected, 1, &[&[1], &[1], &[1], &[1], &[1]], |run| {
         run.elect(1, &[2, 3]);
         run.propose(1, "b");
         run.exchange(1, 2);
@@ -181,10 +182,10 @@ fn only_entries_of_the_current_term_are_committed_by_counting() {
     });
 }
 
-/// What is committed is held against a leader that cannot be one. With a rule off there may be such leaders, and what
-/// is committed is lost: that is there to be seen.
+/// A follower normally ignores a request that conflicts with committed entries. With a rule off it accepts
+/// the request, so that the loss is visible.
 #[test]
-fn what_is_committed_is_replaced_once_a_rule_is_off() {
+fn committed_entries_can_be_replaced_if_a_rule_is_off() {
     for (rules, expected) in
         [(ON(), vec![1, 1]), (Rules { commit_only_current_term: false, ..ON() }, vec![1, 2])]
     {

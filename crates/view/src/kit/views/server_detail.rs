@@ -83,7 +83,7 @@ impl ServerDetail {
             lines: lines(server),
             timer: timer(server, now),
             writes: writes
-                .map(|write| text::write_under_way(&write.write.name(), write.done.since(now)))
+                .map(|write| text::write_under_way(&write.write.id(), write.done.since(now)))
                 .collect(),
             waiting: server.waiting().iter().map(|gated| text::waiting_message(gated.message())).collect(),
             followers: followers(server, world),

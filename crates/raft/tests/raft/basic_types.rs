@@ -1,12 +1,12 @@
-//! Numbers and names: terms, indexes, servers and sets of them.
+//! Tests of terms, indexes, server IDs, server sets and other basic types.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use std::collections::BTreeSet;
 
-/// As a student writes them: S3, and 3@2 for the entry at index 3 of term 2.
+/// S3 is server 3, and 3@2 is the entry at index 3 with term 2.
 #[test]
 fn names_are_written_as_on_paper() {
     assert_eq!(s(3).to_string(), "S3");
@@ -14,7 +14,7 @@ fn names_are_written_as_on_paper() {
     assert_eq!((Term(7).to_string(), Index(12).to_string()), ("7".into(), "12".into()));
 }
 
-/// Messages are called what the paper calls them.
+/// Messages have the paper's names.
 #[test]
 fn messages_are_called_by_their_names() {
     let reply = AppendReply::StaleTerm;
@@ -40,9 +40,8 @@ fn messages_are_called_by_their_names() {
     assert!(heartbeat.is_heartbeat());
 }
 
-/// A server can be asked what it was made of.
 #[test]
-fn a_server_tells_what_it_was_made_of() {
+fn accessors_return_the_configuration_and_the_recovered_state() {
     let options = Options { pre_vote: true, ..Options::default() };
     let rules = Rules { commit_only_current_term: false, ..Rules::default() };
     let disk = Durable::recovered(Term(3), Some(s(2)), log(&[1, 3]));
@@ -55,9 +54,8 @@ fn a_server_tells_what_it_was_made_of() {
     assert!(server.rules().modified() && !Rules::default().modified());
 }
 
-/// A refusal tells who reads it where to go or what is full.
 #[test]
-fn a_refusal_says_why() {
+fn a_refusal_message_names_the_server_or_limit() {
     for (refusal, part) in [
         (Refusal::NotLeader { leader: Some(s(2)) }, "S2"),
         (Refusal::NotLeader { leader: None }, "none"),
@@ -78,16 +76,16 @@ fn servers_are_numbered_from_1_to_63() {
     assert_eq!(ServerSet::up_to(200).len(), 63);
 }
 
-/// Numbers from the ends of their range come from the network: they stay there.
+/// Extreme values can come from the network, and must not overflow.
 #[test]
-fn indexes_and_terms_stop_at_their_ends() {
+fn indexes_and_terms_saturate() {
     assert_eq!((Index(4).next(), Index(4).previous(), Index(4).plus(3)), (Index(5), Index(3), Index(7)));
     let last = Index(u64::MAX);
     assert_eq!((last.next(), last.plus(2), Index::ZERO.previous()), (last, last, Index::ZERO));
     assert_eq!((Term(4).next(), Term(u64::MAX).next()), (Term(5), Term(u64::MAX)));
 }
 
-/// A set of servers does what any other set does, and its order is that of the numbers.
+/// Compares `ServerSet` with a `BTreeSet`, including the order.
 #[test]
 fn a_set_of_servers_is_a_set() {
     let mut draw = Pcg32::new(3, 1);
@@ -109,23 +107,22 @@ fn a_set_of_servers_is_a_set() {
     }
 }
 
-/// §5.2: "a majority of the servers in the full cluster": two of them have one in common.
+/// §5.2: "a majority of the servers in the full cluster". Any two majorities overlap.
 #[test]
 fn a_majority_is_more_than_half() {
     let majorities = (1..=9).map(|count| ServerSet::up_to(count).majority());
     assert_eq!(Vec::from_iter(majorities), [1, 2, 2, 3, 3, 4, 4, 5, 5]);
 }
 
-/// What a decision to commit says: who holds how much of the log, and how many make a majority.
 #[test]
-fn a_decision_names_who_holds_how_much() {
+fn matched_lists_each_servers_index() {
     let matched = Matched::new(ServerSet::up_to(3), |server| Index(u64::from(server.number()) * 2));
     assert_eq!(Vec::from_iter(matched.iter()), [(s(1), Index(2)), (s(2), Index(4)), (s(3), Index(6))]);
     assert_eq!(matched.majority(), 2);
 }
 
 #[test]
-fn entries_show_what_they_hold() {
+fn entries_debug_like_a_slice() {
     let two = [Entry::command(Term(1), *b"x"), Entry::noop(Term(2))];
     let entries = Entries::from(two.clone());
     assert_eq!(*entries, two);

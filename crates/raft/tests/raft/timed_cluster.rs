@@ -1,6 +1,6 @@
-//! Servers with timers that run, on a network of which every link can be cut by itself.
+//! A cluster with running timers, on a network whose links can be cut individually.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
@@ -8,34 +8,34 @@ use std::collections::BTreeMap;
 
 /// Milliseconds of virtual time.
 const LATENCY: u64 = 10;
-const HEARTBEAT: u64 = 50;
-const ELECTION: u64 = 150;
+const HEARTBEAT_INTERVAL: u64 = 50;
+const MIN_ELECTION_TIMEOUT: u64 = 150;
 
-/// Servers, links and timers; disks take no time.
-pub struct Timed {
+/// Servers, links and timers on virtual time. Writes complete immediately.
+pub struct TimedCluster {
     now: u64,
     servers: Vec<Server>,
-    /// Both ways.
+    /// The links that are up, each in both directions.
     links: Vec<(u8, u8)>,
-    /// What arrives when, in order.
+    /// Messages in flight, by arrival time and send order.
     arriving: BTreeMap<(u64, usize), Message>,
     sent: usize,
     deadlines: BTreeMap<(ServerId, Timer), u64>,
     random: Pcg32,
-    /// Who has become leader, in which terms.
+    /// The leader of each term so far.
     pub leaders: BTreeMap<Term, ServerId>,
 }
 
-impl Timed {
-    /// Servers with these logs, all linked to each other.
-    pub fn new(seed: u64, options: Options, logs: &[&[u64]]) -> Timed {
+impl TimedCluster {
+    /// Starts fully connected servers with these logs.
+    pub fn new(seed: u64, options: Options, logs: &[&[u64]]) -> TimedCluster {
         let size = logs.len() as u8;
         let term = logs.iter().flat_map(|log| log.iter()).max().copied().unwrap_or(0);
         let disk = |terms: &[u64]| Durable::recovered(Term(term), None, log(terms));
         let server = |(number, terms): (u8, &&[u64])| {
             Server::new(number, size, disk(terms), options, Rules::default())
         };
-        let mut timed = Timed {
+        let mut timed = TimedCluster {
             now: 0,
             servers: (1..).zip(logs).map(server).collect(),
             links: Vec::new(),
@@ -45,50 +45,50 @@ impl Timed {
             random: Pcg32::new(seed, 1),
             leaders: BTreeMap::new(),
         };
-        for place in 0..timed.servers.len() {
-            timed.carry_out(place);
+        for position in 0..timed.servers.len() {
+            timed.execute_output(position);
         }
         let all = (1..=size).flat_map(|one| (1..one).map(move |other| (other, one)));
         timed.link(&Vec::from_iter(all));
         timed
     }
 
-    /// These links are up, and no others.
+    /// Brings these links up and cuts all others.
     pub fn link(&mut self, links: &[(u8, u8)]) {
         self.links = links.to_vec();
     }
 
-    /// The newest leader that leads still.
+    /// Returns the current leader with the highest term.
     pub fn leader(&self) -> Option<u8> {
         let leads = |server: &&Server| matches!(server.raft.role(), Role::Leader(_));
         let newest = self.servers.iter().filter(leads).max_by_key(|server| server.raft.term())?;
         Some(newest.raft.id().number())
     }
 
-    /// The highest commitIndex.
+    /// Returns the highest commitIndex.
     pub fn commit(&self) -> u64 {
         self.servers.iter().map(Server::commit).max().unwrap_or(0)
     }
 
-    /// The newest term that anybody is in.
+    /// Returns the highest term of any server.
     pub fn newest_term(&self) -> Term {
         self.servers.iter().map(|server| server.raft.term()).max().unwrap_or_default()
     }
 
-    /// Its election timer fires at once.
+    /// Fires the server's election timer now.
     pub fn time_out(&mut self, number: u8) {
         self.fire(s(number), Timer::Election);
     }
 
-    /// Runs for so long, with a command to every leader each 100 ms.
+    /// Runs for `millis`, and proposes a command to every leader every 100 ms.
     pub fn run(&mut self, millis: u64) {
         let end = self.now + millis;
         while self.now < end {
             self.run_until(self.now + 100);
-            for place in 0..self.servers.len() {
-                let server = &mut self.servers[place];
+            for position in 0..self.servers.len() {
+                let server = &mut self.servers[position];
                 let _ = server.raft.propose(b"x".as_slice(), &mut server.output);
-                self.carry_out(place);
+                self.execute_output(position);
             }
         }
     }
@@ -116,21 +116,21 @@ impl Timed {
         let Some((_, message)) = self.arriving.pop_first() else { return };
         let ends = (message.from.number(), message.to.number());
         if self.links.contains(&ends) || self.links.contains(&(ends.1, ends.0)) {
-            let place = message.to.position();
-            let server = &mut self.servers[place];
+            let position = message.to.position();
+            let server = &mut self.servers[position];
             server.raft.receive(message, &mut server.output);
-            self.carry_out(place);
+            self.execute_output(position);
         }
     }
 
     fn fire(&mut self, id: ServerId, timer: Timer) {
         self.deadlines.remove(&(id, timer));
         self.servers[id.position()].timeout(timer);
-        self.carry_out(id.position());
+        self.execute_output(id.position());
     }
 
-    fn carry_out(&mut self, place: usize) {
-        let server = &mut self.servers[place];
+    fn execute_output(&mut self, position: usize) {
+        let server = &mut self.servers[position];
         for message in server.sent() {
             self.arriving.insert((self.now + LATENCY, self.sent), message);
             self.sent += 1;
@@ -142,11 +142,12 @@ impl Timed {
         for change in changes {
             match change {
                 TimerChange::Armed { timer: Timer::Heartbeat, .. } => {
-                    self.deadlines.insert((id, Timer::Heartbeat), self.now + HEARTBEAT);
+                    self.deadlines.insert((id, Timer::Heartbeat), self.now + HEARTBEAT_INTERVAL);
                 }
                 TimerChange::Armed { timer: Timer::Election, .. } => {
-                    let patience = ELECTION + u64::from(self.random.next_u32()) % ELECTION;
-                    self.deadlines.insert((id, Timer::Election), self.now + patience);
+                    let timeout =
+                        MIN_ELECTION_TIMEOUT + u64::from(self.random.next_u32()) % MIN_ELECTION_TIMEOUT;
+                    self.deadlines.insert((id, Timer::Election), self.now + timeout);
                 }
                 TimerChange::Stopped { timer } => drop(self.deadlines.remove(&(id, timer))),
             }

@@ -1,4 +1,5 @@
-//! Ongaro's thesis, §6.2: a leader that hears from no majority for an election timeout steps down.
+//! Tests of check quorum (Ongaro's thesis, §6.2): a leader steps down if no majority replies within an
+//! election timeout.
 
 use super::*;
 
@@ -11,7 +12,7 @@ fn leader_of_five() -> Server {
 }
 
 #[test]
-fn a_leader_that_hears_a_majority_goes_on() {
+fn a_leader_with_replies_from_a_majority_remains_leader() {
     let mut leader = leader_of_five();
     for _ in 0..3 {
         leader.matched(2, 0);
@@ -24,7 +25,7 @@ fn a_leader_that_hears_a_majority_goes_on() {
 }
 
 #[test]
-fn a_leader_that_hears_too_few_steps_down_in_its_term() {
+fn a_leader_with_too_few_replies_steps_down_in_its_term() {
     let mut leader = leader_of_five();
     leader.matched(2, 0);
     leader.matched(2, 0);
@@ -36,9 +37,9 @@ fn a_leader_that_hears_too_few_steps_down_in_its_term() {
     assert!(leader.output.timers.contains(&stopped));
 }
 
-/// Each election timeout counts by itself.
+/// Each election timeout needs new replies.
 #[test]
-fn what_was_heard_before_does_not_count_again() {
+fn replies_count_for_one_check_only() {
     let mut leader = leader_of_five();
     leader.matched(2, 0);
     leader.matched(3, 0);
@@ -47,7 +48,7 @@ fn what_was_heard_before_does_not_count_again() {
     assert!(matches!(leader.raft.role(), Role::Follower(_)));
 }
 
-/// A refusal is an answer too.
+/// A refusal counts as a reply.
 #[test]
 fn any_answer_of_the_term_counts() {
     let mut leader = leader_of_five();
@@ -64,9 +65,9 @@ fn any_answer_of_the_term_counts() {
     assert!(matches!(leader.raft.role(), Role::Leader(_)));
 }
 
-/// A follower whose disk is behind says at once how much of the leader's log it holds, and all of it later.
+/// A follower with a slow disk immediately acknowledges its durable prefix, and the rest later.
 #[test]
-fn slow_disks_do_not_depose_a_leader_that_is_heard() {
+fn slow_disks_do_not_depose_a_connected_leader() {
     let mut run = run(Options { check_quorum: true, ..Options::default() }, &[&[1], &[1], &[1]]);
     lead(&mut run, 1);
     run.propose(1, "x");
@@ -92,7 +93,7 @@ fn slow_disks_do_not_depose_a_leader_that_is_heard() {
     assert_eq!(run.at(1).commit(), 3);
 }
 
-/// What the disk still holds of an older leader's log says nothing about this one's.
+/// Durable entries of an earlier leader that have been truncated must not be acknowledged.
 #[test]
 fn a_tail_that_was_cut_is_not_acknowledged() {
     let options = Options { check_quorum: true, ..Options::default() };
@@ -120,9 +121,9 @@ fn without_the_option_a_leader_leads_until_it_sees_a_newer_term() {
     assert!(leader.output.timers.is_empty());
 }
 
-/// Whom it has heard since it looked last can be seen, so that what it will decide can be.
+/// The followers that replied since the last check can be inspected.
 #[test]
-fn who_was_heard_can_be_seen() {
+fn heard_lists_the_followers_that_replied() {
     let mut leader = leader_of_five();
     let heard = |leader: &Server| {
         let Role::Leader(role) = leader.raft.role() else { panic!("a leader") };
@@ -132,10 +133,10 @@ fn who_was_heard_can_be_seen() {
     leader.matched(4, 0);
     assert_eq!(heard(&leader), [s(2), s(4)]);
     leader.timeout(Timer::Election);
-    assert_eq!(heard(&leader), [], "it begins anew");
+    assert_eq!(heard(&leader), [], "the set is cleared");
 }
 
-/// A leader's election timer without this option is for giving a handover up, once; else it was not running.
+/// Without this option, a leader's election timer only aborts a transfer. Any other timeout is ignored.
 #[test]
 fn a_leaders_election_timer_is_explained() {
     let mut leader = Server::with_log(1, 3, 0, &[]);

@@ -1,22 +1,22 @@
-//! A run that is told message by message, with Figure 3 held against it after every step.
+//! A cluster that a test drives message by message, with the properties of Figure 3 checked after every step.
 
-use super::bench::*;
-use super::promises::Promises;
+use super::harness::*;
+use super::safety::SafetyChecker;
 use raftglass_raft::*;
 
-/// Servers, what is on its way between them, and what has become of Figure 3's promises.
+/// Servers, the messages in flight between them, and a safety checker.
 pub struct Run {
     servers: Vec<Server>,
     up: ServerSet,
-    /// Those whose disks do not finish anything.
-    stuck: ServerSet,
+    /// Servers whose writes do not complete.
+    blocked: ServerSet,
     pub in_flight: Vec<Message>,
-    pub promises: Promises,
+    pub safety: SafetyChecker,
     options: Options,
 }
 
 impl Run {
-    /// Servers in `term`, one for each log.
+    /// Starts one server in `term` for each log.
     pub fn new(rules: Rules, term: u64, logs: &[&[u64]]) -> Run {
         Run::with(Options::default(), rules, term, logs)
     }
@@ -29,14 +29,14 @@ impl Run {
         Run {
             servers: servers.collect(),
             up: ServerSet::up_to(size),
-            stuck: ServerSet::EMPTY,
+            blocked: ServerSet::EMPTY,
             in_flight: Vec::new(),
-            promises: Promises::default(),
+            safety: SafetyChecker::default(),
             options,
         }
     }
 
-    /// The servers and what is on its way, for whoever goes on from here.
+    /// Returns the servers and the messages in flight.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn into_parts(self) -> (Vec<Server>, Vec<Message>) {
         (self.servers, self.in_flight)
@@ -50,14 +50,14 @@ impl Run {
         self.up.contains(s(number)) && matches!(self.at(number).raft.role(), Role::Leader(_))
     }
 
-    /// Its timer fires: the heartbeat timer of a leader, the election timer of others.
+    /// Fires the heartbeat timer of a leader, or the election timer of any other server.
     pub fn timeout(&mut self, number: u8) {
         let timer = if self.leads(number) { Timer::Heartbeat } else { Timer::Election };
         self.at(number).timeout(timer);
         self.step(number);
     }
 
-    /// Its timer fires, these others hear of it and their votes arrive; nobody else is reached.
+    /// Fires the server's timer and exchanges votes with `voters`. Its other vote requests are lost.
     pub fn elect(&mut self, number: u8, voters: &[u8]) {
         self.timeout(number);
         for voter in voters {
@@ -67,35 +67,35 @@ impl Run {
         self.in_flight.retain(|message| message.from != s(number) || message.kind() != Kind::RequestVote);
     }
 
-    /// A client asks it, if it leads.
+    /// Proposes a command, and ignores a refusal.
     pub fn propose(&mut self, number: u8, command: &str) {
         let server = self.at(number);
         let _ = server.raft.propose(command.as_bytes(), &mut server.output);
         self.step(number);
     }
 
-    /// What is on its way from one to the other arrives, in order.
+    /// Delivers the messages in flight from `from` to `to`, in order.
     pub fn deliver(&mut self, from: u8, to: u8) {
         self.deliver_if(from, to, |_| true);
     }
 
-    fn deliver_if(&mut self, from: u8, to: u8, which: impl Fn(&Message) -> bool) {
-        let arriving = self.take(from, to, which);
+    fn deliver_if(&mut self, from: u8, to: u8, filter: impl Fn(&Message) -> bool) {
+        let arriving = self.take(from, to, filter);
         self.arrive(arriving);
     }
 
-    /// Delivers between two until they have nothing more to say.
+    /// Delivers messages between two servers until none is left.
     pub fn exchange(&mut self, one: u8, other: u8) {
         let mut rounds = 0;
         while self.in_flight.iter().any(|message| is_between(message, one, other)) {
             rounds += 1;
-            assert!(rounds < LONGEST_TALK, "S{one} and S{other} talk for ever");
+            assert!(rounds < MAX_ROUNDS, "S{one} and S{other} never stop exchanging messages");
             self.deliver(one, other);
             self.deliver(other, one);
         }
     }
 
-    /// What is on its way from one to the other is kept back.
+    /// Removes and returns the messages in flight from `from` to `to`.
     pub fn hold(&mut self, from: u8, to: u8) -> Vec<Message> {
         self.take(from, to, |_| true)
     }
@@ -104,7 +104,7 @@ impl Run {
         self.hold(from, to);
     }
 
-    /// Messages arrive that were kept back.
+    /// Delivers messages that were held back.
     pub fn arrive(&mut self, messages: Vec<Message>) {
         for message in messages {
             let to = message.to;
@@ -116,24 +116,24 @@ impl Run {
         }
     }
 
-    /// From now on its disk finishes nothing.
+    /// Stops the server's writes from completing.
     pub fn block_disk(&mut self, number: u8) {
-        self.stuck.insert(s(number));
+        self.blocked.insert(s(number));
     }
 
-    /// Its disk finishes what it was at.
+    /// Completes the server's pending writes, and lets later ones complete.
     pub fn unblock_disk(&mut self, number: u8) {
-        self.stuck.remove(s(number));
+        self.blocked.remove(s(number));
         self.step(number);
     }
 
-    /// Its memory is lost, and what its disk was still at.
+    /// Stops the server, which loses its memory and pending writes.
     pub fn crash(&mut self, number: u8) {
         self.up.remove(s(number));
-        self.stuck.remove(s(number));
+        self.blocked.remove(s(number));
     }
 
-    /// It is made again from its disk.
+    /// Restarts the server from its disk.
     pub fn restart(&mut self, number: u8) {
         let (size, options) = (self.servers.len() as u8, self.options);
         let old = self.at(number);
@@ -141,29 +141,29 @@ impl Run {
         self.up.insert(s(number));
     }
 
-    /// Whether it has re-armed its election timer since this was last asked.
+    /// Returns whether the server has reset its election timer since the last call.
     pub fn rearmed(&mut self, number: u8) -> bool {
         let armed = self.at(number).election_timer_armed().is_some();
         self.at(number).output.timers.clear();
         armed
     }
 
-    /// Carries out what it wants.
+    /// Executes the server's output and checks the safety properties.
     pub fn step(&mut self, number: u8) {
-        let stuck = self.stuck.contains(s(number));
+        let blocked = self.blocked.contains(s(number));
         let server = self.at(number);
-        let sent = if stuck { server.sendable() } else { server.sent() };
+        let sent = if blocked { server.sendable() } else { server.sent() };
         self.in_flight.extend(sent);
         let server = &mut self.servers[usize::from(number) - 1];
-        self.promises.check(server);
+        self.safety.check(server);
         let all: Vec<&Server> = self.servers.iter().collect();
-        self.promises.check_logs(&all);
+        self.safety.check_logs(&all);
     }
 
-    fn take(&mut self, from: u8, to: u8, which: impl Fn(&Message) -> bool) -> Vec<Message> {
+    fn take(&mut self, from: u8, to: u8, filter: impl Fn(&Message) -> bool) -> Vec<Message> {
         let (taken, left) = std::mem::take(&mut self.in_flight)
             .into_iter()
-            .partition(|message| message.from == s(from) && message.to == s(to) && which(message));
+            .partition(|message| message.from == s(from) && message.to == s(to) && filter(message));
         self.in_flight = left;
         taken
     }

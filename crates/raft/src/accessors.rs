@@ -1,4 +1,4 @@
-//! What can be seen of a server from outside.
+//! Read-only accessors for a server's state.
 
 use super::durable::DurableId;
 use super::ids::{Index, ServerId, ServerSet, Term};
@@ -9,73 +9,73 @@ use super::rules::Rules;
 use super::server::Raft;
 
 impl Raft {
-    /// This server.
+    /// Returns this server's ID.
     #[must_use]
     pub fn id(&self) -> ServerId {
         self.id
     }
 
-    /// All servers of the cluster, this one included.
+    /// Returns all members of the cluster, including this server.
     #[must_use]
     pub fn members(&self) -> ServerSet {
         self.members
     }
 
-    /// The options it runs with.
+    /// Returns the server's options.
     #[must_use]
     pub fn options(&self) -> &Options {
         &self.options
     }
 
-    /// The rules in force.
+    /// Returns the rules that the server follows.
     #[must_use]
     pub fn rules(&self) -> &Rules {
         &self.rules
     }
 
-    /// currentTerm: the latest term that the server has seen, in memory.
+    /// Returns currentTerm, the latest term that the server has seen. It may not be durable yet.
     #[must_use]
     pub fn term(&self) -> Term {
         self.persistent.term
     }
 
-    /// votedFor: who has the vote of the current term, in memory.
+    /// Returns votedFor, the candidate that received the vote in the current term. It may not be durable yet.
     #[must_use]
     pub fn voted_for(&self) -> Option<ServerId> {
         self.persistent.vote
     }
 
-    /// log\[\], in memory.
+    /// Returns the in-memory log, whose last entries may not be durable yet.
     #[must_use]
     pub fn log(&self) -> &Log {
         &self.persistent.log
     }
 
-    /// What of term, vote and log is durable.
+    /// Returns the term, vote and last entry that are durable.
     #[must_use]
     pub fn durable(&self) -> DurableId {
         self.durable
     }
 
-    /// commitIndex: the highest entry known to be committed.
+    /// Returns commitIndex, the highest index known to be committed.
     #[must_use]
     pub fn commit_index(&self) -> Index {
         self.commit_index
     }
 
-    /// lastApplied: the highest entry handed to the service.
+    /// Returns lastApplied, the highest index passed to the service.
     #[must_use]
     pub fn last_applied(&self) -> Index {
         self.last_applied
     }
 
-    /// Follower, candidate or leader.
+    /// Returns the server's role and the state that belongs to it.
     #[must_use]
     pub fn role(&self) -> &Role {
         &self.role
     }
 
-    /// The leader of the current term as far as this server knows: itself, or whom it has heard from.
+    /// Returns the leader of the current term, if this server knows it. A leader returns its own ID.
     #[must_use]
     pub fn leader(&self) -> Option<ServerId> {
         match &self.role {

@@ -1,6 +1,6 @@
-//! What no server of the cluster can have sent changes nothing.
+//! Messages that no correct member could have sent change nothing.
 
-use super::bench::*;
+use super::harness::*;
 use raftglass_raft::*;
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
@@ -17,8 +17,8 @@ fn messages_from_outside_the_cluster_change_nothing() {
     assert!(server.sent().is_empty());
 }
 
-/// Who is not in its own list of members may hear them, but is nobody's candidate: not alone, not in a cluster of nobody,
-/// and not when it is told to.
+/// A server that is not among its own members never becomes a candidate: not alone, not with an empty member
+/// list, and not on TimeoutNow.
 #[test]
 fn a_server_that_is_no_member_never_leads() {
     let others: [&[u8]; 4] = [&[], &[2], &[2, 3], &[2, 3, 4]];
@@ -27,40 +27,40 @@ fn a_server_that_is_no_member_never_leads() {
             (members.iter().map(|number| s(*number)).collect(), Options { pre_vote, ..Options::default() });
         let (disk, mut output) = (Durable::default(), Output::explained());
         let raft = Raft::start(s(1), set, options, Rules::default(), &disk, &mut output);
-        let mut stranger = Server { raft, disk, output };
+        let mut non_member = Server { raft, disk, output };
         for _ in 0..3 {
-            stranger.timeout(Timer::Election);
+            non_member.timeout(Timer::Election);
             for member in *members {
-                stranger.receive(*member, 0, Body::TimeoutNow);
-                stranger.receive(*member, 0, Body::PreVoteReply { vote_granted: true });
-                stranger.receive(*member, 0, Body::RequestVoteReply { vote_granted: true });
+                non_member.receive(*member, 0, Body::TimeoutNow);
+                non_member.receive(*member, 0, Body::PreVoteReply { vote_granted: true });
+                non_member.receive(*member, 0, Body::RequestVoteReply { vote_granted: true });
             }
-            assert!(stranger.sent().is_empty(), "it asks for no votes");
+            assert!(non_member.sent().is_empty(), "it asks for no votes");
         }
-        assert_eq!((stranger.raft.term(), stranger.raft.voted_for()), (Term(0), None));
-        assert_eq!(stranger.raft.leader(), None);
-        let refused = stranger.raft.propose(b"x".as_slice(), &mut stranger.output);
+        assert_eq!((non_member.raft.term(), non_member.raft.voted_for()), (Term(0), None));
+        assert_eq!(non_member.raft.leader(), None);
+        let refused = non_member.raft.propose(b"x".as_slice(), &mut non_member.output);
         assert_eq!(refused, Err(Refusal::NotLeader { leader: None }));
     }
 }
 
-/// Votes, acknowledgements and confirmations from outside make no majority.
+/// Votes, acknowledgements and confirmations from non-members do not count towards a majority.
 #[test]
-fn strangers_do_not_count() {
+fn non_members_do_not_count() {
     let mut server = Server::with_log(1, 3, 0, &[]);
     server.timeout(Timer::Election);
     server.sync();
-    for stranger in 4..=9 {
-        server.receive(stranger, 1, Body::RequestVoteReply { vote_granted: true });
+    for non_member in 4..=9 {
+        server.receive(non_member, 1, Body::RequestVoteReply { vote_granted: true });
     }
     assert!(matches!(server.raft.role(), Role::Candidate(_)));
     server.receive(2, 1, Body::RequestVoteReply { vote_granted: true });
     let entry = server.propose("x");
     server.sync();
     server.raft.read(ReadId(1), &mut server.output).expect("a leader");
-    for stranger in 4..=9 {
-        server.matched(stranger, entry.index.0);
-        server.receive(stranger, 1, Body::ConfirmTermReply { read: ReadId(1) });
+    for non_member in 4..=9 {
+        server.matched(non_member, entry.index.0);
+        server.receive(non_member, 1, Body::ConfirmTermReply { read: ReadId(1) });
     }
     assert_eq!((server.commit(), server.output.reads.len()), (0, 0));
     server.matched(2, entry.index.0);
@@ -86,9 +86,10 @@ fn impossible_entries_change_nothing() {
     }
 }
 
-/// A leader has all that is committed (Figure 3, Leader Completeness): entries against it are none's.
+/// A leader has all committed entries (Figure 3, Leader Completeness), so entries that conflict with them
+/// cannot come from a leader.
 #[test]
-fn what_is_committed_stays_whatever_is_said() {
+fn committed_entries_are_never_replaced() {
     let mut server = Server::with_log(1, 3, 3, &[1, 1, 2]);
     server.receive(2, 3, append(id(2, 1), &[], 2));
     let before = server.raft.clone();
@@ -100,9 +101,9 @@ fn what_is_committed_stays_whatever_is_said() {
     assert_eq!(server.terms(), [1, 1, 3], "what comes after it may change");
 }
 
-/// There is no term after the last one, and no second vote in it.
+/// The maximum term has no successor, and a server must not vote in it twice.
 #[test]
-fn nobody_campaigns_in_the_last_term() {
+fn no_election_starts_in_the_maximum_term() {
     let mut server = Server::with_log(1, 3, 1, &[1]);
     assert!(granted(&server.answer(2, u64::MAX, request_vote(id(9, 9)))));
     let before = server.raft.clone();
@@ -110,33 +111,33 @@ fn nobody_campaigns_in_the_last_term() {
     assert_eq!(server.raft, before);
 }
 
-/// Numbers at both ends of their ranges in every field of every message, to servers in every role.
+/// Sends extreme values in every field of every message to servers in every role.
 #[test]
 fn no_message_makes_a_server_panic() {
-    let mut draw = Draw(Pcg32::new(1, 1));
+    let mut generator = Generator(Pcg32::new(1, 1));
     for _ in 0..2000 {
-        let [pre_vote, check_quorum] = [(); 2].map(|()| draw.below(2) == 0);
+        let [pre_vote, check_quorum] = [(); 2].map(|()| generator.below(2) == 0);
         let options = Options { pre_vote, check_quorum, ..Options::default() };
         let disk = Durable::recovered(Term(3), None, log(&[1, 1, 3]));
         let mut server = Server::new(1, 3, disk, options, Rules::default());
         for _ in 0..30 {
-            match draw.below(10) {
+            match generator.below(10) {
                 0 => server.timeout(Timer::Election),
                 1 => server.timeout(Timer::Heartbeat),
                 2 => drop(server.raft.propose(b"x".as_slice(), &mut server.output)),
-                3 => drop(server.raft.read(ReadId(draw.number()), &mut server.output)),
+                3 => drop(server.raft.read(ReadId(generator.number()), &mut server.output)),
                 4 => drop(server.raft.transfer_leadership(s(2), &mut server.output)),
                 5 | 6 => drop(server.sent()),
-                _ => server.receive(2 + draw.below(2) as u8, draw.number(), draw.body()),
+                _ => server.receive(2 + generator.below(2) as u8, generator.number(), generator.body()),
             }
             assert!(server.raft.commit_index() <= server.raft.log().last_index());
         }
     }
 }
 
-struct Draw(Pcg32);
+struct Generator(Pcg32);
 
-impl Draw {
+impl Generator {
     fn below(&mut self, bound: u32) -> u32 {
         self.0.next_u32() % bound
     }

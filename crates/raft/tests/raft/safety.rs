@@ -1,12 +1,12 @@
-//! The promises of Figure 3, held against servers after every step.
+//! Checks the safety properties of Figure 3 after every step of a test.
 
-use super::bench::Server;
+use super::harness::Server;
 use raftglass_raft::*;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Figure 3, in its order.
+/// A safety property of Figure 3, in the paper's order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Promise {
+pub enum SafetyProperty {
     ElectionSafety,
     LeaderAppendOnly,
     LogMatching,
@@ -14,28 +14,28 @@ pub enum Promise {
     StateMachineSafety,
 }
 
-/// An observer who forgets nothing, and what it has seen broken.
+/// Records the history of all servers, and the properties that it violates.
 #[derive(Default)]
-pub struct Promises {
+pub struct SafetyChecker {
     leaders: BTreeMap<Term, (ServerId, Log)>,
-    /// What leaders have committed, and in which term.
+    /// The entries that leaders have committed, by index and the leader's term.
     committed: BTreeMap<(Index, Term), Entry>,
     applied: BTreeMap<Index, Entry>,
-    pub broken: BTreeSet<Promise>,
+    pub violated: BTreeSet<SafetyProperty>,
 }
 
-impl Promises {
-    /// How many indexes have been applied somewhere.
+impl SafetyChecker {
+    /// Returns the number of indexes that some server has applied.
     pub fn applied(&self) -> usize {
         self.applied.len()
     }
 
-    /// All but Log Matching, of one server that has done something.
+    /// Checks all properties except Log Matching after a step of `server`.
     pub fn check(&mut self, server: &mut Server) {
         for apply in std::mem::take(&mut server.output.applies) {
             let first = self.applied.entry(apply.index).or_insert_with(|| apply.entry.clone());
             if *first != apply.entry {
-                self.broken.insert(Promise::StateMachineSafety);
+                self.violated.insert(SafetyProperty::StateMachineSafety);
             }
         }
         if matches!(server.raft.role(), Role::Leader(_)) {
@@ -47,10 +47,10 @@ impl Promises {
         let (term, log) = (raft.term(), raft.log());
         let (leader, before) = self.leaders.entry(term).or_insert_with(|| (raft.id(), log.clone()));
         if *leader != raft.id() {
-            self.broken.insert(Promise::ElectionSafety);
+            self.violated.insert(SafetyProperty::ElectionSafety);
         } else if before.last() != log.last() || !log.contains(before.last()) {
             if before.iter_from(Index(1)).any(|(index, entry)| log.get(index) != Some(entry)) {
-                self.broken.insert(Promise::LeaderAppendOnly);
+                self.violated.insert(SafetyProperty::LeaderAppendOnly);
             }
             *before = log.clone();
         }
@@ -58,14 +58,15 @@ impl Promises {
             *then < term && log.get(*index).map(|mine| mine.term) != Some(entry.term)
         };
         if self.committed.iter().any(lacks) {
-            self.broken.insert(Promise::LeaderCompleteness);
+            self.violated.insert(SafetyProperty::LeaderCompleteness);
         }
         for (index, entry) in log.iter_from(Index(1)).take(raft.commit_index().0 as usize) {
             self.committed.entry((index, term)).or_insert_with(|| entry.clone());
         }
     }
 
-    /// Log Matching, over all pairs: dear, so for short logs or not after every step.
+    /// Checks Log Matching for all pairs of servers. Expensive, so use it for short logs or only
+    /// occasionally.
     pub fn check_logs(&mut self, servers: &[&Server]) {
         let matching = |one: &Log, other: &Log| {
             let mut common = (1..=one.last_index().0.min(other.last_index().0)).rev().map(Index);
@@ -73,9 +74,9 @@ impl Promises {
             agreed
                 .is_none_or(|last| (1..=last.0).all(|index| one.get(Index(index)) == other.get(Index(index))))
         };
-        for (place, one) in servers.iter().enumerate() {
-            if servers[..place].iter().any(|other| !matching(one.raft.log(), other.raft.log())) {
-                self.broken.insert(Promise::LogMatching);
+        for (position, one) in servers.iter().enumerate() {
+            if servers[..position].iter().any(|other| !matching(one.raft.log(), other.raft.log())) {
+                self.violated.insert(SafetyProperty::LogMatching);
             }
         }
     }

@@ -1,10 +1,10 @@
-//! A test bench: servers with their disks, moved by hand, each disk done only when the test says so.
+//! A test harness of manually driven servers, whose writes complete only when the test requests it.
 
 use raftglass_raft::*;
 use std::collections::BTreeMap;
 
-/// More rounds of messages than any test takes: servers that go on have nothing to say to each other.
-pub const LONGEST_TALK: usize = 1000;
+/// Maximum number of message rounds. No test needs as many, so reaching it means an endless exchange.
+pub const MAX_ROUNDS: usize = 1000;
 
 pub fn s(number: u8) -> ServerId {
     ServerId::new(number).expect("a server number")
@@ -14,7 +14,7 @@ pub fn id(index: u64, term: u64) -> EntryId {
     EntryId { index: Index(index), term: Term(term) }
 }
 
-/// A log with these terms, every command naming its place.
+/// Builds a log with these terms. Each command is the text `index@term`.
 pub fn log(terms: &[u64]) -> Log {
     terms.iter().zip(1..).map(|(term, index)| entry(index, *term)).collect()
 }
@@ -27,7 +27,7 @@ pub fn entries(from: u64, terms: &[u64]) -> Entries {
     terms.iter().zip(from..).map(|(term, index)| entry(index, *term)).collect()
 }
 
-/// One server, its disk, and what it has asked for.
+/// A server with its disk and its pending output.
 pub struct Server {
     pub raft: Raft,
     pub disk: Durable,
@@ -41,13 +41,13 @@ impl Server {
         Server { raft, disk: durable, output }
     }
 
-    /// A follower among `size` with this term and log on its disk.
+    /// Starts a follower in a cluster of `size`, with this term and log on its disk.
     pub fn with_log(number: u8, size: u8, term: u64, terms: &[u64]) -> Server {
         let durable = Durable::recovered(Term(term), None, log(terms));
         Server::new(number, size, durable, Options::default(), Rules::default())
     }
 
-    /// Finishes every write that is under way.
+    /// Completes all pending writes.
     pub fn sync(&mut self) {
         while !self.output.writes.is_empty() {
             let write = self.output.writes.remove(0);
@@ -56,14 +56,14 @@ impl Server {
         }
     }
 
-    /// What may leave now; what waits for the disk stays.
+    /// Takes the messages that may be sent now. Those that wait for a write remain.
     pub fn sendable(&mut self) -> Vec<Message> {
         let mut sent = Vec::new();
         self.output.release(&self.disk, |message| sent.push(message));
         sent
     }
 
-    /// Finishes the writes and takes what may leave.
+    /// Completes all pending writes and takes the messages.
     pub fn sent(&mut self) -> Vec<Message> {
         self.sync();
         self.sendable()
@@ -74,7 +74,7 @@ impl Server {
         self.raft.receive(message, &mut self.output);
     }
 
-    /// Receives, and returns the one answer.
+    /// Delivers a message and returns the single reply.
     pub fn answer(&mut self, from: u8, term: u64, body: Body) -> Body {
         self.sent();
         self.receive(from, term, body);
@@ -87,7 +87,8 @@ impl Server {
         self.raft.timeout(timer, &mut self.output);
     }
 
-    /// Makes it leader of its next term by the votes of `voters`, and forgets what it sent meanwhile.
+    /// Elects this server in its next term with the votes of `voters`, and discards the messages that it
+    /// sent.
     pub fn elect(&mut self, voters: &[u8]) {
         self.timeout(Timer::Election);
         self.sync();
@@ -150,7 +151,7 @@ pub fn match_of(body: &Body) -> Option<u64> {
     }
 }
 
-/// The AppendEntries among these messages: receiver, previous entry, number of entries, leaderCommit.
+/// Summarizes each AppendEntries as receiver, previous entry, number of entries and leaderCommit.
 pub fn appends(messages: &[Message]) -> Vec<(u8, EntryId, usize, u64)> {
     messages
         .iter()
@@ -163,7 +164,7 @@ pub fn appends(messages: &[Message]) -> Vec<(u8, EntryId, usize, u64)> {
         .collect()
 }
 
-/// Several servers and the messages between them; everything is delivered in order until nothing is left.
+/// Servers on a network that delivers all messages in order.
 pub struct Cluster {
     pub servers: BTreeMap<u8, Server>,
     /// AppendEntries refusals by follower.
@@ -180,15 +181,15 @@ impl Cluster {
         self.servers.get_mut(&number).expect("a server")
     }
 
-    /// Delivers until no message is left.
+    /// Delivers messages until none is left.
     pub fn settle(&mut self) {
         let all: Vec<u8> = self.servers.keys().copied().collect();
         self.settle_among(&all);
     }
 
-    /// Delivers until no message is left between these servers; what they send to others is lost.
+    /// Delivers messages between these servers until none is left, and drops their messages to others.
     pub fn settle_among(&mut self, numbers: &[u8]) {
-        for _ in 0..LONGEST_TALK {
+        for _ in 0..MAX_ROUNDS {
             let servers = self.servers.iter_mut().filter(|(number, _)| numbers.contains(number));
             let mut sent: Vec<Message> = servers.flat_map(|(_, server)| server.sent()).collect();
             sent.retain(|message| numbers.contains(&message.to.number()));
@@ -204,6 +205,6 @@ impl Cluster {
                 }
             }
         }
-        panic!("they talk for ever");
+        panic!("the servers never stop exchanging messages");
     }
 }

@@ -1,7 +1,7 @@
-//! Three servers that have nothing yet.
+//! Model checks that start from three new servers.
 
-use super::cluster::{Budgets, Cluster, EVERYTHING, PROMISES};
-use crate::raft::run::Run;
+use super::cluster::{Budgets, COVERAGE, Cluster, SAFETY};
+use crate::raft::scripted_run::Run;
 use raftglass_raft::*;
 use stateright::{Checker, Model};
 
@@ -14,20 +14,20 @@ fn depth() -> Option<u8> {
     Some(depth.parse().expect("RAFTGLASS_MODEL_DEPTH is a small number"))
 }
 
-fn deeper() -> u8 {
+fn extra_depth() -> u8 {
     depth().unwrap_or(0)
 }
 
-/// S1 and S2 may be candidates and be asked by a client; `crashing` crashes once, at any point. At least so many states
-/// are to be seen by a complete search.
-fn search(crashing: u8, late_disks: bool, floor: usize) {
-    let deeper = deeper();
+/// Explores runs in which S1 and S2 may campaign and receive commands, and `crashing` crashes once at any
+/// point. A complete search must visit at least `min_states` states.
+fn search(crashing: u8, late_disks: bool, min_states: usize) {
+    let extra_depth = extra_depth();
     let mut crashes = vec![0; 3];
     crashes[usize::from(crashing) - 1] = 1;
     let budgets = Budgets {
-        elections: vec![1 + deeper, 1, 0],
-        proposals: vec![1, deeper, 0],
-        heartbeats: vec![deeper.saturating_sub(1), 0, 0],
+        elections: vec![1 + extra_depth, 1, 0],
+        proposals: vec![1, extra_depth, 0],
+        heartbeats: vec![extra_depth.saturating_sub(1), 0, 0],
         crashes,
         late_disks,
     };
@@ -38,17 +38,17 @@ fn search(crashing: u8, late_disks: bool, floor: usize) {
         // Depth first, so that the few schedules that are tried reach their end.
         let checked = checker.target_state_count(QUICK_STATES).spawn_dfs().join();
         assert!(checked.state_count() >= QUICK_STATES, "only {} states", checked.state_count());
-        return assert_eq!(checked.discovery(PROMISES), None);
+        return assert_eq!(checked.discovery(SAFETY), None);
     }
     let checked = checker.spawn_bfs().join();
     let (states, depth) = (checked.unique_state_count(), checked.max_depth());
     println!("from nothing, S{crashing} crashes: {states} states, up to {depth} steps");
-    checked.assert_no_discovery(PROMISES);
-    checked.assert_any_discovery(EVERYTHING);
-    assert!(states >= floor, "only {states} states");
+    checked.assert_no_discovery(SAFETY);
+    checked.assert_any_discovery(COVERAGE);
+    assert!(states >= min_states, "only {states} states");
 }
 
-/// It has voted for S1, and is the next candidate; its disk is slow.
+/// S2 votes for S1 and is the next candidate, with a slow disk.
 #[test]
 fn the_second_candidate_crashes() {
     search(2, true, 1_500_000);
@@ -56,10 +56,10 @@ fn the_second_candidate_crashes() {
 
 #[test]
 fn the_first_candidate_crashes() {
-    search(1, deeper() > 0, 350_000);
+    search(1, extra_depth() > 0, 350_000);
 }
 
 #[test]
 fn a_voter_crashes() {
-    search(3, deeper() > 0, 350_000);
+    search(3, extra_depth() > 0, 350_000);
 }

@@ -1,6 +1,7 @@
-//! Option [`Options::check_quorum`](super::Options::check_quorum): a leader that hears from no majority for an election timeout
-//! steps down (Ongaro's thesis, §6.2). The same timer ends a transfer of leadership that has failed. So that a slow disk is not
-//! taken for silence, followers with this option answer heartbeats before it has caught up.
+//! The check-quorum extension ([`Options::check_quorum`](super::Options::check_quorum)): a leader steps down
+//! if no majority replies within an election timeout (Ongaro's thesis, §6.2). The same timer aborts a failed
+//! leadership transfer. Followers with this option reply to heartbeats before their writes finish, so that a
+//! slow disk does not look like a failure.
 
 use super::decision::{Decision, Ignored};
 use super::entry::Entry;
@@ -11,12 +12,12 @@ use super::server::Raft;
 use std::mem;
 
 impl Raft {
-    /// The election timer of a leader has fired.
+    /// Handles the election timer of a leader: aborts a pending transfer and checks the quorum.
     pub(super) fn leader_election_timeout(&mut self, output: &mut Output) {
-        let gave_up = self.give_up_transfer(output);
+        let aborted = self.abort_transfer(output);
         if self.options.check_quorum {
             self.check_quorum(output);
-        } else if !gave_up {
+        } else if !aborted {
             self.ignore(self.id, Ignored::TimerNotRunning, output);
         }
     }
@@ -36,19 +37,19 @@ impl Raft {
         }
     }
 
-    /// A follower has answered this leader.
-    pub(super) fn note_heard(&mut self, follower: ServerId) {
+    /// Records a reply from `follower` for the next quorum check.
+    pub(super) fn record_contact(&mut self, follower: ServerId) {
         if self.options.check_quorum
             && let Role::Leader(leader) = &mut self.role
         {
-            leader.hear(follower);
+            leader.record_contact(follower);
         }
     }
 
-    /// A reply to a heartbeat waits for the disk, and a leader that checks its quorum would take a long wait for
-    /// silence. So while the reply to the last heartbeat waits, the leader is told at once how much of its log is
-    /// durable here, even if that is nothing.
-    pub(super) fn show_life(
+    /// Acknowledges the durable prefix of the log, even an empty one, if the reply to the previous heartbeat
+    /// still waits for the disk. Otherwise a leader that checks its quorum would count a follower with a slow
+    /// disk as failed.
+    pub(super) fn acknowledge_durable_prefix(
         &mut self,
         leader: ServerId,
         matched: EntryId,
@@ -58,9 +59,9 @@ impl Raft {
         if !self.options.check_quorum || !entries.is_empty() {
             return;
         }
-        let last_answer = mem::replace(&mut self.last_answer, matched.index);
+        let previous_ack = mem::replace(&mut self.last_heartbeat_ack, matched.index);
         let durable = self.durable_entry();
-        if durable.index < last_answer {
+        if durable.index < previous_ack {
             self.acknowledge(leader, durable, output);
         }
     }

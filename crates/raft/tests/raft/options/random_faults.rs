@@ -1,11 +1,12 @@
-//! The options in a world with trouble: every invariant holds, and the cluster works again when the trouble ends.
+//! Runs the extensions under random faults: all invariants hold, and the cluster recovers when the faults
+//! end.
 
 use super::*;
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Action, Micros, Setup, World};
 
 #[test]
-fn pre_vote_and_check_quorum_keep_what_raft_promises() {
+fn pre_vote_and_check_quorum_preserve_safety_and_liveness() {
     for seed in 1..=40 {
         let Setup { options, .. } = chaos::setup(seed);
         let options = Options { pre_vote: true, check_quorum: true, max_uncommitted_entries: 8, ..options };
@@ -16,7 +17,7 @@ fn pre_vote_and_check_quorum_keep_what_raft_promises() {
         let committed = |world: &World| {
             world.servers().filter_map(|server| Some(server.raft()?.commit_index())).max().unwrap_or_default()
         };
-        // A fifth of the messages may be lost, so an attempt may fail; not twenty.
+        // A fifth of the messages may be lost, so one attempt may fail, but not twenty.
         let before = committed(&world);
         let works = (0..20).any(|_| {
             world.advance_to(world.now().plus(Micros::from_millis(3000)));
