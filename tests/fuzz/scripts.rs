@@ -92,7 +92,7 @@ fn a_damaged_script_is_explained_or_runs_as_far_as_it_goes() {
                 }
             }
             Err(errors) => {
-                let text = typed::plain_ends(&text);
+                let text = typed::normalize_line_endings(&text);
                 for error in errors {
                     let line = text.lines().nth(error.line - 1).expect("a line of the script");
                     assert!(error.error.column <= line.chars().count() + 1, "{error} in {line:?}");

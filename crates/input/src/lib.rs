@@ -1,24 +1,28 @@
-//! Text as people type, paste and save it: the one place that knows what editors, input methods, word processors, web
-//! pages and terminals make of plain text.
+//! Normalizes typed, pasted and saved text: undoes the changes that editors, input methods, word processors,
+//! web pages and terminals make to plain text.
 //!
-//! This crate must never know the syntax of a language or depend on another crate. It is public API, re-exported as
-//! `raftglass::typed`.
+//! This crate must never contain the syntax of a language or depend on another crate. It is public API,
+//! re-exported as `raftglass::typed`.
 //!
-//! | what | by |
+//! | task | functions |
 //! |---|---|
-//! | bytes become text | [`decode`] |
-//! | text becomes lines | [`plain_ends`] |
-//! | a sign becomes the one that is on every keyboard | [`half_width`], [`is_space`], [`is_invisible`], [`closing`] |
+//! | decode bytes as text | [`decode`] |
+//! | normalize line endings | [`normalize_line_endings`] |
+//! | map characters to their ASCII equivalents | [`half_width`], [`is_space`], [`is_invisible`], [`closing_quotes`] |
 //!
-//! Nothing here knows a language. Where one of these signs stands for another, and where it is what somebody has to say,
-//! is for the reader of each language to know.
+//! The parser of each language decides where to normalize a character and where to keep it as literal
+//! content.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-mod bytes;
-mod ends;
-mod signs;
+mod chars;
+mod encoding;
+mod line_endings;
 
-pub use bytes::{NotText, decode};
-pub use ends::plain_ends;
-pub use signs::{closing, half_width, is_invisible, is_space, uncoloured};
+pub use chars::{closing_quotes, half_width, is_invisible, is_space, uncoloured};
+pub use encoding::{NotText, decode};
+pub use line_endings::normalize_line_endings;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{closing_quotes as closing, normalize_line_endings as plain_ends};

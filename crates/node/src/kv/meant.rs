@@ -3,7 +3,7 @@
 use super::command::Verb;
 use super::proposal::Proposal;
 use super::words::Quoted;
-use raftglass_input::{closing, half_width, is_invisible, is_space};
+use raftglass_input::{closing_quotes, half_width, is_invisible, is_space};
 
 /// The command that somebody means who types on a phone or with an input method: `Set x “hello world”`, `ｓｅｔ x 5`. `None`
 /// for a text that means what it says, or nothing at all. Keys and values stay as they are.
@@ -60,7 +60,7 @@ fn is_apart(letter: char) -> bool {
 /// What stands at the beginning between other quotes than `"`, and how long it is with them.
 fn quoted(text: &str) -> Option<(&str, usize)> {
     let opening = text.chars().next().filter(|opening| *opening != '"')?;
-    let signs = closing(opening)?;
+    let signs = closing_quotes(opening)?;
     let inside = &text[opening.len_utf8()..];
     let ends = |(at, sign): &(usize, char)| {
         signs.contains(sign) && inside[at + sign.len_utf8()..].chars().next().is_none_or(is_apart)

@@ -1,7 +1,7 @@
 //! A text as it was written, without what it was copied with.
 
 use super::lines::Line;
-use raftglass_input::{decode, is_space, plain_ends};
+use raftglass_input::{decode, is_space, normalize_line_endings};
 use std::borrow::Cow;
 use std::iter;
 
@@ -14,7 +14,7 @@ pub fn as_written(text: &str) -> Cow<'_, str> {
     {
         return Cow::Owned(as_written(&read).into_owned());
     }
-    let mut text = plain_ends(text);
+    let mut text = normalize_line_endings(text);
     if first(&text).is_some_and(|first| first.is_ascii_digit()) {
         text = unnumbered(&text).map_or(text, Cow::Owned);
     }

@@ -38,7 +38,7 @@ pub(super) fn is_word(text: &str) -> bool {
 
 /// Whether a text in quotes can begin with this sign.
 pub(super) fn is_opening(letter: char) -> bool {
-    typed::closing(letter).is_some()
+    typed::closing_quotes(letter).is_some()
 }
 
 /// Puts a text in quotes. Quotes, backslashes and control characters are escaped; everything else is as it is.
@@ -66,7 +66,7 @@ pub(super) fn write(text: &str, line: &mut String) {
 /// something is wrong, and what would fit there.
 pub(super) fn read(rest: &str) -> Result<(String, usize), (usize, Expected)> {
     let mut characters = rest.chars();
-    let signs = characters.next().and_then(typed::closing).ok_or((0, Expected::Quoted))?;
+    let signs = characters.next().and_then(typed::closing_quotes).ok_or((0, Expected::Quoted))?;
     // One of them is an apostrophe within a word.
     let ends = |after: &str| !signs.contains(&'’') || !after.starts_with(char::is_alphanumeric);
     let mut text = String::new();

@@ -230,7 +230,7 @@ proptest! {
         }
         let text: String = characters.into_iter().collect();
         for error in Script::parse(&text).err().unwrap_or_default() {
-            prop_assert!(error.line <= typed::plain_ends(&text).lines().count());
+            prop_assert!(error.line <= typed::normalize_line_endings(&text).lines().count());
             prop_assert!(!error.to_string().is_empty());
         }
     }

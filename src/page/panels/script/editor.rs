@@ -110,7 +110,7 @@ impl Editor {
 
     /// Turns line separators pasted from a word processor into newlines, in the field too.
     fn normalize_line_breaks(&self, text: String) -> String {
-        let Cow::Owned(plain) = typed::plain_ends(&text) else { return text };
+        let Cow::Owned(plain) = typed::normalize_line_endings(&text) else { return text };
         if let Some(field) = self.field() {
             let cursor = field.selection_end().ok().flatten().unwrap_or_default();
             field.set_value(&plain);

@@ -1,12 +1,12 @@
-//! Signs that stand for those on every keyboard.
+//! Classifies Unicode characters, maps them to ASCII equivalents, and strips terminal colour codes.
 
 use std::borrow::Cow;
 
-/// What separates words: the space, and what editors, web pages and input methods put in its place, a byte-order mark
-/// included.
+/// Returns whether a character separates words: a space, a tab, a Unicode space such as the no-break space,
+/// or a byte-order mark. Line breaks do not count.
 #[must_use]
-pub fn is_space(letter: char) -> bool {
-    match letter {
+pub fn is_space(ch: char) -> bool {
+    match ch {
         ' ' | '\t' => true,
         ..'\u{a0}' => false,
         '\u{a0}'
@@ -20,24 +20,25 @@ pub fn is_space(letter: char) -> bool {
     }
 }
 
-/// What takes no room and says nothing: the zero-width space, places where a word may break, marks of direction.
+/// Returns whether a character is an invisible formatting character, such as a zero-width space, a soft
+/// hyphen or a direction mark.
 #[must_use]
-pub fn is_invisible(letter: char) -> bool {
+pub fn is_invisible(ch: char) -> bool {
     matches!(
-        letter,
+        ch,
         '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2064}' | '\u{2066}'..='\u{2069}'
     )
 }
 
-/// The sign of ASCII for which an input method or a word processor has put this one: `＝` is `=`, `５` is `5`, `–` is `-`.
-/// Others are as they are.
+/// Maps a full-width or typographic character to its ASCII equivalent: `＝` to `=`, `５` to `5`, `–` to `-`.
+/// Returns other characters unchanged.
 #[must_use]
-pub fn half_width(letter: char) -> char {
+pub fn half_width(ch: char) -> char {
     let shifted = |first: char, to: char| {
-        let ascii = u32::from(letter) - u32::from(first) + u32::from(to);
-        char::from_u32(ascii).unwrap_or(letter)
+        let ascii = u32::from(ch) - u32::from(first) + u32::from(to);
+        char::from_u32(ascii).unwrap_or(ch)
     };
-    match letter {
+    match ch {
         '！'..='～' => shifted('！', '!'),
         '٠'..='٩' => shifted('٠', '0'),
         '۰'..='۹' => shifted('۰', '0'),
@@ -48,13 +49,14 @@ pub fn half_width(letter: char) -> char {
         '《' | '〈' | '‹' => '<',
         '》' | '〉' | '›' => '>',
         '〜' => '~',
-        _ => letter,
+        _ => ch,
     }
 }
 
-/// The signs that can end a text in quotes which begins with this one; `None` for a sign that begins none.
+/// Returns the quotation marks that can close a string opened by `opening`, or `None` if `opening` is not an
+/// opening quotation mark.
 #[must_use]
-pub fn closing(opening: char) -> Option<&'static [char]> {
+pub fn closing_quotes(opening: char) -> Option<&'static [char]> {
     match opening {
         '"' => Some(&['"']),
         '“' | '”' | '„' | '‟' => Some(&['"', '“', '”']),
@@ -68,14 +70,14 @@ pub fn closing(opening: char) -> Option<&'static [char]> {
     }
 }
 
-/// A text without what tells a terminal its colours.
+/// Removes ANSI control sequences, such as terminal colour codes, from `text`.
 #[must_use]
 pub fn uncoloured(text: &str) -> Cow<'_, str> {
     let mut parts = text.split("\u{1b}[");
     let first = parts.next().unwrap_or_default();
     let mut plain = Cow::Borrowed(first);
     for part in parts {
-        let end = part.find(|letter: char| !matches!(letter, ' '..='?'));
+        let end = part.find(|ch: char| !matches!(ch, ' '..='?'));
         let after = end.map_or("", |end| part.get(end + 1..).unwrap_or(&part[end..]));
         plain.to_mut().push_str(after);
     }
@@ -87,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn signs_of_input_methods_are_those_of_a_keyboard() {
+    fn maps_input_method_characters_to_ascii() {
         let typed = "ｃｒａｓｈ Ｓ５：＝｜＂～ –—− ٣۴ 》。 é领";
         assert_eq!(typed.chars().map(half_width).collect::<String>(), "crash S5:=|\"~ --- 34 >. é领");
         assert!("\u{a0}\u{3000}\u{2009}\u{202f}\t\u{feff} ".chars().all(is_space));
@@ -95,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn colours_are_taken_off() {
+    fn strips_colour_codes() {
         assert_eq!(uncoloured("\u{1b}[1;32mcrash\u{1b}[0m S1\u{1b}[K"), "crash S1");
         assert_eq!(uncoloured("crash\u{1b}[3"), "crash");
         assert_eq!(uncoloured("a\u{1b}[é"), "aé");
