@@ -1,7 +1,7 @@
 //! A client of the store: it gives each command a number, so that it is done once however often it is asked for (§8).
 
 use raftglass::kv::{ClientId, Command, Proposal, RequestTag};
-use raftglass::node::tcp::{Lines, NoAnswer};
+use raftglass::node::tcp::{LineClient, NoAnswer};
 use std::io;
 use std::time::Duration;
 
@@ -10,13 +10,13 @@ pub struct Client {
     id: ClientId,
     /// The newest command's number.
     serial: u64,
-    lines: Lines,
+    lines: LineClient,
 }
 
 impl Client {
     /// A client of this name, which no other has or has had.
     pub fn new(id: ClientId, servers: Vec<String>) -> Client {
-        Client { id, serial: 0, lines: Lines::new(servers) }
+        Client { id, serial: 0, lines: LineClient::new(servers) }
     }
 
     /// Asks until there is an answer. Each attempt carries the same number.

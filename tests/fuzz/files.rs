@@ -94,7 +94,7 @@ fn damaged_files_are_read_as_they_were_or_refused() {
                 What::Removed => drop(files.0.remove(name)),
             }
         }
-        let store = FileStore::on(files).expect("these files can be read");
+        let store = FileStore::with_directory(files).expect("these files can be read");
         match store::recover(&store) {
             // No file has the name of a cell any more: that there are others is for the host to see.
             Ok(found) if store.keys().is_empty() => assert_eq!(found, Durable::default()),

@@ -4,7 +4,9 @@
 use super::damage::Damages;
 use super::engine::check;
 use bolero::TypeGenerator;
-use raftglass::node::tcp::said::{Greeting, LONGEST_FRAME, PEER, Reply, add_frame, read_frame, read_line};
+use raftglass::node::tcp::protocol::{
+    Handshake, MAX_FRAME_BYTES, PEER_PREFIX, Reply, append_frame, read_frame, read_line,
+};
 use raftglass::node::{Packet, ReadIndex, ReadIndexBody};
 use raftglass::raft::{Body, Entry, EntryId, Index, Message, ReadId, ServerId, Term};
 use std::io::{BufReader, ErrorKind};
@@ -24,20 +26,20 @@ fn packets() -> [Option<Packet>; 4] {
 fn a_damaged_stream_of_frames_ends_at_the_damage() {
     let sent = packets();
     let mut stream = Vec::new();
-    sent.iter().for_each(|packet| add_frame(packet.as_ref(), &mut stream));
+    sent.iter().for_each(|packet| append_frame(packet.as_ref(), &mut stream));
     check!(60_000, Damages, |damages| {
         let damaged = damages.to_bytes(stream.clone());
         let mut rest = damaged.as_slice();
         let mut again = Vec::new();
         let error = loop {
             match read_frame(&mut rest) {
-                Ok(packet) => add_frame(packet.as_ref(), &mut again),
+                Ok(packet) => append_frame(packet.as_ref(), &mut again),
                 Err(error) => break error,
             }
         };
         assert!(matches!(error.kind(), ErrorKind::UnexpectedEof | ErrorKind::InvalidData), "{error}");
         assert!(damaged.starts_with(&again), "what was read is what was there");
-        assert!(again.len() <= damaged.len() && again.len() <= LONGEST_FRAME);
+        assert!(again.len() <= damaged.len() && again.len() <= MAX_FRAME_BYTES);
     });
 }
 
@@ -68,10 +70,10 @@ fn a_line_is_what_was_there_or_refused() {
                 if let Ok(reply) = text.parse::<Reply>() {
                     assert_eq!(reply.to_string().parse::<Reply>().ok(), Some(reply));
                 }
-                if let Some(greeting) = text.strip_prefix(PEER).and_then(Greeting::parse) {
+                if let Some(greeting) = text.strip_prefix(PEER_PREFIX).and_then(Handshake::parse) {
                     let again = greeting.line();
                     assert_eq!(
-                        again.strip_prefix(PEER).map(str::trim_end).and_then(Greeting::parse),
+                        again.strip_prefix(PEER_PREFIX).map(str::trim_end).and_then(Handshake::parse),
                         Some(greeting)
                     );
                 }
@@ -83,12 +85,12 @@ fn a_line_is_what_was_there_or_refused() {
 
 #[test]
 fn a_frame_that_claims_too_much_is_refused_before_it_is_read() {
-    let longest = u32::try_from(LONGEST_FRAME).expect("it fits its length");
+    let longest = u32::try_from(MAX_FRAME_BYTES).expect("it fits its length");
     for length in [longest + 1, u32::MAX] {
         let error = read_frame(&mut length.to_be_bytes().as_slice()).expect_err("no frame");
         assert_eq!(error.kind(), ErrorKind::InvalidData);
     }
     let mut bytes = Vec::new();
-    packets().iter().for_each(|packet| add_frame(packet.as_ref(), &mut bytes));
-    assert!(bytes.len() < LONGEST_FRAME);
+    packets().iter().for_each(|packet| append_frame(packet.as_ref(), &mut bytes));
+    assert!(bytes.len() < MAX_FRAME_BYTES);
 }

@@ -65,7 +65,7 @@ impl Cluster {
     pub fn restart_with(&mut self, server: usize, flags: &[&str]) {
         let process =
             self.try_start(server, flags).unwrap_or_else(|(status, said)| panic!("{status}: {said}"));
-        self.lead_to(server, Some(process.address));
+        self.set_target(server, Some(process.address));
         self.running.insert(server, process);
     }
 
@@ -74,9 +74,9 @@ impl Cluster {
         match self.try_start(server, &[]) {
             Err((_, said)) => said,
             Ok(process) => {
-                self.lead_to(server, Some(process.address));
+                self.set_target(server, Some(process.address));
                 let (_, said) = process.ended();
-                self.lead_to(server, None);
+                self.set_target(server, None);
                 said
             }
         }
@@ -116,7 +116,7 @@ impl Cluster {
 
     /// SIGKILL.
     pub fn kill(&mut self, server: usize) {
-        self.lead_to(server, None);
+        self.set_target(server, None);
         self.running.remove(&server).expect("it runs").kill();
     }
 
@@ -126,9 +126,9 @@ impl Cluster {
     }
 
     /// Whoever wants to reach this server gets there.
-    pub fn lead_to(&self, server: usize, address: Option<std::net::SocketAddr>) {
+    pub fn set_target(&self, server: usize, address: Option<std::net::SocketAddr>) {
         let to_it = self.cables.iter().filter(|((_, to), _)| *to == server).map(|(_, cable)| cable);
-        to_it.chain([&self.doors[server - 1]]).for_each(|cable| cable.lead_to(address));
+        to_it.chain([&self.doors[server - 1]]).for_each(|cable| cable.set_target(address));
     }
 
     /// The cable on which the first sends to the second.

@@ -27,7 +27,7 @@ fn a_server_with_a_wrong_port_in_its_list_is_refused_and_named_on_both_sides() {
     let (mine, theirs) = (name(&cluster, 1), name(&other, 1));
     assert_ne!(mine, theirs);
     cluster.kill(1);
-    cluster.cable(1, 2).lead_to(Some(other.process(2).address));
+    cluster.cable(1, 2).set_target(Some(other.process(2).address));
     cluster.restart(1);
     let refusal = format!(
         "a message for S2 from S1 of S1 S2 S3 in cluster {mine} has reached S2 of S1 S2 S3 in cluster {theirs}"
@@ -54,7 +54,7 @@ fn what_another_cluster_answers_is_no_answer() {
     let mut other = Client::new(ClientId(1), theirs.addresses());
     (5..9).for_each(|value| _ = other.ask(set(value), PATIENCE).expect("an answer"));
     ours.kill(1);
-    ours.lead_to(1, Some(theirs.process(1).address));
+    ours.set_target(1, Some(theirs.process(1).address));
     // On the connection that it had, nobody can say what became of it.
     asking.ask(set(2), Duration::from_millis(500)).expect_err("the server is gone");
     let get = || Command::Get { key: "x".into() };

@@ -19,10 +19,10 @@ fn a_server_is_back_after_a_network_has_lost_its_connections() {
     let mut asking = Client::new(ClientId(1), cluster.addresses());
     asking.ask(set(1), PATIENCE).unwrap();
     let follower = cluster.leader() % 3 + 1;
-    cluster.cables_of(follower).for_each(|cable| cable.lose(true));
+    cluster.cables_of(follower).for_each(|cable| cable.set_dropping(true));
     (2..9).for_each(|value| _ = asking.ask(set(value), PATIENCE).unwrap());
     rest(300);
-    cluster.cables_of(follower).for_each(|cable| cable.lose(false));
+    cluster.cables_of(follower).for_each(|cable| cable.set_dropping(false));
     cluster.converged();
 }
 

@@ -72,23 +72,23 @@ fn cut_a_link(cluster: &Cluster, load: &Load) {
     let leader = cluster.leader();
     let follower = leader % 5 + 1;
     let (there, back) = (cluster.cable(leader, follower), cluster.cable(follower, leader));
-    there.cut();
-    back.cut();
+    there.pause();
+    back.pause();
     load.progress(SOME);
-    there.mend();
+    there.resume();
     load.progress(SOME);
-    back.mend();
-    there.cut();
+    back.resume();
+    there.pause();
     load.progress(SOME);
-    there.mend();
+    there.resume();
 }
 
 /// Its clients still reach it, and nothing that they ask for must be acknowledged.
 fn cut_the_leader_off(cluster: &Cluster, load: &Load) {
     let leader = cluster.leader();
-    cluster.cables_of(leader).for_each(|cable| cable.cut());
+    cluster.cables_of(leader).for_each(|cable| cable.pause());
     load.progress(2 * SOME);
-    cluster.cables_of(leader).for_each(|cable| cable.mend());
+    cluster.cables_of(leader).for_each(|cable| cable.resume());
     load.progress(SOME);
 }
 

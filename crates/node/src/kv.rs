@@ -1,5 +1,6 @@
-//! A small key-value service on top of Raft: the "larger service" that Raft is a module of. It applies what is
-//! committed, in order, once per index, and so every server that has applied the same entries holds the same pairs.
+//! A small key-value service on top of Raft: the "larger service" of which Raft is a module. The store
+//! applies committed entries in log order, once per index, so all servers that have applied the same entries
+//! hold the same pairs.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_node::kv; pub use raftglass_raft as raft; }
@@ -16,10 +17,10 @@
 //! # Ok::<(), raftglass::kv::OutOfOrder>(())
 //! ```
 //!
-//! A client that gets no answer asks again, and its command may then be committed twice. So that it is done once all
-//! the same, a client puts its name and a serial number in front of it, `c1#3 incr x`, and the store has a
-//! [session table](crate::node::SessionTable): it remembers for each client the newest number and its answer (§8). It is
-//! part of the replicated state: a server that restarts has it again after applying its log.
+//! A client that gets no reply retries, so its command may be committed twice. To have the command executed
+//! only once, the client prefixes it with its ID and a serial number: `c1#3 incr x`. The store's [session
+//! table](crate::node::SessionTable) holds each client's latest serial number and reply (§8). The table is
+//! part of the replicated state: a restarted server rebuilds it by applying its log.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_node::kv; pub use raftglass_raft as raft; }
@@ -39,16 +40,16 @@
 
 mod answer;
 mod command;
-mod meant;
+mod normalize;
 mod pairs;
 mod parse;
 mod proposal;
 mod service;
-mod words;
+mod tokenizer;
 
 pub use answer::Answer;
 pub use command::{Command, Verb};
-pub use meant::as_meant;
+pub use normalize::normalize;
 pub use parse::{Argument, ParseError};
 pub use proposal::Proposal;
 pub use service::{KvStore, OutOfOrder};
@@ -59,3 +60,7 @@ pub use crate::node::{BadTag, ClientId, RequestTag, TagPart};
 #[doc(hidden)]
 #[deprecated(note = "use `RequestTag`")]
 pub type Tag = RequestTag;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::normalize as as_meant;

@@ -1,23 +1,26 @@
-//! The host as a library: the loop that every service around a [`Raft`] needs.
+//! The event loop that every service needs around a [`Raft`].
 //!
-//! A [`Node`] makes durable what the algorithm writes, sends each message as soon as the disk bears it out, fires the timers,
-//! hands committed commands to the [`Service`], and tells each client what became of its command. It has no thread, no
-//! clock and no socket of its own: those are the host's, as [`Transport`], [`Disk`] and [`Clock`].
+//! A [`Node`] persists the algorithm's writes, sends each message once the state that it depends on is
+//! durable, fires timers, applies committed commands to the [`Service`], and produces the replies for
+//! clients. It has no thread, clock or socket of its own: the host provides I/O and time through
+//! [`Transport`], [`Disk`] and [`Clock`].
 //!
-//! A host takes in whatever has happened ([`receive`](Node::receive), [`propose`](Node::propose), [`read`](Node::read),
-//! [`written`](Node::written)) and then gives the node a [`turn`](Node::turn). All that was taken in before one turn costs
-//! one write, and a turn never takes long: what there is to apply after a start is applied in pieces, with heartbeats
-//! between them. `examples/counter.rs` is a replicated counter.
+//! The host passes in all pending events ([`receive`](Node::receive), [`propose`](Node::propose),
+//! [`read`](Node::read), [`written`](Node::written)) and then calls [`turn`](Node::turn), which runs one
+//! iteration of the loop. All events before a turn are batched into one write. A turn is always short: a
+//! backlog of committed entries, such as after a restart, is applied in batches with heartbeats in between.
+//! See `examples/counter.rs` for a replicated counter.
 //!
-//! A node keeps its service right with any [`Options`]; [`Options::for_service`] makes it available sooner. With the default ones
-//! a leader commits what it has inherited when the first command or read comes.
+//! A node is correct with any [`Options`], but [`Options::for_service`] makes the service available sooner.
+//! With the default options, a new leader commits entries of earlier terms only when the first command or
+//! read arrives.
 
-mod applying;
+mod apply;
 mod clients;
 mod effects;
 mod elapsed;
 mod host;
-mod manual;
+mod manual_host;
 mod no_answer;
 mod packet;
 mod reads;
@@ -31,9 +34,9 @@ mod uncommitted;
 
 pub use clients::{Replies, Reply};
 #[doc(hidden)]
-pub use effects::{Effects, carry_out};
+pub use effects::{Effects, execute_output};
 pub use host::{Clock, Disk, Service, Transport, Written};
-pub use manual::ManualHost;
+pub use manual_host::ManualHost;
 pub use no_answer::NoAnswer;
 pub use packet::{FollowerRead, FollowerReadBody, Packet};
 pub use request_tag::{BadTag, ClientId, RequestTag, TagPart};
@@ -57,24 +60,26 @@ use std::mem;
 use std::time::Duration;
 use uncommitted::Uncommitted;
 
-/// The most bytes of commands that a leader takes while none is committed; one more command always fits.
+/// Maximum total size in bytes of a leader's uncommitted commands. A proposal is rejected only once this
+/// limit is already exceeded.
 pub const MAX_UNCOMMITTED_BYTES: usize = 16 << 20;
 
-/// Who leads.
+/// The current leader and term, as known to one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Leadership {
-    /// The leader, if this server knows of one.
+    /// The leader, or `None` if no leader is known.
     pub leader: Option<ServerId>,
-    /// The term of this server.
+    /// The server's current term.
     pub term: Term,
 }
 
-/// A command that is larger than the host can send: no other server would ever get it, or anything after it.
+/// The error for a command that is too large for the transport. Such a command could never be replicated, and
+/// would block all later entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TooLarge {
-    /// How many bytes it has.
+    /// Size of the command in bytes.
     pub bytes: usize,
-    /// How many it may have.
+    /// Maximum allowed size in bytes.
     pub most: usize,
 }
 
@@ -86,66 +91,67 @@ impl fmt::Display for TooLarge {
 
 impl std::error::Error for TooLarge {}
 
-/// A server: the algorithm, a service, and the host around them. `C` is whatever names a client that waits.
+/// A server's event loop, which connects the Raft algorithm to a host `H` and a service `S`. `C` is the
+/// host's handle for a waiting client.
 pub struct Node<H, S: Service, C> {
     raft: Raft,
     host: H,
     service: S,
-    /// What the algorithm has asked for.
+    /// Output of the algorithm that has not been executed yet.
     output: Output,
-    /// What the disk holds, as far as is known.
+    /// The state known to be durable.
     durable: Durable,
-    /// Whether the algorithm does not know of all of that yet.
-    untold: bool,
-    /// Messages that wait for the disk, each with the request that it answers.
-    waiting: Vec<(Gated, Option<Request>)>,
-    /// How late it is. All times below are by this.
+    /// Whether `durable` has changed since it was last reported to the algorithm.
+    has_unreported_write: bool,
+    /// Messages held until their state is durable, each with the request that it replies to, if any.
+    pending_messages: Vec<(Gated, Option<Request>)>,
+    /// Monotonic time since the start. The times below are measured on this clock.
     elapsed: Elapsed,
-    /// When each timer fires that runs.
+    /// Deadline of each running timer.
     timers: BTreeMap<Timer, Duration>,
-    /// When the election timer was last started: a follower has heard from its leader then.
+    /// Time of the last election timer reset, which for a follower is the last contact with its leader.
     election_timer_started: Duration,
     clients: Clients<C, S::Answer>,
     uncommitted: Uncommitted,
-    /// How much was committed when this server sent its last heartbeat.
-    shown_commit: Index,
-    /// Whom the host knows as the leader.
-    told_leader: Option<ServerId>,
-    /// What the disk has failed with.
+    /// Commit index at the time of the last heartbeat.
+    heartbeat_commit: Index,
+    /// The leader last reported by `new_leadership`.
+    reported_leader: Option<ServerId>,
+    /// The storage error that stopped this node, if any.
     failed: Option<StorageError>,
-    /// The service had applied all up to here before the start.
+    /// Index up to which the service had applied the log before this start.
     resumed: Index,
-    /// It abstains until its log has an entry of this term.
-    abstains: Option<Term>,
+    /// If set, the server abstains from elections until its log has an entry of this term or a later one.
+    abstain_until: Option<Term>,
 }
 
 impl<H, S: Service, C> fmt::Debug for Node<H, S, C> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Not the log, which may have millions of entries.
+        // Omit the log, which may have millions of entries.
         let (id, term, leader) = (self.raft.id(), self.raft.term(), self.raft.leader());
         let mut node = f.debug_struct("Node");
         node.field("id", &id).field("term", &term).field("leader", &leader).finish_non_exhaustive()
     }
 }
 
-/// Several writes as one: the state that the last one reaches, and all that differs from before the first. A gate asks what the
-/// disk holds, not which write has put it there, and so none has to be written by itself.
+/// Merges `writes` into one write with the final state and the lowest `changed_from`. This is safe because a
+/// message's gate checks the contents of the disk, not individual writes.
 #[doc(hidden)]
-pub fn merge(writes: &mut Vec<Write>) {
+pub fn merge_writes(writes: &mut Vec<Write>) {
     let Some(changed_from) = writes.iter().map(|write| write.changed_from).min() else { return };
     writes.drain(..writes.len() - 1);
     writes[0].changed_from = changed_from;
 }
 
-/// A request of another server, and when it came.
+/// A request from another server, with its arrival time.
 struct Request {
     message: Message,
-    at: Duration,
+    received_at: Duration,
 }
 
 impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
-    /// A server with what its disk holds, which was [recovered](crate::store::recover) before. Options for a service are
-    /// [`Options::for_service`].
+    /// Starts a server from the durable state [recovered](crate::store::recover) from its disk. Services
+    /// should pass [`Options::for_service`].
     pub fn start(
         id: ServerId,
         members: ServerSet,
@@ -165,77 +171,81 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             service,
             output,
             durable,
-            untold: false,
-            waiting: Vec::new(),
+            has_unreported_write: false,
+            pending_messages: Vec::new(),
             elapsed,
             timers: BTreeMap::new(),
             election_timer_started: Duration::ZERO,
             clients,
             uncommitted: Uncommitted::default(),
-            shown_commit: Index::ZERO,
-            told_leader: None,
+            heartbeat_commit: Index::ZERO,
+            reported_leader: None,
             failed,
             resumed: Index::ZERO,
-            abstains: None,
+            abstain_until: None,
         };
-        node.set_timers();
+        node.apply_timer_changes();
         node
     }
 
-    /// The service keeps its state itself and has applied all up to this index already, so it only [recalls](Service::recall) that, and
-    /// is given what comes after. To be called right after [`start`](Node::start).
+    /// Declares that the service persists its own state and has already applied the log up to index
+    /// `applied`. Those entries are passed to [`recall`](Service::recall), and only later ones are applied.
+    /// Call this right after [`start`](Node::start).
     ///
-    /// A service must store this index together with what the entry has changed, or it would do that twice.
+    /// The service must store the applied index atomically with each entry's changes, or it may apply an
+    /// entry twice.
     pub fn resume(&mut self, applied: Index) {
         self.resumed = applied;
     }
 
-    /// The server's disk was lost and replaced: it takes no part in elections until its log has an entry of this term or a later one,
-    /// and with it all that the cluster has committed. To be called right after [`start`](Node::start), after each restart until
-    /// [`abstains`](Node::abstains) says that this is over.
+    /// Keeps a server whose disk was lost and replaced out of elections until its log has an entry of term
+    /// `until` or later, and thus all committed entries. Call this right after [`start`](Node::start), on
+    /// every restart until [`abstains`](Node::abstains) returns `false`.
     ///
-    /// The term must be later than that of every other server, and the disk must say it before the server starts. Then nobody who leads
-    /// from then on has counted on what was lost.
+    /// `until` must be greater than the term of every other server, and must be on disk before the server
+    /// starts. This ensures that no future leader has relied on the lost state.
     pub fn abstain(&mut self, until: Term) {
-        self.abstains = Some(until);
+        self.abstain_until = Some(until);
     }
 
-    /// Whether it still takes no part in elections: see [`abstain`](Node::abstain).
+    /// Returns whether the server still abstains from elections. See [`abstain`](Node::abstain).
     pub fn abstains(&self) -> bool {
-        self.abstains.is_some()
+        self.abstain_until.is_some()
     }
 
-    /// How long clients wait for an answer; 30 seconds without this call. See [`unanswered`](Node::unanswered).
-    pub fn answer_within(&mut self, patience: Duration) {
-        self.clients.patience = patience;
+    /// Sets the timeout for client requests. Default: 30 seconds. See [`unanswered`](Node::unanswered).
+    pub fn answer_within(&mut self, timeout: Duration) {
+        self.clients.timeout = timeout;
     }
 
-    /// The algorithm's state.
+    /// Returns the state of the Raft algorithm.
     pub fn raft(&self) -> &Raft {
         &self.raft
     }
 
-    /// The service, to answer a [read](Reply::Read) from.
+    /// Returns the service, for example to answer a [read](Reply::Read).
     pub fn service(&self) -> &S {
         &self.service
     }
 
-    /// The host.
+    /// Returns a mutable reference to the host.
     pub fn host(&mut self) -> &mut H {
         &mut self.host
     }
 
-    /// Keeps from now on why the algorithm does what it does, for [`decisions`](Node::decisions).
+    /// Starts recording the algorithm's decisions and their reasons. Retrieve them with
+    /// [`decisions`](Node::decisions).
     pub fn explain(&mut self) {
         self.output.decisions.get_or_insert_default();
     }
 
-    /// Why the algorithm has done what it did since the last time, if it was told to [`explain`](Node::explain).
+    /// Returns the decisions recorded since the last call. The result is empty unless
+    /// [`explain`](Node::explain) was called.
     pub fn decisions(&mut self) -> Vec<Decision> {
         self.output.decisions.as_mut().map(mem::take).unwrap_or_default()
     }
 
-    /// Another node has sent something.
+    /// Handles a packet from another node.
     pub fn receive(&mut self, packet: Packet) {
         let message = match packet {
             Packet::Raft(message) => message,
@@ -247,31 +257,34 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             return;
         }
         if matches!(message.body, Body::PreVote { .. }) {
-            self.doubt_leader();
+            self.check_leader_timeout();
         }
-        let request = Request { message: message.clone(), at: self.host.now() };
+        let request = Request { message: message.clone(), received_at: self.host.now() };
         let is_heartbeat = message.is_heartbeat();
-        self.keep_messages(None);
+        self.queue_messages(None);
         self.raft.receive(message, &mut self.output);
-        self.keep_messages(Some(request));
+        self.queue_messages(Some(request));
         if is_heartbeat {
-            self.ask_again();
+            self.resend_read_index_request();
         }
     }
 
-    /// A client wants a command to be done. It is told that the server is [busy](Reply::Busy) where more than
-    /// [`MAX_UNCOMMITTED_BYTES`] are not committed yet, or more commands than [`Options::max_uncommitted_entries`]. One that the
-    /// host [cannot send](Transport::largest_command) is not taken, wherever it is asked for: [`check`](Node::check) says so
-    /// before.
+    /// Proposes a command on behalf of `client`. The reply is returned by a later [`turn`](Node::turn).
     ///
-    /// Returns where the command will be in the log unless another leader replaces it, if this server leads.
+    /// The reply is [`Reply::Busy`] if the uncommitted commands exceed [`MAX_UNCOMMITTED_BYTES`] in size or
+    /// [`Options::max_uncommitted_entries`] in number. Every server rejects a command that is [too large to
+    /// send](Transport::largest_command); use [`check`](Node::check) to detect that in advance.
+    ///
+    /// Returns the ID of the new log entry, or `None` if the command was rejected, for example because this
+    /// server is not the leader. A later leader may still overwrite the entry.
     pub fn propose(&mut self, command: impl Into<Command>, client: C) -> Option<EntryId> {
         self.propose_all([(command, client)])
     }
 
-    /// Several clients want a command each. All are taken or none, in their order: see [`propose`](Node::propose).
+    /// Proposes several commands in order, each with its client. Either all are accepted or none is. See
+    /// [`propose`](Node::propose).
     ///
-    /// Returns where the last will be in the log; the others stand right before it.
+    /// Returns the ID of the last new log entry. The other entries directly precede it.
     pub fn propose_all<K: Into<Command>>(
         &mut self,
         commands: impl IntoIterator<Item = (K, C)>,
@@ -279,12 +292,12 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         let (commands, clients): (Vec<Command>, Vec<C>) =
             commands.into_iter().map(|(command, client)| (command.into(), client)).unzip();
         if commands.iter().any(|command| self.check(command).is_err()) {
-            clients.into_iter().for_each(|client| self.clients.tell(client, Reply::Redirect(None)));
+            clients.into_iter().for_each(|client| self.clients.push_reply(client, Reply::Redirect(None)));
             return None;
         }
         let is_leader = self.raft.leader() == Some(self.raft.id());
         if is_leader && self.uncommitted.bytes(&self.raft) > MAX_UNCOMMITTED_BYTES {
-            clients.into_iter().for_each(|client| self.clients.tell(client, Reply::Busy));
+            clients.into_iter().for_each(|client| self.clients.push_reply(client, Reply::Busy));
             return None;
         }
         let sizes: Vec<usize> = commands.iter().map(|command| command.len()).collect();
@@ -299,42 +312,45 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
                 Some(last)
             }
             Err(refusal) => {
-                clients.into_iter().for_each(|client| self.refuse(&refusal, client));
+                clients.into_iter().for_each(|client| self.reject(&refusal, client));
                 None
             }
         }
     }
 
-    /// Whether the host can send this command to the other servers.
+    /// Checks that a command is small enough for the host to send to other servers.
     ///
     /// # Errors
-    /// [`TooLarge`].
+    /// Returns [`TooLarge`] if it exceeds [`Transport::largest_command`].
     pub fn check(&self, command: &[u8]) -> Result<(), TooLarge> {
-        let (bytes, most) = (command.len(), self.host.largest_command());
-        if bytes > most { Err(TooLarge { bytes, most }) } else { Ok(()) }
+        let (bytes, max) = (command.len(), self.host.largest_command());
+        if bytes > max { Err(TooLarge { bytes, most: max }) } else { Ok(()) }
     }
 
-    /// Hands leadership over to another server, such as before this one is stopped: see [`Raft::transfer_leadership`].
+    /// Transfers leadership to another server, for example before a shutdown. See
+    /// [`Raft::transfer_leadership`].
     ///
     /// # Errors
-    /// [`Refusal`]; nothing has changed then.
+    /// Returns a [`Refusal`] if the transfer cannot start. The node is then unchanged.
     pub fn transfer_leadership(&mut self, to: ServerId) -> Result<(), Refusal> {
         self.raft.transfer_leadership(to, &mut self.output)
     }
 
-    /// Takes the transfer back: see [`Raft::cancel_transfer`]. `false` if there is none.
+    /// Cancels a leadership transfer. Returns `false` if none is in progress. See [`Raft::cancel_transfer`].
     pub fn cancel_transfer(&mut self) -> bool {
         self.raft.cancel_transfer(&mut self.output)
     }
 
-    /// The disk holds this now, of which it had said that it would take until [later](Written::Later).
+    /// Reports the new durable state after the completion of a write for which the disk returned
+    /// [`Written::Later`].
     pub fn written(&mut self, durable: Durable) {
         self.durable = durable;
         self.raft.written(&self.durable, &mut self.output);
     }
 
-    /// How long the host may sleep if nothing happens.
-    pub fn sleep(&mut self) -> Option<Duration> {
+    /// Returns how long the host may wait for events before the next [`turn`](Node::turn): zero if work is
+    /// pending, otherwise the time until the next timer expires. Returns `None` if no timer is running.
+    pub fn sleep_duration(&mut self) -> Option<Duration> {
         if !self.output.writes.is_empty() || self.has_more_to_apply() {
             return Some(Duration::ZERO);
         }
@@ -342,22 +358,25 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         Some(next.saturating_sub(self.now()))
     }
 
-    /// Fires the timers that are due, does what the algorithm asks for, and returns what there is to tell clients.
+    /// Runs one iteration of the event loop: fires expired timers, writes, sends and applies. Returns the
+    /// replies to deliver to clients.
     ///
     /// # Errors
-    /// Those of the disk. What it holds is unknown then, so this was the last turn: every later one fails with the same error.
+    /// Returns the disk's error. The contents of the disk are then unknown, so every later call fails with
+    /// the same error.
     pub fn turn(&mut self) -> Result<Replies<C, S::Answer>, StorageError> {
         if let Some(error) = &self.failed {
             return Err(error.clone());
         }
         let now = self.now();
-        self.clients.pass(now);
-        // A timer that a message has just started anew does not fire, however late both are.
-        self.set_timers();
-        self.abstains = self.abstains.filter(|until| self.durable.log().last().term < *until);
-        while let Some(timer) = self.due() {
+        self.clients.expire_requests(now);
+        // Apply timer resets first, so that a timer just reset by a message does not fire, even if both are
+        // overdue.
+        self.apply_timer_changes();
+        self.abstain_until = self.abstain_until.filter(|until| self.durable.log().last().term < *until);
+        while let Some(timer) = self.pop_expired_timer() {
             if timer == Timer::Heartbeat {
-                self.shown_commit = self.raft.commit_index();
+                self.heartbeat_commit = self.raft.commit_index();
             }
             if timer == Timer::Election && self.abstains() {
                 self.output.timers.push(TimerChange::Armed { timer, why: TimerReason::Started });
@@ -365,7 +384,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             }
             self.raft.timeout(timer, &mut self.output);
         }
-        if let Err(error) = self.carry_out() {
+        if let Err(error) = self.execute_output() {
             self.failed = Some(error.clone());
             return Err(error);
         }
@@ -374,37 +393,37 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         Ok(self.clients.take_replies())
     }
 
-    /// Those who have waited for too long, up to the last turn: nobody knows whether their commands will be done. Who is not
-    /// asked for here is dropped with the next turn.
+    /// Returns the clients whose requests timed out in the last turn. The outcome of their commands is
+    /// unknown. The next turn drops any that were not retrieved.
     pub fn unanswered(&mut self) -> Vec<C> {
         self.clients.take_unanswered()
     }
 
-    /// Who leads, if that has changed since the last call.
+    /// Returns the current leader and term if the leader has changed since the last call.
     pub fn new_leadership(&mut self) -> Option<Leadership> {
         let leader = self.raft.leader();
-        let is_news = mem::replace(&mut self.told_leader, leader) != leader;
-        is_news.then(|| Leadership { leader, term: self.raft.term() })
+        let has_changed = mem::replace(&mut self.reported_leader, leader) != leader;
+        has_changed.then(|| Leadership { leader, term: self.raft.term() })
     }
 
-    fn refuse(&mut self, refusal: &Refusal, client: C) {
+    fn reject(&mut self, refusal: &Refusal, client: C) {
         let reply = match refusal {
             Refusal::TooManyUncommitted { .. } => Reply::Busy,
             Refusal::HandingOver { to } => Reply::Redirect(Some(*to)),
             _ => Reply::Redirect(self.raft.leader()),
         };
-        self.clients.tell(client, reply);
+        self.clients.push_reply(client, reply);
     }
 
-    /// Hands the disk one write at most. What it makes durable at once may let the algorithm ask for more, and for another write
-    /// in the next turn.
-    fn carry_out(&mut self) -> Result<(), StorageError> {
+    /// Executes the algorithm's output, with at most one write. A write that completes synchronously may
+    /// produce more output, but a further write waits for the next turn.
+    fn execute_output(&mut self) -> Result<(), StorageError> {
         loop {
-            merge(&mut self.output.writes);
+            merge_writes(&mut self.output.writes);
             let mut output = mem::take(&mut self.output);
-            carry_out(&mut output, self)?;
+            execute_output(&mut output, self)?;
             self.output = output;
-            if !mem::take(&mut self.untold) {
+            if !mem::take(&mut self.has_unreported_write) {
                 return Ok(());
             }
             self.raft.written(&self.durable, &mut self.output);
@@ -414,14 +433,14 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         }
     }
 
-    /// Takes the algorithm's messages, one of which may answer a request.
-    fn keep_messages(&mut self, mut request: Option<Request>) {
+    /// Moves the algorithm's outgoing messages to `pending_messages`, and pairs `request` with its reply.
+    fn queue_messages(&mut self, mut request: Option<Request>) {
         for gated in self.output.messages.drain(..) {
             let message = gated.message();
-            let answers =
+            let is_answered =
                 |request: &mut Request| request.message.from == message.to && !message.kind().is_request();
-            let request = request.take_if(answers);
-            self.waiting.push((gated, request));
+            let request = request.take_if(is_answered);
+            self.pending_messages.push((gated, request));
         }
     }
 }
@@ -447,21 +466,21 @@ impl<H: Transport + Disk + Clock, S: Service, C> Effects for Node<H, S, C> {
     fn write(&mut self, write: Write) -> Result<(), StorageError> {
         if self.host.write(&write)? == Written::Now {
             self.durable.complete(&write);
-            self.untold = true;
+            self.has_unreported_write = true;
         }
         Ok(())
     }
 
-    /// "Updated on stable storage before responding to RPCs" (Figure 2): a gate gives its message away only for the disk
-    /// that bears it out.
+    /// Sends each message whose state is durable, and holds the others: "Updated on stable storage before
+    /// responding to RPCs" (Figure 2).
     fn send(&mut self, messages: impl Iterator<Item = Gated>) {
-        self.waiting.extend(messages.map(|gated| (gated, None)));
-        for (gated, request) in mem::take(&mut self.waiting) {
+        self.pending_messages.extend(messages.map(|gated| (gated, None)));
+        for (gated, request) in mem::take(&mut self.pending_messages) {
             match (gated.release(&self.durable), request) {
                 (Ok(message), None) => self.host.send(Packet::Raft(message)),
-                (Ok(reply), Some(request)) => self.host.reply(reply, &request.message, request.at),
+                (Ok(reply), Some(request)) => self.host.reply(reply, &request.message, request.received_at),
                 (Err((Passage::Never, _)), _) => {}
-                (Err((_, gated)), request) => self.waiting.push((gated, request)),
+                (Err((_, gated)), request) => self.pending_messages.push((gated, request)),
             }
         }
     }
@@ -471,10 +490,18 @@ impl<H: Transport + Disk + Clock, S: Service, C> Effects for Node<H, S, C> {
             return self.service.recall(&apply);
         }
         let answer = self.service.apply(&apply);
-        self.clients.applied(EntryId { index: apply.index, term: apply.entry.term }, answer);
+        self.clients.on_applied(EntryId { index: apply.index, term: apply.entry.term }, answer);
     }
 
     fn answer_read(&mut self, read: ReadOutcome) {
-        self.confirmed(&read);
+        self.on_read_outcome(&read);
+    }
+}
+
+// Names from earlier releases.
+impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
+    #[doc(hidden)]
+    pub fn sleep(&mut self) -> Option<Duration> {
+        self.sleep_duration()
     }
 }

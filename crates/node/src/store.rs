@@ -1,10 +1,10 @@
-//! What durable state looks like as bytes: a few cells of legible text, each set or removed as a whole, as a
-//! browser's storage does it.
+//! The storage format of a server's durable state. A *disk* is a set of *cells*: named, human-readable text
+//! values that are each set or removed atomically, as in a browser's local storage.
 //!
-//! | cell | holds |
+//! | cell | contents |
 //! |---|---|
-//! | `state` | term, vote, the last entry's name, and the entries of the last block, the tail |
-//! | `log/1`, `log/65`, … | 64 entries each, a line each: all blocks before the tail |
+//! | `state` | term, vote, the ID of the last entry, and the entries of the last block (the *tail*) |
+//! | `log/1`, `log/65`, … | the blocks before the tail, each with 64 entries, one per line |
 //!
 //! ```text
 //! raftglass disk 1
@@ -17,21 +17,21 @@
 //! 2 3 set x 5 #bf422eea
 //! ```
 //!
-//! An entry's line is its index, its term, what it carries, and a checksum of all that and of the checksum of the
-//! line before: an edited, missing or older line is noticed where the chain breaks, whichever cell it stands in.
-//! `last` names the end of the chain; `check` is a checksum of the lines above it.
+//! An entry's line holds its index, term and payload, and a checksum over these and the previous line's
+//! checksum. This chain spans all cells, so an edited, missing or outdated line is detected. `last`
+//! identifies the end of the chain, and `check` is a checksum of the lines above it.
 //!
-//! Setting `state` is what commits a write. Blocks that move out of the tail are set before, and nobody looks at
-//! them until then; a log that is cut in a block before the tail takes that block's entries into the tail first, and
-//! the blocks after it do not count from then on. So after any number of a write's [`changes`] a [`recover`]y finds
-//! either what was or what is to be. A finished disk is a function of its [`Durable`] alone, and a write costs what
-//! has changed and one block at most, however long the log is.
+//! Setting `state` is the commit point of a write. Blocks that leave the tail are set first, and are not part
+//! of the log until the commit. To truncate the log in a block before the tail, that block's entries first
+//! move into the tail, which invalidates all later blocks. So after any prefix of a write's [`changes`],
+//! [`recover`] returns either the old state or the new one. After a complete write, the cells depend only on
+//! the [`Durable`]. A write costs the changed entries plus at most one block, regardless of the log's length.
 //!
-//! Where cells are kept is a [`Storage`]'s: [`KeyValues`] in memory, a browser's storage, or the files of a directory
-//! (`FileStore`). A disk without any cell counts as new. So that a lost one is not taken for a new one, a directory is
-//! marked once it has held a disk, and a browser's run has its record.
+//! A [`Storage`] holds the cells: [`KeyValues`] in memory, a browser's storage, or files in a directory
+//! (`FileStore`). A disk without cells counts as new. To distinguish a lost disk from a new one, a directory
+//! is marked once it has held a disk, and a run in the browser has its record.
 //!
-//! A server of its own is better off with a `LogFile`: the same lines in one file, which each write appends to.
+//! A standalone server should use a `LogFile` instead, which appends the same lines to a single file.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_raft as raft; pub use raftglass_node::store; }
@@ -53,15 +53,15 @@
 //!
 //! [`Durable`]: raftglass_raft::Durable
 
-mod chain;
+mod checksum_chain;
 mod corruption;
 mod escape;
 #[cfg(not(target_arch = "wasm32"))]
 mod files;
 mod key;
 mod key_values;
-mod line;
-mod lines;
+mod log_line;
+mod log_suffix;
 mod recovery;
 mod repair;
 mod state;
@@ -76,7 +76,7 @@ pub use files::{Directory, FileStore, LogFile, OpenError, OsDirectory};
 #[doc(hidden)]
 pub use key::STATE;
 pub use key_values::KeyValues;
-pub use line::Checksum;
+pub use log_line::Checksum;
 #[doc(hidden)]
 pub use recovery::may_be_whole;
 pub use recovery::recover;
@@ -95,8 +95,8 @@ pub type Cells = KeyValues;
 #[deprecated(note = "use `OsDirectory`")]
 pub type Folder = OsDirectory;
 
-/// The version of the format; a newer one is refused.
+/// Version of the cell format. A disk of any other version is rejected.
 pub const VERSION: u64 = 1;
 
-/// The most entries in a block.
+/// Number of log entries in a full block.
 pub const BLOCK: u64 = 64;

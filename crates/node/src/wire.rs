@@ -1,9 +1,10 @@
-//! What messages look like as bytes: as few as possible, one way to write each message, and a reader that survives
-//! whatever it is given.
+//! The binary format of Raft messages. It is compact and canonical, with exactly one encoding per message,
+//! and the decoder is safe on arbitrary input.
 //!
-//! A message is a tag, sender, receiver and term, then what the tag calls for. Numbers are variable-length: seven
-//! bits a byte, lowest first, the eighth bit set on all but the last. There is no version: both ends of a simulated
-//! wire are the same program.
+//! A message consists of a tag, the sender, the receiver and the term, followed by fields that depend on the
+//! tag. Numbers are varints (LEB128): seven bits per byte, least significant first, with the high bit set on
+//! all but the last byte. Messages carry no version: in the simulator both ends are the same program, and the
+//! TCP host checks the version in its handshake.
 //!
 //! | tag | message | fields after the term |
 //! |---|---|---|
@@ -18,7 +19,8 @@
 //! | 12 | TimeoutNow | |
 //! | 13, 14 | ConfirmTerm, ConfirmTermReply | read |
 //!
-//! An entry is its term, then 0 for a no-op, or the command's length plus one and the command.
+//! An entry is encoded as its term, followed by 0 for a no-op, or by the command's length plus one and the
+//! command's bytes.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_raft as raft; pub use raftglass_node::wire; }

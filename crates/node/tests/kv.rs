@@ -1,6 +1,6 @@
-//! The key-value service.
+//! Tests of the key-value service.
 
 mod commands;
 mod duplicates;
+mod request_tags;
 mod service;
-mod tags;

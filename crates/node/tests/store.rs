@@ -1,13 +1,13 @@
-//! The disk's bytes: what a write does to cells, what recovery makes of them, whatever has happened in between.
+//! Tests of the storage formats: writes, recovery, crashes and corruption.
 
 mod corruption;
-mod cost;
 mod crashes;
-mod files;
-mod folder;
+mod file_store_crashes;
 mod format;
-mod history;
 mod log_file;
-mod mixtures;
-mod power;
+mod mixed_cells;
+mod os_directory;
 mod repair;
+mod simulated_directory;
+mod write_cost;
+mod write_generator;

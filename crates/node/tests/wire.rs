@@ -1,6 +1,6 @@
-//! Messages as bytes: one form for every message, an answer for all bytes.
+//! Tests of the message format: the encoding is canonical, and the decoder handles arbitrary input.
 
 mod allocation;
-mod messages;
-mod mistakes;
+mod errors;
 mod round_trip;
+mod strategies;

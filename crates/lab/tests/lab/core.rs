@@ -197,7 +197,7 @@ impl Servers for Core {
             }
         }
         // The timers are looked at when the next one fires.
-        if let Some(sleep) = node.sleep().map(|sleep| Micros(sleep.as_micros() as u64))
+        if let Some(sleep) = node.sleep_duration().map(|sleep| Micros(sleep.as_micros() as u64))
             && server.looks.is_none_or(|looks| looks <= now || looks > now.plus(sleep))
         {
             server.looks = Some(now.plus(sleep));

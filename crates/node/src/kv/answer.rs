@@ -1,36 +1,36 @@
-//! What a client is told.
+//! Results of key-value commands.
 
 use super::parse::ParseError;
 use std::fmt;
 
-/// The answer to a command that was applied.
+/// The result of applying a key-value command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Answer {
-    /// Done.
+    /// The `set`, `del` or `cas` command succeeded.
     Ok,
-    /// The key's value: what `get` asked for, or what `incr` has made of it.
+    /// The value read by `get`, or the new value after `incr`.
     Value(String),
-    /// There is no such key; nothing has changed.
+    /// The key does not exist. The store is unchanged.
     NotFound,
-    /// `cas`: the key has another value than expected; nothing has changed.
+    /// `cas` failed because the key's value differs from the expected one. The store is unchanged.
     Differs {
-        /// The value that it has.
+        /// The key's current value.
         found: String,
     },
-    /// `incr`: the value is not a whole number of 64 bits; nothing has changed.
+    /// `incr` failed because the value is not a signed 64-bit integer. The store is unchanged.
     NotANumber {
-        /// The value that it has.
+        /// The key's current value.
         found: String,
     },
-    /// `incr`: there is no larger number of 64 bits; nothing has changed.
+    /// `incr` failed because the value is `i64::MAX`. The store is unchanged.
     Overflow,
-    /// The client has asked for something newer before this, which was thus done long ago or will never be; nothing
-    /// has changed.
+    /// A newer request of the same client was already applied, so this request was either executed earlier or
+    /// never will be. The store is unchanged.
     Stale {
-        /// The serial number of the newest.
+        /// Serial number of the client's latest request.
         newest: u64,
     },
-    /// The entry holds no command; nothing has changed.
+    /// The log entry does not parse as a command. The store is unchanged.
     Invalid(ParseError),
 }
 

@@ -1,45 +1,47 @@
-//! What a client can ask for.
+//! Commands of the key-value service.
 
-use super::words::Quoted;
+use super::tokenizer::Quoted;
 use std::fmt;
 
-/// A client's command. Keys and values are texts; its [`Display`](fmt::Display) form reads back as the same command.
+/// A command of the key-value service. Keys and values are strings. The [`Display`](fmt::Display) output
+/// parses back to the same command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
-    /// `set x 5`: x is 5 from now on.
+    /// `set x 5`: sets the value of a key.
     Set {
-        /// Which key.
+        /// The key to set.
         key: String,
-        /// Its value from now on.
+        /// The new value.
         value: String,
     },
-    /// `get x`: what is x? It goes through the log like every other command, and so its answer is never stale (§8).
+    /// `get x`: reads the value of a key. It goes through the log like every other command, so the result is
+    /// never stale (§8).
     Get {
-        /// Which key.
+        /// The key to read.
         key: String,
     },
-    /// `del x`: forget x.
+    /// `del x`: deletes a key.
     Del {
-        /// Which key.
+        /// The key to delete.
         key: String,
     },
-    /// `incr x`: one more than now; a key that is not there counts from 0.
+    /// `incr x`: increments the value of a key. A missing key counts as 0.
     Incr {
-        /// Which key.
+        /// The key to increment.
         key: String,
     },
-    /// `cas x 5 6`: compare and set, x becomes 6 if it is 5.
+    /// `cas x 5 6`: compare-and-set. Sets `x` to 6 if its value is 5.
     Cas {
-        /// Which key.
+        /// The key to update.
         key: String,
-        /// The value that it must have.
+        /// The expected current value.
         old: String,
-        /// Its value from now on.
+        /// The new value.
         new: String,
     },
 }
 
-/// What a command does: its first word.
+/// The kind of a [`Command`], given by its first word.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Verb {
     /// `set KEY VALUE`
@@ -55,10 +57,10 @@ pub enum Verb {
 }
 
 impl Verb {
-    /// All of them, in the order in which they are explained.
+    /// All verbs, in the order in which error messages list them.
     pub const ALL: [Verb; 5] = [Verb::Set, Verb::Get, Verb::Del, Verb::Incr, Verb::Cas];
 
-    /// The word itself.
+    /// Returns the verb as written in a command, such as `set`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -72,7 +74,7 @@ impl Verb {
 }
 
 impl Command {
-    /// What the command does.
+    /// Returns the command's verb.
     #[must_use]
     pub fn verb(&self) -> Verb {
         match self {
@@ -84,7 +86,7 @@ impl Command {
         }
     }
 
-    /// The key that it is about.
+    /// Returns the key that the command operates on.
     #[must_use]
     pub fn key(&self) -> &str {
         match self {
@@ -104,7 +106,8 @@ impl fmt::Display for Verb {
 }
 
 impl fmt::Display for Command {
-    /// `set x 5`; a text that is not one plain word stands in double quotes.
+    /// Formats the command as `set x 5`. A key or value that is not a single plain word is put in double
+    /// quotes.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.verb(), Quoted(self.key()))?;
         match self {

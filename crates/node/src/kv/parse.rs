@@ -1,68 +1,68 @@
-//! From text to a command, or to the reason why it is none.
+//! Parser for key-value commands, and its errors.
 
 use super::command::{Command, Verb};
-use super::words::{BadQuote, Word, words};
+use super::tokenizer::{BadQuote, Word, words};
 use crate::node::BadTag;
 use std::fmt;
 use std::str::FromStr;
 
-/// A text that is not a command.
+/// An error from parsing a key-value command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ParseError {
-    /// There is no word in it.
+    /// The input contains no command.
     Empty,
-    /// The bytes of a log entry are not text.
+    /// The bytes of the log entry are not valid UTF-8.
     NotText,
-    /// The first word is none of [`Verb::ALL`].
+    /// The first word is not one of [`Verb::ALL`].
     UnknownVerb {
-        /// The first word.
+        /// The unrecognized word.
         found: String,
     },
-    /// The first word has a `#` in it, but is no client's tag.
+    /// The first word contains `#` but is not a valid request tag.
     Tag(BadTag),
-    /// The command ends too early.
+    /// An argument is missing.
     Missing {
-        /// The command.
+        /// The command's verb.
         verb: Verb,
-        /// What comes next in it.
+        /// The first missing argument.
         argument: Argument,
     },
-    /// The command goes on after its last argument. A text with spaces needs double quotes.
+    /// The command has too many arguments. A key or value with spaces needs double quotes.
     Extra {
-        /// The command.
+        /// The command's verb.
         verb: Verb,
-        /// The first word too many.
+        /// The first extra word.
         found: String,
-        /// Where it starts, counted in characters from 1.
+        /// Column of the extra word, in characters from 1.
         column: usize,
     },
-    /// A text in double quotes does not end.
+    /// A double-quoted string has no closing quote.
     OpenQuote {
-        /// Where it starts, counted in characters from 1.
+        /// Column of the opening quote, in characters from 1.
         column: usize,
     },
-    /// A double quote inside a word, or something right after a closing one: white space is missing.
+    /// White space is missing before an opening double quote or after a closing one.
     MisplacedQuote {
-        /// Where, counted in characters from 1.
+        /// Column at which white space was expected, in characters from 1.
         column: usize,
     },
 }
 
-/// A part of a command.
+/// An argument of a key-value command.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Argument {
-    /// The key that the command is about.
+    /// The key that the command operates on.
     Key,
-    /// The value to set.
+    /// The value stored by `set`.
     Value,
-    /// The value that the key must have.
+    /// The current value expected by `cas`.
     Old,
-    /// The value that the key gets.
+    /// The new value stored by `cas`.
     New,
 }
 
 impl Verb {
-    /// What follows the word.
+    /// Returns the arguments that the verb requires, in order.
     #[must_use]
     pub fn arguments(self) -> &'static [Argument] {
         match self {
@@ -138,7 +138,7 @@ impl From<BadTag> for ParseError {
 }
 
 impl Argument {
-    /// As it stands in the description of a command.
+    /// Returns the argument's placeholder in usage messages, such as `KEY`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -150,7 +150,7 @@ impl Argument {
     }
 }
 
-/// `set KEY VALUE`
+/// Displays the usage of a verb, such as `set KEY VALUE`.
 struct Usage(Verb);
 
 impl fmt::Display for Usage {

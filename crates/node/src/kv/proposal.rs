@@ -1,21 +1,21 @@
-//! What a client proposes: a command, and perhaps who asks.
+//! A key-value command with an optional request tag.
 
 use super::command::Command;
 use super::parse::ParseError;
-use super::words::words;
+use super::tokenizer::words;
 use crate::node::{BadTag, RequestTag};
 use std::fmt;
 use std::str::FromStr;
 
-/// A command with its client's tag, `c1#3 incr x`, or without, `incr x`.
+/// A command with its request tag, `c1#3 incr x`, or without one, `incr x`.
 ///
-/// Without a tag, a command is done as often as it is committed. Its [`Display`](fmt::Display) form reads back as the
-/// same proposal.
+/// A command without a tag is executed each time it is committed. The [`Display`](fmt::Display) output parses
+/// back to the same proposal.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Proposal {
-    /// Who asks, if that is said.
+    /// The client ID and serial number, if present.
     pub tag: Option<RequestTag>,
-    /// For what.
+    /// The command to execute.
     pub command: Command,
 }
 
@@ -24,7 +24,7 @@ impl FromStr for Proposal {
 
     fn from_str(text: &str) -> Result<Proposal, ParseError> {
         let mut words = words(text)?.into_iter().peekable();
-        // No verb has a `#` in it, and every tag has.
+        // Every tag contains `#`, and no verb does.
         let tag = words.next_if(|word| word.text.contains('#')).map(|word| {
             word.text.parse().map_err(|bad: BadTag| BadTag { column: bad.column + word.column - 1, ..bad })
         });

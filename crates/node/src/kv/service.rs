@@ -1,4 +1,4 @@
-//! The service itself: pairs of texts, changed by commands in the order of the log.
+//! The key-value store: a string map that applies commands in log order.
 
 use super::answer::Answer;
 use super::command::Command;
@@ -9,33 +9,34 @@ use crate::node::{RequestTag, SessionTable};
 use raftglass_raft::{Apply, Index, Payload};
 use std::fmt;
 
-/// The state machine of the paper (§2): a pure function of the entries applied to it.
+/// A key-value state machine (§2). Its state is a pure function of the applied entries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct KvStore {
     last_applied: Index,
     pairs: Pairs,
-    /// `None` if it is switched off.
+    /// The session table, or `None` if deduplication is disabled.
     sessions: Option<SessionTable<Answer>>,
 }
 
 impl Default for KvStore {
-    /// An empty store with a [session table](SessionTable).
+    /// Creates an empty store with a [session table](SessionTable).
     fn default() -> KvStore {
         KvStore { sessions: Some(SessionTable::default()), ..KvStore::without_sessions() }
     }
 }
 
-/// An entry that is not the next one; it was not applied, and nothing has changed.
+/// The error returned when an entry is applied out of order. The store is unchanged.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct OutOfOrder {
-    /// The index that was to be applied.
+    /// Index of the rejected entry.
     pub found: Index,
-    /// The index whose turn it is.
+    /// Index of the next entry to apply.
     pub expected: Index,
 }
 
 impl KvStore {
-    /// An empty store that does every command as often as it is committed, whoever has asked: what §8 warns of.
+    /// Creates an empty store without a session table. A retried command is executed each time it is
+    /// committed, which is the problem that §8 describes.
     #[must_use]
     pub fn without_sessions() -> KvStore {
         KvStore { last_applied: Index::default(), pairs: Pairs::default(), sessions: None }
@@ -48,14 +49,14 @@ impl KvStore {
         KvStore::without_sessions()
     }
 
-    /// Applies a committed entry: the next one, once.
+    /// Applies the next committed entry and returns its result.
     ///
-    /// A command has an answer, [`Answer::Invalid`] if the entry holds none; a leader's no-op (§8) has none and
-    /// changes nothing. A client's command that was applied before has the answer that it had then, and one that is
-    /// older than the client's newest is [`Answer::Stale`]; both change nothing but the index (§8).
+    /// Returns `None` for a leader's no-op (§8), and [`Answer::Invalid`] for an entry that is not a valid
+    /// command. A duplicate of a client's latest request returns the cached answer, and an older request
+    /// returns [`Answer::Stale`] (§8). In these cases only the last applied index changes.
     ///
     /// # Errors
-    /// [`OutOfOrder`] if another index's turn it is.
+    /// Returns [`OutOfOrder`] if the entry does not directly follow the last applied entry.
     pub fn apply(&mut self, apply: &Apply) -> Result<Option<Answer>, OutOfOrder> {
         let expected = self.last_applied.next();
         if apply.index != expected {
@@ -64,40 +65,40 @@ impl KvStore {
         self.last_applied = expected;
         match &apply.entry.payload {
             Payload::Noop => Ok(None),
-            Payload::Command(bytes) => Ok(Some(self.answer(bytes))),
+            Payload::Command(bytes) => Ok(Some(self.apply_command(bytes))),
         }
     }
 
-    /// The index of the last entry applied; 0 before the first.
+    /// Returns the index of the last applied entry, or 0 if there is none.
     #[must_use]
     pub fn last_applied(&self) -> Index {
         self.last_applied
     }
 
-    /// The value of a key.
+    /// Returns the value of `key`, if it exists.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&str> {
         self.pairs.get(key).map(String::as_str)
     }
 
-    /// All pairs, in the order of their keys.
+    /// Returns all key-value pairs, sorted by key.
     pub fn pairs(&self) -> impl ExactSizeIterator<Item = (&str, &str)> {
         self.pairs.iter()
     }
 
-    /// A checksum of all pairs: stores that hold the same have the same. It costs nothing to ask for.
+    /// Returns a checksum of all pairs, in O(1). Stores with equal pairs have equal checksums.
     #[must_use]
     pub fn checksum(&self) -> u64 {
         self.pairs.checksum()
     }
 
-    /// The newest command of each client and what it was answered, in the order of the clients' names: one row for
-    /// each client that ever asked. None without a session table.
-    pub fn newest(&self) -> impl Iterator<Item = (RequestTag, &Answer)> {
+    /// Returns each client's latest request and its answer, sorted by client ID. The iterator is empty if the
+    /// store has no session table.
+    pub fn latest_requests(&self) -> impl Iterator<Item = (RequestTag, &Answer)> {
         self.sessions.iter().flat_map(SessionTable::rows)
     }
 
-    fn answer(&mut self, bytes: &[u8]) -> Answer {
+    fn apply_command(&mut self, bytes: &[u8]) -> Answer {
         let text = str::from_utf8(bytes).map_err(|_| ParseError::NotText);
         let Proposal { tag, command } = match text.and_then(str::parse) {
             Ok(proposal) => proposal,
@@ -106,14 +107,14 @@ impl KvStore {
         let pairs = &mut self.pairs;
         match tag.zip(self.sessions.as_mut()) {
             Some((request, sessions)) => sessions
-                .once(request, || run(pairs, command))
+                .once(request, || execute(pairs, command))
                 .unwrap_or_else(|stale| Answer::Stale { newest: stale.newest }),
-            None => run(pairs, command),
+            None => execute(pairs, command),
         }
     }
 }
 
-fn run(pairs: &mut Pairs, command: Command) -> Answer {
+fn execute(pairs: &mut Pairs, command: Command) -> Answer {
     match command {
         Command::Set { key, value } => {
             pairs.insert(key, value);
@@ -154,3 +155,11 @@ impl fmt::Display for OutOfOrder {
 }
 
 impl std::error::Error for OutOfOrder {}
+
+// Names from earlier releases.
+impl KvStore {
+    #[doc(hidden)]
+    pub fn newest(&self) -> impl Iterator<Item = (RequestTag, &Answer)> {
+        self.latest_requests()
+    }
+}

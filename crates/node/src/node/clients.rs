@@ -1,109 +1,113 @@
-//! Clients that wait for an answer.
+//! Tracks pending client requests and their replies.
 
 use raftglass_raft::{EntryId, Index, ReadId, ReadOutcome, ServerId, Term};
 use std::collections::BTreeMap;
 use std::mem;
 use std::time::Duration;
 
-/// What became of what a client wanted.
+/// The outcome of a client's command or read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reply<A> {
-    /// Its command is committed and done.
+    /// The command was committed and applied, with this answer from the service.
     Done(A),
-    /// It may read the service's state now.
+    /// The read is confirmed: the host may now answer it from the service's state.
     Read,
-    /// It was not done here and will not be: ask the leader, if one is known.
+    /// The request was not executed and will not be. The client should retry at the given leader, if one is
+    /// known.
     Redirect(Option<ServerId>),
-    /// It was not done: too many commands wait to be committed, as they do without a majority.
+    /// The command was rejected because too many commands are uncommitted, for example while no majority is
+    /// reachable.
     Busy,
 }
 
-/// Clients, and what each is told.
+/// Replies to deliver, each with its client.
 pub type Replies<C, A> = Vec<(C, Reply<A>)>;
 
-/// Who wants to read.
+/// The originator of a read that the leader confirms.
 pub(super) enum Reader<C> {
-    Client(Waiting<C>),
-    /// A follower, which has a name of its own for the read.
+    Client(PendingClient<C>),
+    /// A follower, with its own ID for the read.
     Follower(ServerId, ReadId),
 }
 
-/// A client, and until when it waits.
-pub(super) struct Waiting<C> {
+/// A waiting client with its deadline.
+pub(super) struct PendingClient<C> {
     client: C,
-    until: Duration,
+    deadline: Duration,
 }
 
-/// How long clients wait without an answer, unless the host says otherwise.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// Default timeout for client requests.
+const DEFAULT_REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How often those are looked for who have waited too long.
-const LOOK: Duration = Duration::from_secs(1);
+/// Interval between scans for timed-out requests.
+const EXPIRY_SCAN_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Who waits for what. A client that is dropped without a reply does not know whether its command will be done.
+/// Pending client requests. For a client that is dropped without a reply, the outcome of its command is
+/// unknown.
 pub(super) struct Clients<C, A> {
-    /// By the entry. Several may wait at one index, of different terms: one of them is answered, the others sent elsewhere.
-    proposals: BTreeMap<(Index, Term), Waiting<C>>,
-    /// Reads that this server confirms as the leader.
+    /// Clients waiting for a log entry. Several with different terms may wait at one index: at most one gets
+    /// the answer, and the others are redirected.
+    proposals: BTreeMap<(Index, Term), PendingClient<C>>,
+    /// Reads that this server is confirming as the leader.
     reads: BTreeMap<ReadId, Reader<C>>,
-    /// Reads for which the leader was asked.
-    asked: BTreeMap<ReadId, Waiting<C>>,
-    /// Reads that have to see the log up to an index.
-    behind: Vec<(Index, Waiting<C>)>,
-    /// Reads are named by numbers above this one.
+    /// Reads for which this server has requested a read index from the leader.
+    forwarded_reads: BTreeMap<ReadId, PendingClient<C>>,
+    /// Confirmed reads that wait until the log is applied up to their read index.
+    awaiting_apply: Vec<(Index, PendingClient<C>)>,
+    /// All read IDs issued since this start are greater than this one.
     first_read: ReadId,
     newest_read: ReadId,
     replies: Replies<C, A>,
-    /// Those who have waited too long.
+    /// Clients whose requests timed out in the current turn.
     unanswered: Vec<C>,
-    pub(super) patience: Duration,
+    pub(super) timeout: Duration,
     now: Duration,
-    looked: Duration,
+    last_scan: Duration,
 }
 
 impl<C, A> Clients<C, A> {
-    /// Reads are named by numbers above a random one, so that a late answer to a read from before a restart is not taken for
-    /// a new one's.
+    /// Creates an empty set of requests. Read IDs start at a random value, so that a late reply to a read
+    /// from before a restart does not match a new read.
     pub(super) fn new(random: u64) -> Clients<C, A> {
-        // There is room for more reads than there will ever be.
+        // Halving leaves enough IDs that the counter never overflows.
         let first_read = ReadId(random / 2);
         Clients {
             proposals: BTreeMap::new(),
             reads: BTreeMap::new(),
-            asked: BTreeMap::new(),
-            behind: Vec::new(),
+            forwarded_reads: BTreeMap::new(),
+            awaiting_apply: Vec::new(),
             first_read,
             newest_read: first_read,
             replies: Vec::new(),
             unanswered: Vec::new(),
-            patience: PATIENCE,
+            timeout: DEFAULT_REQUEST_TIMEOUT,
             now: Duration::ZERO,
-            looked: Duration::ZERO,
+            last_scan: Duration::ZERO,
         }
     }
 
-    /// It is this late. Those are given up who have waited for too long.
-    pub(super) fn pass(&mut self, now: Duration) {
+    /// Advances the time to `now` and moves timed-out clients to `unanswered`.
+    pub(super) fn expire_requests(&mut self, now: Duration) {
         self.now = now;
         self.unanswered.clear();
-        if now < self.looked.saturating_add(LOOK) {
+        if now < self.last_scan.saturating_add(EXPIRY_SCAN_INTERVAL) {
             return;
         }
-        self.looked = now;
-        let is_late = |waiting: &Waiting<C>| waiting.until <= now;
-        let (late, others) =
-            mem::take(&mut self.proposals).into_iter().partition(|(_, waiting)| is_late(waiting));
+        self.last_scan = now;
+        let is_expired = |waiting: &PendingClient<C>| waiting.deadline <= now;
+        let (expired, others) =
+            mem::take(&mut self.proposals).into_iter().partition(|(_, waiting)| is_expired(waiting));
         self.proposals = others;
-        self.unanswered.extend(BTreeMap::into_values(late).map(|waiting| waiting.client));
-        let (late, others) =
-            mem::take(&mut self.asked).into_iter().partition(|(_, waiting)| is_late(waiting));
-        self.asked = others;
-        self.unanswered.extend(BTreeMap::into_values(late).map(|waiting| waiting.client));
-        let behind = self.behind.extract_if(.., |(_, waiting)| is_late(waiting));
-        self.unanswered.extend(behind.map(|(_, waiting)| waiting.client));
+        self.unanswered.extend(BTreeMap::into_values(expired).map(|waiting| waiting.client));
+        let (expired, others) =
+            mem::take(&mut self.forwarded_reads).into_iter().partition(|(_, waiting)| is_expired(waiting));
+        self.forwarded_reads = others;
+        self.unanswered.extend(BTreeMap::into_values(expired).map(|waiting| waiting.client));
+        let awaiting_apply = self.awaiting_apply.extract_if(.., |(_, waiting)| is_expired(waiting));
+        self.unanswered.extend(awaiting_apply.map(|(_, waiting)| waiting.client));
         for (read, reader) in mem::take(&mut self.reads) {
             match reader {
-                Reader::Client(waiting) if is_late(&waiting) => self.unanswered.push(waiting.client),
+                Reader::Client(waiting) if is_expired(&waiting) => self.unanswered.push(waiting.client),
                 reader => _ = self.reads.insert(read, reader),
             }
         }
@@ -113,11 +117,11 @@ impl<C, A> Clients<C, A> {
         mem::take(&mut self.unanswered)
     }
 
-    pub(super) fn waiting(&self, client: C) -> Waiting<C> {
-        Waiting { client, until: self.now.saturating_add(self.patience) }
+    pub(super) fn with_deadline(&self, client: C) -> PendingClient<C> {
+        PendingClient { client, deadline: self.now.saturating_add(self.timeout) }
     }
 
-    pub(super) fn tell(&mut self, client: C, reply: Reply<A>) {
+    pub(super) fn push_reply(&mut self, client: C, reply: Reply<A>) {
         self.replies.push((client, reply));
     }
 
@@ -125,72 +129,75 @@ impl<C, A> Clients<C, A> {
         mem::take(&mut self.replies)
     }
 
-    /// A client waits for this entry.
+    /// Registers `client` as waiting for the entry `id` to be applied.
     pub(super) fn await_entry(&mut self, id: EntryId, client: C) {
-        let waiting = self.waiting(client);
+        let waiting = self.with_deadline(client);
         self.proposals.insert((id.index, id.term), waiting);
     }
 
-    /// A name for the next read, higher than all before.
+    /// Returns a new read ID, greater than all earlier ones.
     pub(super) fn next_read(&mut self) -> ReadId {
         self.newest_read.0 += 1;
         self.newest_read
     }
 
-    /// This server, the leader, confirms a read.
+    /// Registers a read that this server is confirming as the leader.
     pub(super) fn await_read(&mut self, read: ReadId, reader: Reader<C>) {
         self.reads.insert(read, reader);
     }
 
-    /// The leader is asked for a read.
+    /// Registers a read that waits for a read index from the leader.
     pub(super) fn await_leader(&mut self, read: ReadId, client: C) {
-        let waiting = self.waiting(client);
-        self.asked.insert(read, waiting);
+        let waiting = self.with_deadline(client);
+        self.forwarded_reads.insert(read, waiting);
     }
 
-    /// The newest read for which the leader was asked.
-    pub(super) fn newest_asked(&self) -> Option<ReadId> {
-        self.asked.last_key_value().map(|(read, _)| *read)
+    /// Returns the ID of the latest read that waits for a read index from the leader.
+    pub(super) fn newest_forwarded_read(&self) -> Option<ReadId> {
+        self.forwarded_reads.last_key_value().map(|(read, _)| *read)
     }
 
-    /// An entry was applied. Only if it is the one that was proposed is the answer its client's: index and term name an
-    /// entry. If it is not, that one will never be applied.
-    pub(super) fn applied(&mut self, id: EntryId, answer: A) {
+    /// Replies to the clients waiting at or before the index of an applied entry. Only the client whose
+    /// proposal has the same index and term gets `answer`. The other proposals will never be applied, so
+    /// their clients are redirected.
+    pub(super) fn on_applied(&mut self, id: EntryId, answer: A) {
         let mut answer = Some(answer);
         while let Some(first) = self.proposals.first_entry().filter(|first| first.key().0 <= id.index) {
             let (proposed, waiting) = first.remove_entry();
             let done = if proposed == (id.index, id.term) { answer.take() } else { None };
-            self.tell(waiting.client, done.map_or(Reply::Redirect(None), Reply::Done));
+            self.push_reply(waiting.client, done.map_or(Reply::Redirect(None), Reply::Done));
         }
     }
 
-    /// A read is confirmed, or must be asked for elsewhere. Returns the follower that waits for it.
-    pub(super) fn confirmed(&mut self, outcome: &ReadOutcome) -> Option<(ServerId, ReadId)> {
+    /// Handles the confirmation or rejection of a read. If a follower requested the read, returns that
+    /// follower and its read ID.
+    pub(super) fn on_read_outcome(&mut self, outcome: &ReadOutcome) -> Option<(ServerId, ReadId)> {
         match (self.reads.remove(&outcome.read)?, outcome.index) {
             (Reader::Follower(follower, read), _) => return Some((follower, read)),
-            (Reader::Client(waiting), Some(index)) => self.behind.push((index, waiting)),
-            (Reader::Client(waiting), None) => self.tell(waiting.client, Reply::Redirect(None)),
+            (Reader::Client(waiting), Some(index)) => self.awaiting_apply.push((index, waiting)),
+            (Reader::Client(waiting), None) => self.push_reply(waiting.client, Reply::Redirect(None)),
         }
         None
     }
 
-    /// The leader has answered for this read, which stands for those before it.
-    pub(super) fn leader_answered(&mut self, read: ReadId, index: Option<Index>) {
+    /// Handles the leader's reply to `read`, which also covers all earlier forwarded reads. If `index` is
+    /// `None`, their clients are redirected.
+    pub(super) fn on_read_index_reply(&mut self, read: ReadId, index: Option<Index>) {
         if read <= self.first_read || read > self.newest_read {
             return;
         }
-        let later = self.asked.split_off(&ReadId(read.0 + 1));
-        for waiting in mem::replace(&mut self.asked, later).into_values() {
+        let later = self.forwarded_reads.split_off(&ReadId(read.0 + 1));
+        for waiting in mem::replace(&mut self.forwarded_reads, later).into_values() {
             match index {
-                Some(index) => self.behind.push((index, waiting)),
-                None => self.tell(waiting.client, Reply::Redirect(None)),
+                Some(index) => self.awaiting_apply.push((index, waiting)),
+                None => self.push_reply(waiting.client, Reply::Redirect(None)),
             }
         }
     }
 
-    /// All up to this index is applied.
-    pub(super) fn caught_up(&mut self, last_applied: Index) {
-        for (_, waiting) in self.behind.extract_if(.., |(index, _)| *index <= last_applied) {
+    /// Releases the reads whose read index is at most `last_applied`.
+    pub(super) fn release_reads(&mut self, last_applied: Index) {
+        for (_, waiting) in self.awaiting_apply.extract_if(.., |(index, _)| *index <= last_applied) {
             self.replies.push((waiting.client, Reply::Read));
         }
     }

@@ -1,35 +1,34 @@
-//! What a host does with what the algorithm asks for, and in which order. A [`Node`](super::Node) does it over a network,
-//! a disk and a clock, the simulator in its world: so the runs that are searched for mistakes take the steps that a service
-//! takes.
+//! Executes the algorithm's output in a fixed order. A [`Node`](super::Node) and the simulator share this
+//! code, so simulated runs take the same steps as a real service.
 
 use raftglass_raft::{Apply, Gated, Output, ReadOutcome, TimerChange, Write};
 
-/// What carries out each of them.
+/// Handlers for each kind of output of the algorithm.
 #[doc(hidden)]
 pub trait Effects {
-    /// What can go wrong with a disk.
+    /// The error returned by a failed write.
     type Error;
 
     /// Starts or stops a timer.
     fn change_timer(&mut self, change: TimerChange);
 
-    /// Hands a write to the disk, which makes it durable now or later.
+    /// Submits a write to the disk, which makes it durable now or later.
     fn write(&mut self, write: Write) -> Result<(), Self::Error>;
 
-    /// Sends the messages that the disk bears out, and keeps the others until it does.
+    /// Sends the messages whose state is durable, and holds the others until theirs is.
     fn send(&mut self, messages: impl Iterator<Item = Gated>);
 
-    /// Hands a committed command to the service, and tells its client.
+    /// Applies a committed entry to the service and replies to its client.
     fn apply(&mut self, apply: Apply);
 
-    /// Answers a read.
+    /// Handles the confirmation or rejection of a read.
     fn answer_read(&mut self, read: ReadOutcome);
 }
 
-/// Does what the algorithm asks for. Writes go before messages, since a quick disk lets them leave at once, and applies
-/// before the reads that have to see them.
+/// Drains `output` into `effects`. Writes precede messages, so that a synchronous write lets them leave at
+/// once. Applies precede the reads that must observe them.
 #[doc(hidden)]
-pub fn carry_out<E: Effects>(output: &mut Output, effects: &mut E) -> Result<(), E::Error> {
+pub fn execute_output<E: Effects>(output: &mut Output, effects: &mut E) -> Result<(), E::Error> {
     for change in output.timers.drain(..) {
         effects.change_timer(change);
     }

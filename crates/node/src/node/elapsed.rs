@@ -1,24 +1,24 @@
-//! The time that passes for a node.
+//! Monotonic time derived from the host's clock.
 
 use std::time::Duration;
 
-/// How long a node has been running by its host's clock. One that is set back, as the time of day may be, only stands still for a
-/// moment: no timer waits for the same time again.
+/// A node's running time, measured with the host's clock. A backward jump of that clock counts as zero
+/// elapsed time, so timers are not delayed by it.
 pub(super) struct Elapsed {
-    /// What the clock showed last.
-    shown: Duration,
+    /// The previous reading of the host's clock.
+    last_reading: Duration,
     elapsed: Duration,
 }
 
 impl Elapsed {
-    pub(super) fn since(shown: Duration) -> Elapsed {
-        Elapsed { shown, elapsed: Duration::ZERO }
+    pub(super) fn since(reading: Duration) -> Elapsed {
+        Elapsed { last_reading: reading, elapsed: Duration::ZERO }
     }
 
-    /// The clock shows this now.
-    pub(super) fn at(&mut self, shown: Duration) -> Duration {
-        self.elapsed = self.elapsed.saturating_add(shown.saturating_sub(self.shown));
-        self.shown = shown;
+    /// Records a reading of the host's clock and returns the total elapsed time.
+    pub(super) fn update(&mut self, reading: Duration) -> Duration {
+        self.elapsed = self.elapsed.saturating_add(reading.saturating_sub(self.last_reading));
+        self.last_reading = reading;
         self.elapsed
     }
 }

@@ -1,4 +1,4 @@
-//! What a node needs of its host.
+//! Traits for a node's environment: transport, disk, clock and service.
 
 use super::packet::Packet;
 #[cfg(not(target_arch = "wasm32"))]
@@ -8,44 +8,47 @@ use raftglass_raft::{Apply, Durable, Message, Timer, Write};
 use std::hash::{BuildHasher as _, RandomState};
 use std::time::Duration;
 
-/// The way to the other servers.
+/// Sends packets to other servers.
 pub trait Transport {
-    /// Sends a packet, which may get lost, or come late or twice.
+    /// Sends a packet. It may be lost, delayed or duplicated.
     fn send(&mut self, packet: Packet);
 
-    /// Sends a reply. A host that writes down what its servers answer, such as for `raftglass check`, has the request here,
-    /// and when it came by the host's [`Clock`].
-    fn reply(&mut self, reply: Message, request: &Message, came: Duration) {
-        let _ = (request, came);
+    /// Sends `reply` in response to `request`, which arrived at `received_at` on the host's [`Clock`]. The
+    /// default calls [`send`](Transport::send). Override it to record a trace, for example for
+    /// `raftglass check`.
+    fn reply(&mut self, reply: Message, request: &Message, received_at: Duration) {
+        let _ = (request, received_at);
         self.send(Packet::Raft(reply));
     }
 
-    /// The most bytes that a command may have to fit into a [`Packet`] with all that stands around it, some 100 bytes. A larger one
-    /// is [not taken](super::TooLarge).
+    /// Returns the maximum size of a command in bytes, leaving about 100 bytes for the overhead of a
+    /// [`Packet`]. Larger commands are [rejected](super::TooLarge). Default: no limit.
     fn largest_command(&self) -> usize {
         usize::MAX
     }
 }
 
-/// Where term, vote and log survive a crash.
+/// Stable storage for a server's term, vote and log.
 pub trait Disk {
-    /// Makes a write durable, after all before it.
+    /// Makes a write durable, now or later, after all earlier writes.
     ///
     /// # Errors
-    /// A disk that fails ends the server: nothing else is safe.
+    /// Returns an error if the disk fails. The server then stops, because continuing would be unsafe.
     fn write(&mut self, write: &Write) -> Result<Written, StorageError>;
 
-    /// Whether a server may start from this: it has to be what the disk holds.
+    /// Checks that `durable`, the state from which a server is starting, matches the contents of the disk.
+    /// The default accepts any state.
     ///
     /// # Errors
-    /// Why not. The first turn of the server fails with it, and nothing is written.
+    /// Returns an error if it does not match. The node's first turn then fails with that error, and nothing
+    /// is written.
     fn check_start(&self, durable: &Durable) -> Result<(), StorageError> {
         let _ = durable;
         Ok(())
     }
 }
 
-/// A disk in memory.
+/// An in-memory disk.
 impl Disk for Durable {
     fn write(&mut self, write: &Write) -> Result<Written, StorageError> {
         self.complete(write);
@@ -53,7 +56,7 @@ impl Disk for Durable {
     }
 }
 
-/// Writes take as long as the disk does: see `examples/kv_server` for one in a thread of its own.
+/// Writes block until they are flushed. See `examples/kv_server` for a disk that writes in its own thread.
 #[cfg(not(target_arch = "wasm32"))]
 impl Disk for LogFile {
     fn write(&mut self, write: &Write) -> Result<Written, StorageError> {
@@ -62,54 +65,60 @@ impl Disk for LogFile {
     }
 
     fn check_start(&self, durable: &Durable) -> Result<(), StorageError> {
-        self.check_held(durable)
+        self.check_matches(durable)
     }
 }
 
-/// Whether a write is durable.
+/// The completion status of a [`Disk::write`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Written {
-    /// It is.
+    /// The write is already durable.
     Now,
-    /// It will be, and [`Node::written`](super::Node::written) is told.
+    /// The write is in progress. The host calls [`Node::written`](super::Node::written) when it is durable.
     Later,
 }
 
-/// The time, and chance.
+/// A source of time, timeouts and randomness.
 pub trait Clock {
-    /// How long it is since some moment, such as the start of the process. A clock that jumps, as the time of day may, costs an
-    /// election at most: nothing that is acknowledged depends on it.
+    /// Returns the time since an arbitrary fixed point, such as the start of the process. Safety does not
+    /// depend on the clock: a jump, as of a wall clock, causes at most an election.
     fn now(&mut self) -> Duration;
 
-    /// A number that no other start of this server has drawn, for all that anybody can tell.
+    /// Returns a random number that, with high probability, differs on every start of this server.
     fn random(&mut self) -> u64 {
         RandomState::new().hash_one(self.now())
     }
 
-    /// How long a timer runs that starts now. The election timeout is drawn at random each time: "Raft uses randomized
-    /// election timeouts to ensure that split votes are rare" (§5.2). The heartbeat's is well below it.
+    /// Returns the duration of a timer that starts now. Choose the election timeout at random on each call:
+    /// "Raft uses randomized election timeouts to ensure that split votes are rare" (§5.2). The heartbeat
+    /// interval must be well below it.
     fn timeout(&mut self, timer: Timer) -> Duration;
 
-    /// The shortest election timeout that any server may draw. With [`Options::pre_vote`](raftglass_raft::Options::pre_vote) a follower
-    /// whose leader has been silent for so long lets another server stand for election (Ongaro's thesis, §9.6), so a dead leader is
-    /// replaced as soon as the first timer has run out. Without this method as many have to run out as a majority needs.
+    /// Returns the minimum election timeout of any server.
+    ///
+    /// With [`Options::pre_vote`](raftglass_raft::Options::pre_vote), a follower that has had no contact with
+    /// its leader for this long may grant pre-votes (Ongaro's thesis, §9.6), so a failed leader is replaced
+    /// as soon as the first election timer expires. With the default, `Duration::MAX`, the timers of a
+    /// majority must expire first.
     fn shortest_election_timeout(&mut self) -> Duration {
         Duration::MAX
     }
 }
 
-/// What is replicated: the state machine of the paper.
+/// The replicated state machine, to which a node applies committed log entries.
 pub trait Service {
-    /// What a client is told of its command.
+    /// The result of a command, which is returned to its client.
     type Answer;
 
-    /// Does a committed command. All servers are given the same ones in the same order, each once, from the first one on
-    /// after each start. A server is silent while this runs: it should take less than the time between two heartbeats.
+    /// Applies a committed entry. All servers apply the same entries in the same order, each once, beginning
+    /// with the first entry after every start. This call blocks the event loop, so it should take less than
+    /// the heartbeat interval.
     fn apply(&mut self, apply: &Apply) -> Self::Answer;
 
-    /// Is given a command that it has done before this start, since it keeps its state itself: see
-    /// [`Node::resume`](super::Node::resume). [`Sessions`](super::Sessions) and [`Replicated`](super::Replicated) know their clients
-    /// again by that.
+    /// Called instead of [`apply`](Service::apply) for each entry that a service with its own persistent
+    /// state applied before this start. See [`Node::resume`](super::Node::resume).
+    /// [`Sessions`](super::Sessions) and [`Replicated`](super::Replicated) use it to rebuild their session
+    /// tables.
     fn recall(&mut self, apply: &Apply) {
         let _ = apply;
     }

@@ -1,24 +1,25 @@
-//! Why a client's command has no answer.
+//! The error for a client request that got no answer.
 
 use raftglass_raft::ServerId;
 use std::fmt;
 
-/// Why a command has no answer.
+/// The error returned when a client's request gets no answer from the service.
 #[derive(Clone, PartialEq, Eq)]
 pub enum NoAnswer {
-    /// A server has refused it.
+    /// The request was rejected for the given reason.
     Refused(String),
-    /// No server has taken it. This one leads, if any does, and was not reached.
+    /// No server accepted the request, so it was not executed. Contains the last known leader, which could
+    /// not be reached.
     NotDone(Option<ServerId>),
-    /// A server has taken it and not answered in time. It may be done, or be done yet, but no more once this client's next command
-    /// is answered.
+    /// The outcome is unknown: the request was sent, but no reply arrived in time. The command may have been
+    /// executed, or may still be until this client's next command is answered.
     Maybe,
 }
 
 impl fmt::Display for NoAnswer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            NoAnswer::Refused(why) => write!(f, "refused: {why}"),
+            NoAnswer::Refused(reason) => write!(f, "refused: {reason}"),
             NoAnswer::NotDone(None) => {
                 f.write_str("not executed: cannot reach a leader. Is a majority of the servers running?")
             }
@@ -33,7 +34,7 @@ impl fmt::Display for NoAnswer {
     }
 }
 
-/// The same sentence: it is what a `main` prints that ends with it.
+/// Same as `Display`, so that a `main` that returns this error prints a readable message.
 impl fmt::Debug for NoAnswer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)

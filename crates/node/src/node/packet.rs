@@ -1,47 +1,48 @@
-//! What nodes send each other: the algorithm's messages, and what a follower needs to answer reads.
+//! Packets exchanged between nodes: Raft messages, and read index messages for reads at followers.
 
 use crate::wire::{self, WireError};
 use raftglass_raft::{Index, Message, ReadId, ServerId};
 
-/// Something that one node sends to another.
+/// A packet sent from one node to another.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Packet {
-    /// A message of the algorithm.
+    /// A message of the Raft algorithm.
     Raft(Message),
-    /// For a read at a follower.
+    /// A read index request or reply, for a read at a follower.
     ReadIndex(FollowerRead),
 }
 
-/// A follower asks its leader how much of the log a read has to see, or the leader answers (Ongaro's thesis, §6.4).
+/// A follower's request for a read index, or the leader's reply (Ongaro's thesis, §6.4). The read index is
+/// the index up to which the follower must apply the log before it serves a read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FollowerRead {
     /// The sender.
     pub from: ServerId,
     /// The receiver.
     pub to: ServerId,
-    /// The read, and all that the follower was asked for before it.
+    /// The follower's ID for the read. The message also covers all earlier reads of that follower.
     pub read: ReadId,
-    /// Which way it goes.
+    /// The request or reply.
     pub body: FollowerReadBody,
 }
 
-/// The question, or its answer.
+/// The body of a [`FollowerRead`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FollowerReadBody {
-    /// How much has to be applied before the read?
+    /// The follower requests a read index.
     Request,
-    /// All up to this index.
+    /// The leader's reply: the log must be applied up to this index before the read is served.
     Reply(Index),
-    /// The receiver does not lead.
+    /// The request was rejected because its receiver is not the leader.
     NotLeader,
 }
 
-/// The first byte of a [`FollowerRead`]; messages of the algorithm begin with others.
-const READ_INDEX: u8 = 0;
+/// First byte of an encoded [`FollowerRead`]. No Raft message starts with this byte.
+const FOLLOWER_READ_TAG: u8 = 0;
 
 impl Packet {
-    /// The sender.
+    /// Returns the sender.
     #[must_use]
     pub fn from(&self) -> ServerId {
         match self {
@@ -50,7 +51,7 @@ impl Packet {
         }
     }
 
-    /// The receiver.
+    /// Returns the receiver.
     #[must_use]
     pub fn to(&self) -> ServerId {
         match self {
@@ -59,7 +60,7 @@ impl Packet {
         }
     }
 
-    /// Adds the packet's bytes: those of [`wire`] for a message of the algorithm.
+    /// Appends the encoded packet to `bytes`. Raft messages use the [`wire`] format.
     pub fn encode_into(&self, bytes: &mut Vec<u8>) {
         let FollowerRead { from, to, read, body } = match self {
             Packet::Raft(message) => return wire::encode_into(message, bytes),
@@ -70,26 +71,26 @@ impl Packet {
             FollowerReadBody::Reply(index) => (1, *index),
             FollowerReadBody::NotLeader => (2, Index::ZERO),
         };
-        bytes.extend([READ_INDEX, kind, from.number(), to.number()]);
+        bytes.extend([FOLLOWER_READ_TAG, kind, from.number(), to.number()]);
         bytes.extend(read.0.to_be_bytes());
         bytes.extend(index.0.to_be_bytes());
     }
 
-    /// Reads a packet back.
+    /// Decodes a packet written by [`encode_into`](Packet::encode_into).
     ///
     /// # Errors
-    /// [`WireError`] for bytes that are none.
+    /// Returns a [`WireError`] if `bytes` is not a valid packet.
     pub fn decode(bytes: &[u8]) -> Result<Packet, WireError> {
-        read_index(bytes)
+        decode_follower_read(bytes)
             .map_or_else(|| wire::decode(bytes).map(Packet::Raft), |read| Ok(Packet::ReadIndex(read)))
     }
 }
 
-fn read_index(bytes: &[u8]) -> Option<FollowerRead> {
+fn decode_follower_read(bytes: &[u8]) -> Option<FollowerRead> {
     let (head, rest) = bytes.split_first_chunk::<4>()?;
     let (read, index) = rest.split_first_chunk::<8>()?;
     let index = Index(u64::from_be_bytes(index.try_into().ok()?));
-    let [READ_INDEX, kind, from, to] = *head else { return None };
+    let [FOLLOWER_READ_TAG, kind, from, to] = *head else { return None };
     let body = match (kind, index) {
         (0, Index::ZERO) => FollowerReadBody::Request,
         (1, _) => FollowerReadBody::Reply(index),

@@ -1,5 +1,6 @@
-//! Reads that are linearizable without an entry in the log. The leader confirms that it still leads; a follower asks it how
-//! much of the log a read has to see, waits until it has applied that, and answers itself (Ongaro's thesis, §6.4).
+//! Linearizable reads that bypass the log. The leader confirms its leadership with a majority. A follower
+//! requests a read index from the leader, waits until it has applied the log up to that index, and serves the
+//! read itself (Ongaro's thesis, §6.4).
 
 use super::clients::Reader;
 use super::host::{Clock, Disk, Service, Transport};
@@ -8,14 +9,15 @@ use super::{Node, Reply};
 use raftglass_raft::{ReadId, ReadOutcome, ServerId, Timer};
 
 impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
-    /// A client wants to read the service's state, as it is now or later (§8), on any server that has a leader. That costs a
-    /// round of messages, and nothing on any disk.
+    /// Requests a linearizable read (§8) on behalf of `client`, on the leader or on any follower that has a
+    /// leader. A later [`turn`](Node::turn) returns [`Reply::Read`] once the service's state may be read. A
+    /// read costs one round of messages and needs no log entry of its own.
     pub fn read(&mut self, client: C) {
         let read = self.clients.next_read();
         match self.raft.leader() {
-            None => self.clients.tell(client, Reply::Redirect(None)),
+            None => self.clients.push_reply(client, Reply::Redirect(None)),
             Some(leader) if leader == self.raft.id() => {
-                self.confirm(read, Reader::Client(self.clients.waiting(client)))
+                self.confirm_read(read, Reader::Client(self.clients.with_deadline(client)))
             }
             Some(leader) => {
                 self.clients.await_leader(read, client);
@@ -24,21 +26,21 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         }
     }
 
-    /// Lets the algorithm confirm a read, if this server leads.
-    fn confirm(&mut self, read: ReadId, reader: Reader<C>) {
+    /// Starts confirming a read, or rejects it if this server is not the leader.
+    fn confirm_read(&mut self, read: ReadId, reader: Reader<C>) {
         self.clients.await_read(read, reader);
         if self.raft.read(read, &mut self.output).is_err() {
-            self.confirmed(&ReadOutcome { read, index: None });
+            self.on_read_outcome(&ReadOutcome { read, index: None });
         }
         self.raft.append_noop(&mut self.output);
     }
 
-    pub(super) fn confirmed(&mut self, outcome: &ReadOutcome) {
-        if let Some((follower, read)) = self.clients.confirmed(outcome) {
+    pub(super) fn on_read_outcome(&mut self, outcome: &ReadOutcome) {
+        if let Some((follower, read)) = self.clients.on_read_outcome(outcome) {
             let body = outcome.index.map_or(FollowerReadBody::NotLeader, FollowerReadBody::Reply);
             self.send_follower_read(follower, read, body);
-            if outcome.index.is_some_and(|index| index > self.shown_commit) {
-                // The follower waits for what it learns with the next heartbeat.
+            if outcome.index.is_some_and(|index| index > self.heartbeat_commit) {
+                // The follower needs the new commit index to serve the read, so send the next heartbeat now.
                 let now = self.now();
                 self.timers.insert(Timer::Heartbeat, now);
             }
@@ -52,27 +54,29 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         }
         match body {
             FollowerReadBody::Request => {
-                let name = self.clients.next_read();
-                self.confirm(name, Reader::Follower(from, read));
+                let local_id = self.clients.next_read();
+                self.confirm_read(local_id, Reader::Follower(from, read));
             }
-            FollowerReadBody::Reply(index) => self.clients.leader_answered(read, Some(index)),
-            FollowerReadBody::NotLeader => self.clients.leader_answered(read, None),
+            FollowerReadBody::Reply(index) => self.clients.on_read_index_reply(read, Some(index)),
+            FollowerReadBody::NotLeader => self.clients.on_read_index_reply(read, None),
         }
     }
 
-    /// A question may be lost, so the leader is asked again with each of its heartbeats.
-    pub(super) fn ask_again(&mut self) {
-        if let (Some(read), Some(leader)) = (self.clients.newest_asked(), self.raft.leader()) {
+    /// Resends the latest pending read index request. Called on each heartbeat from the leader, because
+    /// requests can be lost.
+    pub(super) fn resend_read_index_request(&mut self) {
+        if let (Some(read), Some(leader)) = (self.clients.newest_forwarded_read(), self.raft.leader()) {
             self.send_follower_read(leader, read, FollowerReadBody::Request);
         }
     }
 
-    /// Answers the reads for which enough is applied, and gives up those for which there is nobody to ask.
+    /// Releases the reads whose read index is applied, and redirects forwarded reads if this server no longer
+    /// follows a leader.
     pub(super) fn answer_reads(&mut self) {
-        self.clients.caught_up(self.raft.last_applied());
+        self.clients.release_reads(self.raft.last_applied());
         let has_leader = self.raft.leader().is_some_and(|leader| leader != self.raft.id());
-        if let Some(newest) = self.clients.newest_asked().filter(|_| !has_leader) {
-            self.clients.leader_answered(newest, None);
+        if let Some(newest) = self.clients.newest_forwarded_read().filter(|_| !has_leader) {
+            self.clients.on_read_index_reply(newest, None);
         }
     }
 

@@ -1,52 +1,53 @@
-//! Which client sent a command, and the command's number: how a service recognizes a command that it has had before (§8).
+//! Request tags: the client ID and serial number by which a service detects duplicate commands (§8).
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A client's name, `c1`. No two clients may have the same.
+/// A client's ID, written as `c1`. It must be unique among the clients of a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientId(pub u64);
 
-/// What a client puts in front of a command: `c1#3`, its name and the command's serial number. When it asks again, it
-/// gives the same number again (§8: "unique serial numbers to every command").
+/// The client ID and serial number that prefix a command, written as `c1#3`. A retry uses the same tag (§8:
+/// "unique serial numbers to every command").
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RequestTag {
-    /// The client.
+    /// The client that sent the command.
     pub client: ClientId,
-    /// The command's number, higher than that of every command that the client has asked for before.
+    /// The command's serial number, greater than that of all earlier commands of the client.
     pub serial: u64,
 }
 
-/// A text that is not a tag.
+/// An error from parsing a [`RequestTag`] or a [`ClientId`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct BadTag {
-    /// Where, counted in characters from 1.
+    /// Column of the error, in characters from 1.
     pub column: usize,
-    /// What is there, up to the end of the word; nothing if the word ends.
+    /// The text from that column to the end of the word. Empty if the word ended too early.
     pub found: String,
-    /// What would fit.
+    /// The part of the tag that was expected.
     pub expected: TagPart,
 }
 
-/// A part of a tag.
+/// A syntactic part of a request tag such as `c1#3`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum TagPart {
-    /// The letter `c`.
+    /// The leading letter `c`.
     Letter,
-    /// A number of 64 bits.
+    /// An unsigned 64-bit decimal number.
     Number,
-    /// The mark between the two numbers.
+    /// The `#` between the client ID and the serial number.
     Mark,
 }
 
 impl RequestTag {
-    /// The bytes to propose for a command: `c1#3 add one`.
+    /// Returns `command` prefixed with this tag, ready to propose: `c1#3 add one`.
     #[must_use]
     pub fn tag(self, command: &[u8]) -> Vec<u8> {
         [format!("{self} ").as_bytes(), command].concat()
     }
 
-    /// What [`tag`](RequestTag::tag) put together; `None` for a command without a tag.
+    /// Splits bytes built by [`tag`](RequestTag::tag) into the tag and the command. Returns `None` if they do
+    /// not start with a valid tag.
     #[must_use]
     pub fn split(command: &[u8]) -> Option<(RequestTag, &[u8])> {
         let end = command.iter().position(|byte| *byte == b' ')?;
@@ -59,7 +60,7 @@ impl FromStr for ClientId {
     type Err = BadTag;
 
     fn from_str(text: &str) -> Result<ClientId, BadTag> {
-        Parts { text, at: 0 }.client(None)
+        TagParser { text, offset: 0 }.client(None)
     }
 }
 
@@ -67,27 +68,27 @@ impl FromStr for RequestTag {
     type Err = BadTag;
 
     fn from_str(text: &str) -> Result<RequestTag, BadTag> {
-        let mut parts = Parts { text, at: 0 };
-        let client = parts.client(Some('#'))?;
-        parts.expect('#', TagPart::Mark)?;
-        Ok(RequestTag { client, serial: parts.number(None)? })
+        let mut parser = TagParser { text, offset: 0 };
+        let client = parser.client(Some('#'))?;
+        parser.expect('#', TagPart::Mark)?;
+        Ok(RequestTag { client, serial: parser.number(None)? })
     }
 }
 
-/// What is left of a tag.
-struct Parts<'a> {
+/// A parser for request tags.
+struct TagParser<'a> {
     text: &'a str,
-    /// Bytes read.
-    at: usize,
+    /// Byte offset of the unparsed rest.
+    offset: usize,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> TagParser<'a> {
     fn rest(&self) -> &'a str {
-        self.text.get(self.at..).unwrap_or_default()
+        self.text.get(self.offset..).unwrap_or_default()
     }
 
     fn error(&self, expected: TagPart) -> BadTag {
-        let before = self.text.get(..self.at).unwrap_or_default();
+        let before = self.text.get(..self.offset).unwrap_or_default();
         BadTag { column: before.chars().count() + 1, found: self.rest().into(), expected }
     }
 
@@ -95,22 +96,23 @@ impl<'a> Parts<'a> {
         if !self.rest().starts_with(letter) {
             return Err(self.error(part));
         }
-        self.at += letter.len_utf8();
+        self.offset += letter.len_utf8();
         Ok(())
     }
 
-    fn client(&mut self, before: Option<char>) -> Result<ClientId, BadTag> {
+    fn client(&mut self, terminator: Option<char>) -> Result<ClientId, BadTag> {
         self.expect('c', TagPart::Letter)?;
-        self.number(before).map(ClientId)
+        self.number(terminator).map(ClientId)
     }
 
-    /// A number, and then this character or the end. No sign, no zeros in front: a tag has one form.
-    fn number(&mut self, before: Option<char>) -> Result<u64, BadTag> {
+    /// Parses a number up to `terminator` or the end of the text. Signs and leading zeros are rejected, so
+    /// that each tag has exactly one spelling.
+    fn number(&mut self, terminator: Option<char>) -> Result<u64, BadTag> {
         let rest = self.rest();
-        let digits = before.and_then(|mark| rest.split(mark).next()).unwrap_or(rest);
+        let digits = terminator.and_then(|mark| rest.split(mark).next()).unwrap_or(rest);
         let number = digits.parse().ok().filter(|number: &u64| number.to_string() == digits);
         let number = number.ok_or_else(|| self.error(TagPart::Number))?;
-        self.at += digits.len();
+        self.offset += digits.len();
         Ok(number)
     }
 }

@@ -1,4 +1,4 @@
-//! Client sessions (§8): a command that a client sends twice is done once.
+//! Client sessions (§8), which ensure that a retried command is executed only once.
 
 use super::host::Service;
 use super::request_tag::{ClientId, RequestTag};
@@ -9,17 +9,19 @@ use std::collections::btree_map::Entry as Row;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
-/// The newest request of each client, and what it was answered.
+/// A table of each client's latest request and its answer, used to detect duplicate requests.
 ///
-/// A client sends one request at a time, so one answer per client is enough. The table is part of the replicated state: a
-/// server that restarts has it again after applying its log. It grows by one row per client, and no row is ever removed.
+/// A client sends one request at a time, so one answer per client is enough. The table is part of the
+/// replicated state: a restarted server rebuilds it by applying its log. It grows by one row per client, and
+/// rows are never removed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct SessionTable<A>(BTreeMap<ClientId, (u64, A)>);
 
-/// The client has sent a newer request since, so this one was done long ago or never will be.
+/// The error for a request that is older than its client's latest one. The request was either executed
+/// earlier or never will be.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Stale {
-    /// The serial number of the newest.
+    /// Serial number of the client's latest request.
     pub newest: u64,
 }
 
@@ -30,10 +32,11 @@ impl<A> Default for SessionTable<A> {
 }
 
 impl<A: Clone> SessionTable<A> {
-    /// Does what a client requests, or returns the answer that the same request had before.
+    /// Executes a new request by calling `run`, and caches the answer. For a duplicate of the client's latest
+    /// request, returns the cached answer instead.
     ///
     /// # Errors
-    /// [`Stale`]; nothing is done then.
+    /// Returns [`Stale`], without calling `run`, if the request is older than the client's latest one.
     pub fn once(&mut self, request: RequestTag, run: impl FnOnce() -> A) -> Result<A, Stale> {
         let row = self.0.entry(request.client);
         if let Row::Occupied(row) = &row {
@@ -52,7 +55,7 @@ impl<A: Clone> SessionTable<A> {
         Ok(answer)
     }
 
-    /// The newest request of each client and its answer, in the order of the clients.
+    /// Returns each client's latest request and its answer, sorted by client ID.
     pub fn rows(&self) -> impl Iterator<Item = (RequestTag, &A)> {
         self.0
             .iter()
@@ -60,8 +63,8 @@ impl<A: Clone> SessionTable<A> {
     }
 }
 
-/// A [`SessionTable`], and the newest request of each client that was done without an answer: before this start, or because the
-/// service has panicked at it, with this message.
+/// A [`SessionTable`], plus each client's latest executed request that has no cached answer. Such a request
+/// either ran before this start, or panicked, in which case the panic message is stored.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Requests<A> {
     answered: SessionTable<A>,
@@ -75,8 +78,8 @@ impl<A> Default for Requests<A> {
 }
 
 impl<A: Clone> Requests<A> {
-    /// As [`SessionTable::once`]. A request without an answer that is known is [`Stale`], with its own number; one at which the service
-    /// has panicked has it panic again, with the same words.
+    /// Like [`SessionTable::once`]. A duplicate of a request without a cached answer returns [`Stale`] with
+    /// its own serial number. A duplicate of a request that panicked panics again with the same message.
     pub(super) fn once(&mut self, request: RequestTag, run: impl FnOnce() -> A) -> Result<A, Stale> {
         match self.unanswered.get(&request.client) {
             Some((newest, Some(panic))) if *newest == request.serial => {
@@ -85,16 +88,16 @@ impl<A: Clone> Requests<A> {
             Some((newest, _)) if *newest >= request.serial => return Err(Stale { newest: *newest }),
             _ => {}
         }
-        let done = catch_unwind(AssertUnwindSafe(|| self.answered.once(request, run)));
-        done.unwrap_or_else(|panic| {
-            self.unanswered.insert(request.client, (request.serial, Some(said(&*panic))));
+        let result = catch_unwind(AssertUnwindSafe(|| self.answered.once(request, run)));
+        result.unwrap_or_else(|panic| {
+            self.unanswered.insert(request.client, (request.serial, Some(panic_message(&*panic))));
             resume_unwind(panic)
         })
     }
 
-    /// This request was done; its answer is not known.
+    /// Records that `request` was executed but its answer is unknown.
     pub(super) fn recall(&mut self, request: RequestTag) {
-        // A retry is in the log again, but its answer was stored only for the first entry.
+        // A retry appears in the log again, but its answer was stored only for the first entry.
         if self.answered.0.get(&request.client).is_some_and(|(newest, _)| *newest >= request.serial) {
             return;
         }
@@ -104,23 +107,23 @@ impl<A: Clone> Requests<A> {
         }
     }
 
-    /// Whether the client has requested anything.
-    pub(super) fn knows(&self, client: ClientId) -> bool {
+    /// Returns whether any request of `client` has been recorded.
+    pub(super) fn contains_client(&self, client: ClientId) -> bool {
         self.answered.0.contains_key(&client) || self.unanswered.contains_key(&client)
     }
 }
 
-/// What a panic has said.
-pub(super) fn said(panic: &(dyn Any + Send)) -> String {
+/// Returns the message of a panic payload, or an empty string if the payload is not a string.
+pub(super) fn panic_message(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
     text.or_else(|| panic.downcast_ref::<String>().cloned()).unwrap_or_default()
 }
 
-/// A [`Service`] that does each request once, however often a client sends it.
+/// A [`Service`] wrapper that executes each request once, however often a client sends it.
 ///
-/// A client puts a [`RequestTag`] before its command, with [`RequestTag::tag`], and sends the same bytes again when it gets no
-/// answer. The service behind gets the command without it. Commands without a [`RequestTag`] are done as often as they are
-/// committed.
+/// A client prefixes its command with a [`RequestTag`], using [`RequestTag::tag`], and resends the same bytes
+/// if it gets no reply. The inner service receives the command without the tag. A command without a tag is
+/// executed each time it is committed.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_node::node; pub use raftglass_raft as raft; }
@@ -150,12 +153,13 @@ pub struct Sessions<S: Service> {
 }
 
 impl<S: Service> Sessions<S> {
-    /// Puts sessions before a service that has applied nothing yet, or keeps its state itself: see [`Node::resume`](super::Node::resume).
+    /// Wraps a service that has applied nothing yet, or that persists its own state (see
+    /// [`Node::resume`](super::Node::resume)).
     pub fn new(service: S) -> Sessions<S> {
         Sessions { service, requests: Requests::default() }
     }
 
-    /// The service itself.
+    /// Returns the inner service.
     pub fn service(&self) -> &S {
         &self.service
     }
@@ -166,21 +170,21 @@ impl<S: Service<Answer: Clone>> Service for Sessions<S> {
 
     fn apply(&mut self, apply: &Apply) -> Self::Answer {
         let Sessions { service, requests } = self;
-        match tagged(apply) {
+        match split_tag(apply) {
             Some((request, apply)) => requests.once(request, || service.apply(&apply)),
             None => Ok(service.apply(apply)),
         }
     }
 
     fn recall(&mut self, apply: &Apply) {
-        let Some((request, apply)) = tagged(apply) else { return self.service.recall(apply) };
+        let Some((request, apply)) = split_tag(apply) else { return self.service.recall(apply) };
         self.requests.recall(request);
         self.service.recall(&apply);
     }
 }
 
-/// A command that has a tag, without it.
-fn tagged(apply: &Apply) -> Option<(RequestTag, Apply)> {
+/// Splits a tagged command into its tag and an entry without the tag. Returns `None` for any other entry.
+fn split_tag(apply: &Apply) -> Option<(RequestTag, Apply)> {
     let Payload::Command(bytes) = &apply.entry.payload else { return None };
     let (request, command) = RequestTag::split(bytes)?;
     Some((request, Apply { index: apply.index, entry: Entry::command(apply.entry.term, command) }))

@@ -1,45 +1,51 @@
-//! A service that knows nothing of Raft: commands in, answers out.
+//! A state machine interface that hides Raft, and its adapter to `Service` with client sessions.
 
 use super::host::Service;
 use super::request_tag::{ClientId, RequestTag};
 use super::sessions::{Requests, Stale};
 use raftglass_raft::{Apply, Index, Payload};
 
-/// The state machine of the paper (Figure 1). It must be a function of the commands alone: no time, no chance, no files. What
-/// needs the time has it in a command: a lock expires when one says how late it is.
+/// A replicated state machine (Figure 1). It must be deterministic: its state and answers may depend only on
+/// the commands, not on clocks, randomness or files. If it needs the time, for example to expire a lock, pass
+/// the time in a command.
 ///
-/// Every start runs all commands again from the first one. A version that does something else with an old command gives another
-/// state than the servers have that run the version before: give a command that does something new another name.
+/// Every start replays all commands from the first one. A new version must therefore not change the meaning
+/// of an existing command, or its state will diverge from that of servers running the old version. Add a new
+/// command instead.
 pub trait StateMachine {
-    /// What a client is told of its command.
+    /// The result of a command or query, which is returned to the client.
     type Answer: Clone;
 
-    /// Does a command. The server is silent meanwhile: it should take less than the time between two heartbeats, and one that takes as
-    /// long as an election timeout costs a leader its office.
+    /// Executes a committed command. This call blocks the event loop, so it should take less than the
+    /// heartbeat interval. If it takes as long as an election timeout, a leader loses its leadership.
     ///
-    /// A server over TCP, `node::tcp`, tells the client of a panic and goes on with the state as it is then: the same on all servers,
-    /// since each of them panics there. If the state machine keeps its state itself, the server ends instead.
+    /// If it panics, the TCP server (`node::tcp`) reports the panic to the client and continues with the
+    /// state as the panic left it. That state is the same on all servers, because each panics at the same
+    /// point. If the state machine persists its own state, the server stops instead.
     fn run(&mut self, command: &[u8]) -> Self::Answer;
 
-    /// Does the command that stands at this index of the log: for a state machine that keeps its state itself, and has to store the
-    /// index with what the command changes. See [`Node::resume`](super::Node::resume).
+    /// Executes the committed command at log index `index`. The default calls [`run`](StateMachine::run).
+    /// Override it in a state machine that persists its own state, and store the index atomically with the
+    /// command's changes. See [`Node::resume`](super::Node::resume).
     fn run_at(&mut self, index: Index, command: &[u8]) -> Self::Answer {
         let _ = index;
         self.run(command)
     }
 
-    /// What was answered to a command that was done before this start, if the state machine has kept that. Without it a client that
-    /// has not heard the answer is told that the outcome is unknown; the command is not done again.
+    /// Returns the stored answer to a command that was executed before this start, if the state machine has
+    /// kept it. With `None`, the default, a client that retries the command gets an unknown outcome. The
+    /// command is never executed again.
     fn recall(&self, index: Index, command: &[u8]) -> Option<Self::Answer> {
         let _ = (index, command);
         None
     }
 
-    /// Why a command cannot be one, whatever the state is. A server over TCP, `node::tcp`, asks before the command is in the log, and
-    /// never does one that is refused. What depends on the state is for [`run`](StateMachine::run) to answer.
+    /// Validates a command independently of the state. The TCP server (`node::tcp`) calls this before it
+    /// proposes the command, so a rejected command never enters the log. Checks that depend on the state
+    /// belong in [`run`](StateMachine::run).
     ///
     /// # Errors
-    /// What the client is told.
+    /// Returns the message for the client if the command is invalid.
     fn check(command: &[u8]) -> Result<(), String>
     where
         Self: Sized,
@@ -48,21 +54,22 @@ pub trait StateMachine {
         Ok(())
     }
 
-    /// Answers a question without a change, so that it costs no entry of the log; `None` if there are no questions.
-    fn read(&self, question: &[u8]) -> Option<Self::Answer> {
-        let _ = question;
+    /// Answers a read-only query, which needs no log entry. Returns `None`, the default, if the state machine
+    /// does not support queries.
+    fn read(&self, query: &[u8]) -> Option<Self::Answer> {
+        let _ = query;
         None
     }
 }
 
-/// What a client proposes that has no name yet.
+/// The command that a new client proposes to obtain its [`ClientId`].
 pub const REGISTER: &[u8] = b"register";
 
-/// Makes a [`Service`] of a [`StateMachine`]: it is given each command once, however often a client sends it (§8), and nothing
-/// that is none.
+/// Adapts a [`StateMachine`] to a [`Service`] with client sessions. The state machine receives each command
+/// once, however often a client sends it (§8), and never receives no-ops or registrations.
 ///
-/// A client asks for its name first, with [`REGISTER`] as its command: no two have the same. Then it puts a
-/// [`RequestTag`] before each command, with numbers from 1 on, and sends the same bytes again until it has an answer.
+/// A client first proposes [`REGISTER`] to obtain a unique ID. It then prefixes each command with a
+/// [`RequestTag`], with serial numbers starting at 1, and resends the same bytes until it gets an answer.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_node::node; pub use raftglass_raft as raft; }
@@ -93,28 +100,29 @@ pub struct Replicated<M: StateMachine> {
     requests: Requests<Outcome<M::Answer>>,
 }
 
-/// What became of a committed entry.
+/// The result of applying a committed entry to a [`Replicated`] service.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Outcome<A> {
-    /// The command was done, now or when it came first.
+    /// The command was executed with this answer, either now or when it was first committed.
     Done(A),
-    /// The client has this name from now on.
+    /// A new client was registered with this ID.
     Registered(ClientId),
-    /// The client has gone on to a newer request since, so this one was done long ago or never will be.
+    /// The client has since sent a newer request, so this one was either executed earlier or never will be.
     Stale(Stale),
-    /// The command does not say who sends it, or names a client that the cluster does not know. It was not done.
+    /// The command was not executed because it has no request tag or its client is not registered.
     Unknown,
-    /// A new leader's no-op (§8), for which no client waits.
+    /// The entry is a new leader's no-op (§8), which has no client.
     Noop,
 }
 
 impl<M: StateMachine> Replicated<M> {
-    /// Replicates a state machine that has done nothing yet, or keeps its state itself: see [`Node::resume`](super::Node::resume).
+    /// Wraps a state machine that has executed nothing yet, or that persists its own state (see
+    /// [`Node::resume`](super::Node::resume)).
     pub fn new(machine: M) -> Replicated<M> {
         Replicated { machine, requests: Requests::default() }
     }
 
-    /// The state machine, to read from.
+    /// Returns the state machine.
     pub fn machine(&self) -> &M {
         &self.machine
     }
@@ -122,14 +130,14 @@ impl<M: StateMachine> Replicated<M> {
     fn run(&mut self, index: Index, command: &[u8]) -> Option<Outcome<M::Answer>> {
         let (request, command) = RequestTag::split(command)?;
         let machine = &mut self.machine;
-        let is_known = self.requests.knows(request.client);
+        let is_known = self.requests.contains_client(request.client);
         let outcome = || self.requests.once(request, || Outcome::Done(machine.run_at(index, command)));
         is_known.then(outcome).map(|done| done.unwrap_or_else(Outcome::Stale))
     }
 
     fn recall_request(&mut self, index: Index, command: &[u8]) -> Option<()> {
         let (request, command) = RequestTag::split(command)?;
-        if self.requests.knows(request.client) {
+        if self.requests.contains_client(request.client) {
             match self.machine.recall(index, command) {
                 Some(answer) => _ = self.requests.once(request, || Outcome::Done(answer)),
                 None => self.requests.recall(request),
@@ -139,8 +147,9 @@ impl<M: StateMachine> Replicated<M> {
     }
 }
 
-/// The name of the client that asks for one with the command at this index: no other entry has that.
-fn registered(index: Index) -> (ClientId, RequestTag) {
+/// Returns the client ID and the request tag for a registration at `index`. The ID is the log index, which
+/// makes it unique.
+fn registration(index: Index) -> (ClientId, RequestTag) {
     let client = ClientId(index.0);
     (client, RequestTag { client, serial: 0 })
 }
@@ -152,8 +161,8 @@ impl<M: StateMachine> Service for Replicated<M> {
         match &apply.entry.payload {
             Payload::Noop => Outcome::Noop,
             Payload::Command(command) if **command == *REGISTER => {
-                let (client, name) = registered(apply.index);
-                self.requests.once(name, || Outcome::Registered(client)).unwrap_or_else(Outcome::Stale)
+                let (client, tag) = registration(apply.index);
+                self.requests.once(tag, || Outcome::Registered(client)).unwrap_or_else(Outcome::Stale)
             }
             Payload::Command(command) => self.run(apply.index, command).unwrap_or(Outcome::Unknown),
         }
@@ -163,7 +172,7 @@ impl<M: StateMachine> Service for Replicated<M> {
         match &apply.entry.payload {
             Payload::Noop => {}
             Payload::Command(command) if **command == *REGISTER => {
-                self.requests.recall(registered(apply.index).1);
+                self.requests.recall(registration(apply.index).1);
             }
             Payload::Command(command) => _ = self.recall_request(apply.index, command),
         }

@@ -1,67 +1,73 @@
-//! A service of one's own as processes that talk over TCP, each with its state in a directory.
+//! Runs a replicated service as processes that communicate over TCP, each with its own data directory.
 //!
 //! ```text
-//!   peers ──frames──▶ door ─┐            ┌─▶ link ──frames──▶ peers
-//! clients ──lines───▶ door ─┼─▶ server ──┼─▶ clients
-//!                    disk ──┘   (Node)   └─▶ disk ──flush──▶ log
+//!   peers ──frames──▶ listener ─┐            ┌─▶ link ──frames──▶ peers
+//! clients ──lines───▶ listener ─┼─▶ server ──┼─▶ clients
+//!                        disk ──┘   (Node)   └─▶ disk ──flush──▶ log
 //! ```
 //!
-//! [`Server`] runs a service, [`Client`] asks it. `examples/lock_server.rs` has both in one program of 80 lines; the service of
-//! `examples/kv_server` says itself what its clients' lines mean, as a [`TextService`]. With the feature `json`, a
-//! `TypedStateMachine` has its own types for commands and replies.
+//! [`Server`] runs a service, and [`Client`] sends requests to it. `examples/lock_server.rs` shows both in 80
+//! lines. `examples/kv_server` defines its own line protocol by implementing [`TextService`]. With the
+//! feature `json`, a `TypedStateMachine` uses its own types for commands and replies.
 //!
-//! One thread owns the [`Node`](super::Node). All others wait for something outside and put it into one bounded queue of events.
-//! A round takes what has happened, hands it to the node, and gives it a turn:
+//! One thread owns the [`Node`](super::Node). The other threads block on I/O and push events into one bounded
+//! queue. Each iteration of the event loop passes the queued events to the node and runs one turn:
 //!
-//! * **Writes** go to the disk's thread, which appends what is waiting as one and flushes it once. Heartbeats go on meanwhile.
-//! * **Messages** go to a thread for each peer. What that does not take in is dropped, and the algorithm sends it again.
-//! * **Notes** for whoever looks after the server go to a thread, too, and are dropped when nobody reads them.
+//! * **Writes** go to the disk thread, which merges all pending writes and flushes once. Heartbeats continue
+//!   meanwhile.
+//! * **Messages** go to one thread per peer. If its queue is full, they are dropped and the algorithm resends
+//!   them.
+//! * **Server log lines** also go to a separate thread, and are dropped if its queue is full.
 //!
-//! When the disk fails, the server ends: what it would say from then on might not be so. Being killed is the ordinary end. A
-//! [`Stopper`] ends a server within its process, which may start it again.
+//! A server stops when its disk fails, because its later messages could claim state that is not durable.
+//! Killing the process is the normal way to shut down. A [`Stopper`] stops a server without ending the
+//! process, which can then start it again.
 //!
-//! A server whose directory is gone does not begin as a new one: it asks the others first whether they know it. A new cluster begins
-//! once most of its servers run. A disk that is lost for good is [replaced](Settings::replace) while all others run.
+//! A server with an empty data directory does not assume that it is new: it first checks whether any peer has
+//! worked with it before. A new cluster starts once a majority of its servers is running. A permanently lost
+//! disk can be [replaced](Settings::replace) while all other servers are running.
 //!
-//! Servers know whose they are. The first leader gives the cluster a name, which each server keeps in its directory and says when
-//! it connects: one that was given a wrong address is refused, and both journals say so. Clients ask for the name, too. Whoever can
-//! reach a server's port can ask it for anything: keep strangers out of that network, or put TLS around the connections with a [`Wrapper`].
+//! The first leader assigns the cluster a random name, which each server stores in its data directory and
+//! sends in its handshake. A connection to a server of another cluster is rejected, and both servers log it.
+//! Clients check the name too. There is no authentication: anyone who can reach a server's port can send it
+//! any request. Use a trusted network, or add TLS with a [`Wrapper`].
 
+mod admission;
 mod async_client;
 mod client;
 mod disk;
-mod door;
+mod escape;
 mod event;
+mod event_loop;
 mod failure;
 mod frames;
 mod host;
 mod identity;
-mod journal;
-mod link;
-mod member;
+mod listener;
+mod member_file;
 mod memory;
-mod named;
-mod newcomer;
+mod node_event;
 mod panics;
+mod peer_link;
 mod reply;
-mod running;
 mod server;
+mod server_log;
 mod service;
+mod service_adapter;
 mod settings;
 mod stopper;
 mod stream;
-mod text;
 mod time;
 #[cfg(any(feature = "json", test))]
 mod typed;
-mod watch;
 
 pub use super::NoAnswer;
 pub use async_client::AsyncClient;
-pub use client::{Client, Lines};
+pub use client::{Client, LineClient};
 pub use failure::Failure;
-pub use journal::Journal;
+pub use node_event::NodeEvent;
 pub use server::Server;
+pub use server_log::Journal;
 pub use service::{ClientRequest, TextService};
 pub use settings::Settings;
 pub use stopper::Stopper;
@@ -69,16 +75,22 @@ pub use stream::{Duplex, Wrapper};
 pub use time::{now, random_number};
 #[cfg(any(feature = "json", test))]
 pub use typed::{Json, TypedClient, TypedError, TypedStateMachine};
-pub use watch::NodeEvent;
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::{ClientRequest as Asked, NodeEvent as Seen};
-
-/// What is said on a connection, for tests that damage it.
+pub use self::{ClientRequest as Asked, LineClient as Lines, NodeEvent as Seen};
 #[doc(hidden)]
 pub mod said {
-    pub use super::frames::{LONGEST_FRAME, add_frame, read_frame, read_line};
-    pub use super::identity::{Greeting, PEER};
+    pub use super::protocol::{
+        Handshake as Greeting, MAX_FRAME_BYTES as LONGEST_FRAME, PEER_PREFIX as PEER, Reply,
+        append_frame as add_frame, read_frame, read_line,
+    };
+}
+
+/// Internals of the TCP protocol, exported for tests that corrupt the traffic.
+#[doc(hidden)]
+pub mod protocol {
+    pub use super::frames::{MAX_FRAME_BYTES, append_frame, read_frame, read_line};
+    pub use super::identity::{Handshake, PEER_PREFIX};
     pub use super::reply::Reply;
 }

@@ -1,14 +1,14 @@
-//! What a leader has taken and not committed yet, so that it takes no more without end.
+//! Tracks the size of a leader's uncommitted commands, for backpressure.
 
 use raftglass_raft::{EntryId, Index, Raft, Term};
 use std::collections::VecDeque;
 
-/// The commands of this leader's term that are not committed. What it has inherited does not count: it can commit that only
-/// with a command of its own.
+/// The uncommitted commands of the leader's current term. Entries of earlier terms are not counted, because
+/// the leader can commit them only by accepting a command of its own.
 #[derive(Default)]
 pub(super) struct Uncommitted {
     term: Term,
-    /// Where each stands in the log, and how many bytes it has.
+    /// Log index and size in bytes of each command.
     commands: VecDeque<(Index, usize)>,
     bytes: usize,
 }
@@ -22,7 +22,7 @@ impl Uncommitted {
         self.bytes += bytes;
     }
 
-    /// How many bytes they have.
+    /// Discards the commands that are now committed, and returns the total size of the rest in bytes.
     pub(super) fn bytes(&mut self, raft: &Raft) -> usize {
         if raft.term() != self.term {
             *self = Uncommitted::default();

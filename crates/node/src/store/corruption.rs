@@ -1,86 +1,86 @@
-//! Why a disk is refused: which cell, which line, what is there, what would fit.
+//! Errors for corrupt durable state, with the location and the found and expected contents.
 
 use super::BLOCK;
 use super::key::{LOG, STATE};
-use super::line::Checksum;
+use super::log_line::Checksum;
 use raftglass_raft::{EntryId, Index, Term};
 use std::fmt;
 use std::sync::Arc;
 
-/// Something on a disk that no write has left there. The server must not start: what it would have forgotten may be
-/// a vote, or an entry that others count on.
+/// The error for stored data that no write could have produced. The server must not start, because it may
+/// have lost a vote or an entry on which other servers rely.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Corruption {
-    /// The cell.
+    /// Name of the corrupt cell, or `log` for a log file.
     pub cell: Arc<str>,
-    /// The line in it, counted from 1; `None` if the cell as a whole is wrong.
+    /// Line number in the cell, starting at 1, or `None` if the error concerns the whole cell.
     pub line: Option<u32>,
-    /// What is there.
+    /// The content that was found.
     pub found: FoundContent,
-    /// What would fit.
+    /// The content that was expected.
     pub expected: Expected,
 }
 
-/// What stands where something else was expected.
+/// The unexpected content found at the location of a [`Corruption`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum FoundContent {
-    /// There is no such cell, there is nothing in it, or it ends before this line.
+    /// The cell is missing or empty, or ends before this line.
     Nothing,
-    /// The line, or the name of the cell; at most [`FoundContent::LONGEST`] characters of it.
+    /// The line or the cell's name, truncated to [`FoundContent::MAX_CHARS`] characters.
     Text(String),
-    /// The checksum that the line states. It is not the one of the lines up to it: they are not as they were
-    /// written.
+    /// The checksum stated on the line. It differs from the computed one, so this line or an earlier one was
+    /// modified.
     Sum(Checksum),
-    /// A disk of another version.
+    /// An unsupported format version.
     Version(u64),
-    /// The entry that the line calls the last.
+    /// The entry that the line declares to be the last of the log.
     Last(EntryId),
 }
 
-/// What would fit.
+/// The content expected at the location of a [`Corruption`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Expected {
-    /// The cell `state`, which every disk has that has any cell.
+    /// The cell `state`, which every non-empty disk must have.
     State,
-    /// A cell of a disk: `state`, or a block of the log that follows on the others.
+    /// A valid cell name: `state`, or a log block that directly follows the other blocks.
     Cell,
-    /// The block whose entries start at this index.
+    /// The log block that starts at this index.
     Block(Index),
-    /// `raftglass disk` and this version.
+    /// The header line `raftglass disk` with this version.
     Version(u64),
-    /// `term` and a number.
+    /// The line `term` with a number.
     Term,
-    /// `vote` and a server, or `none`.
+    /// The line `vote` with a server ID or `none`.
     Vote,
-    /// `last`, an entry's index and term, and the checksum of its line.
+    /// The line `last` with the last entry's index and term, and the checksum of its line.
     Last,
-    /// `tail` and the first index of a block, at most this one.
+    /// The line `tail` with the first index of a block, no greater than this index.
     Tail(Index),
-    /// `check` and the checksum of the lines before.
+    /// The line `check` with the checksum of the preceding lines.
     Check,
-    /// The line of the entry with this index: its term, between these two, what it carries, its checksum.
+    /// An entry's line, with this index, a term in `from..=to`, a payload and a checksum.
     Entry {
         /// The entry's index.
         index: Index,
-        /// The term of the entry before.
+        /// The lowest valid term, which is that of the previous entry.
         from: Term,
-        /// The server's term.
+        /// The highest valid term, which is the server's current term.
         to: Term,
     },
-    /// This checksum: the one of the line as it stands after the lines before it.
+    /// This checksum, computed from the line and the lines before it.
     Sum(Checksum),
-    /// This entry, with which the log ends.
+    /// This entry, which is the actual last entry of the log.
     LastEntry(EntryId),
-    /// Nothing more.
+    /// The end of the cell.
     Nothing,
 }
 
 impl FoundContent {
-    /// The most characters of a line that are kept.
-    pub const LONGEST: usize = 80;
+    /// Maximum number of characters kept in [`FoundContent::Text`].
+    pub const MAX_CHARS: usize = 80;
 
     pub(super) fn text(text: &str) -> FoundContent {
-        FoundContent::Text(text.chars().take(FoundContent::LONGEST).collect())
+        FoundContent::Text(text.chars().take(FoundContent::MAX_CHARS).collect())
     }
 
     pub(super) fn line(line: Option<&str>) -> FoundContent {
@@ -104,10 +104,10 @@ impl fmt::Display for Corruption {
             (LOG, found, Expected::Version(version)) => {
                 write!(f, ": found {found}, expected `raftglass log {version}` and its checksum")
             }
-            (STATE, FoundContent::Last(last), Expected::LastEntry(of_log)) if self.line.is_none() => {
+            (STATE, FoundContent::Last(last), Expected::LastEntry(log_last)) if self.line.is_none() => {
                 write!(
                     f,
-                    ": an older server version wrote entries here up to {last}, while `log` ends at {of_log}"
+                    ": an older server version wrote entries here up to {last}, while `log` ends at {log_last}"
                 )
             }
             (_, found, expected) => write!(f, ": found {found}, expected {expected}"),
@@ -139,7 +139,7 @@ impl fmt::Display for Expected {
             Expected::Term => f.write_str("`term` and a number"),
             Expected::Vote => f.write_str("`vote` and a server or `none`"),
             Expected::Last => f.write_str("`last`, an entry as `index@term`, and a checksum"),
-            Expected::Tail(most) => write!(f, "`tail` and the first index of a block, at most {most}"),
+            Expected::Tail(max) => write!(f, "`tail` and the first index of a block, at most {max}"),
             Expected::Check => f.write_str("`check` and a checksum"),
             Expected::Entry { index, from, to } => {
                 write!(f, "`{index}`, a term from {from} to {to}, a payload and a checksum")
@@ -152,3 +152,9 @@ impl fmt::Display for Expected {
 }
 
 impl std::error::Error for Corruption {}
+
+// Names from earlier releases.
+impl FoundContent {
+    #[doc(hidden)]
+    pub const LONGEST: usize = Self::MAX_CHARS;
+}

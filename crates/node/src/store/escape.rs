@@ -1,17 +1,17 @@
-//! What an entry carries, as a text that fits into a line and can be read.
+//! Escapes an entry's payload as one line of readable text.
 //!
-//! Text stays as it is. A backslash is `\\`, and whatever would not show, or would show as something else, is
-//! `\xHH` byte by byte: control characters, bytes that are not UTF-8, marks that turn the direction of writing.
+//! Ordinary text is unchanged, and a backslash becomes `\\`. Control characters, invalid UTF-8, and invisible
+//! or bidirectional formatting characters become `\xHH`, one escape per byte.
 
 use raftglass_raft::Payload;
 use std::fmt::Write as _;
 
-/// The whole of a line's text for a leader's no-op (§8). A command of these bytes is written with its first one
+/// The text for a leader's no-op (§8). A command with exactly these bytes is written with its first byte
 /// escaped.
 const NO_OP: &str = "no-op";
 
-/// Adds the text of what an entry carries.
-pub(super) fn payload_into(payload: &Payload, text: &mut String) {
+/// Appends the escaped payload to `text`.
+pub(super) fn write_payload(payload: &Payload, text: &mut String) {
     match payload {
         Payload::Noop => text.push_str(NO_OP),
         Payload::Command(bytes) if **bytes == *NO_OP.as_bytes() => {
@@ -27,28 +27,28 @@ pub(super) fn payload_into(payload: &Payload, text: &mut String) {
     }
 }
 
-/// Reads it back; `None` for a text that [`payload_into`] does not write.
+/// Parses an escaped payload. Returns `None` unless `text` is exactly what [`write_payload`] produces.
 pub(super) fn parse_payload(text: &str) -> Option<Payload> {
     if text == NO_OP {
         return Some(Payload::Noop);
     }
     let payload = Payload::Command(unescape(text)?.into());
-    let mut again = String::with_capacity(text.len());
-    payload_into(&payload, &mut again);
-    (again == text).then_some(payload)
+    let mut canonical = String::with_capacity(text.len());
+    write_payload(&payload, &mut canonical);
+    (canonical == text).then_some(payload)
 }
 
 fn escape_char(c: char, text: &mut String) {
     match c {
         '\\' => text.push_str("\\\\"),
-        c if hides(c) => escape_bytes(c.encode_utf8(&mut [0; 4]).as_bytes(), text),
+        c if is_invisible(c) => escape_bytes(c.encode_utf8(&mut [0; 4]).as_bytes(), text),
         c => text.push(c),
     }
 }
 
-/// Characters that do not show, or that change how others show. A fixed list: the bytes on a disk must not depend
-/// on the version of Unicode that a compiler comes with.
-fn hides(c: char) -> bool {
+/// Returns whether `c` is invisible or affects how other characters are displayed. The list is fixed, because
+/// the format must not depend on the compiler's Unicode version.
+fn is_invisible(c: char) -> bool {
     matches!(c,
         '\0'..='\x1f' | '\x7f'..='\u{9f}' | '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}'
         | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')

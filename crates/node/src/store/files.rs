@@ -1,138 +1,144 @@
-//! Cells as files of a directory, for servers outside of a browser.
+//! Stores cells as files in a directory, for servers outside a browser.
 //!
-//! A cell is a file of the same text: `state`, and `log-65` for the cell `log/65`. It is set by writing `state.new`,
-//! flushing it to the disk, renaming it to `state`, and flushing the directory: a crash at any moment leaves the old
-//! text or the new one, and what [`set`](Storage::set) has reported survives the loss of power.
+//! Each cell is one file with the same text: `state`, or `log-65` for the cell `log/65`. Setting a cell
+//! writes `state.new`, flushes it, renames it to `state` and flushes the directory. A crash at any point
+//! leaves the old text or the new one, and a successful [`set`](Storage::set) survives a power loss.
 //!
-//! The file `lock`, which stays when everything else is gone, says whether the directory has held a disk: one whose
-//! `state` is gone is refused by [`recover`](super::recover), and not taken for a new one.
+//! The file `lock` is never removed, and records whether the directory has held a disk. If it has and `state`
+//! is missing, [`recover`](super::recover) rejects the directory instead of treating it as new.
 
-mod folder;
+mod file_names;
 mod log_file;
-mod names;
+mod os_directory;
 
-pub use folder::OsDirectory;
 pub use log_file::LogFile;
+pub use os_directory::OsDirectory;
 
 use super::key::STATE;
 use super::key_values::KeyValues;
 use super::storage::{Change, Storage, StorageError};
-use names::{File, LOCK, cell_of, file_of, new_file_of};
+use file_names::{FileKind, LOCK, classify, file_name_of, temp_name_of};
 use std::fmt;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// What a [`FileStore`] needs of a file system, an operation at a time, so that a test can end it after any of them.
-/// Files are named without a path.
+/// The file system operations that [`FileStore`] and [`LogFile`] need. Each is a separate method, so that a
+/// test can simulate a crash after any of them. File names are relative to the directory.
 pub trait Directory {
-    /// A file that was written and is not flushed.
+    /// A handle to a file that has been written but not yet flushed.
     type Written;
 
-    /// The names of all files; one that is not text counts as foreign, however it is shown.
+    /// Returns the names of all files. A name that is not valid UTF-8 may be converted lossily, and is
+    /// treated as an unrelated file.
     ///
     /// # Errors
-    /// Those of the file system.
+    /// Returns any I/O error.
     fn names(&self) -> io::Result<Vec<String>>;
 
-    /// All bytes of a file.
+    /// Reads the entire contents of a file.
     ///
     /// # Errors
-    /// Those of the file system.
+    /// Returns any I/O error.
     fn read(&self, name: &str) -> io::Result<Vec<u8>>;
 
-    /// Makes a file hold these bytes and no others. Any part of that may be lost until it is flushed.
+    /// Creates or truncates a file and writes `bytes` to it. Any part of the write may be lost until it is
+    /// flushed.
     ///
     /// # Errors
-    /// Those of the file system; the file may hold anything then.
+    /// Returns any I/O error. The file's contents are then unspecified.
     fn write(&mut self, name: &str, bytes: &[u8]) -> io::Result<Self::Written>;
 
-    /// Flushes what was written to the disk.
+    /// Flushes a written file to stable storage.
     ///
     /// # Errors
-    /// Those of the file system; nothing is known of the file then.
+    /// Returns any I/O error. The file's contents are then unspecified.
     fn flush(&mut self, written: Self::Written) -> io::Result<()>;
 
-    /// Gives a file another name, in place of the file that had it: at once, for all who look.
+    /// Renames a file atomically, replacing any existing file named `to`.
     ///
     /// # Errors
-    /// Those of the file system.
+    /// Returns any I/O error.
     fn rename(&mut self, from: &str, to: &str) -> io::Result<()>;
 
     /// Removes a file.
     ///
     /// # Errors
-    /// Those of the file system.
+    /// Returns any I/O error.
     fn remove(&mut self, name: &str) -> io::Result<()>;
 
-    /// Flushes which names there are, and of which files, to the disk: renamings and removals.
+    /// Flushes the directory itself to stable storage, which makes renames and removals durable.
     ///
     /// # Errors
-    /// Those of the file system; either names may be on the disk then.
+    /// Returns any I/O error. Either the old or the new names may then be on disk.
     fn flush_names(&mut self) -> io::Result<()>;
 
-    /// Adds bytes at the end of a file and flushes them to the disk. Only a [`LogFile`] asks for it.
+    /// Appends `bytes` to a file and flushes it. Used only by [`LogFile`]. The default fails with
+    /// [`ErrorKind::Unsupported`].
     ///
     /// # Errors
-    /// Those of the file system; any part of the bytes may be there then.
+    /// Returns any I/O error. Any part of the bytes may then have been written.
     fn append(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
         let _ = (name, bytes);
         Err(ErrorKind::Unsupported.into())
     }
 
-    /// Cuts a file to a length, if it is longer, and flushes it to the disk. Only a [`LogFile`] asks for it.
+    /// Truncates a file to `length` bytes, if it is longer, and flushes it. Used only by [`LogFile`]. The
+    /// default fails with [`ErrorKind::Unsupported`].
     ///
     /// # Errors
-    /// Those of the file system; the file may have either length then.
+    /// Returns any I/O error. The file may then have either length.
     fn cut(&mut self, name: &str, length: u64) -> io::Result<()> {
         let _ = (name, length);
         Err(ErrorKind::Unsupported.into())
     }
 
-    /// Writes over the first bytes of a file, as many as these are, and leaves it to the next flush to bring them to the disk.
-    /// Only a [`LogFile`] asks for it, to notice later that a part of the file is missing; a directory may do nothing.
+    /// Overwrites the start of a file with `bytes`, without flushing. Used only by [`LogFile`], to update the
+    /// header by which it detects a truncated file. The default does nothing, which is allowed.
     ///
     /// # Errors
-    /// Those of the file system; either bytes may be there then.
+    /// Returns any I/O error. The file may then hold the old or the new bytes.
     fn overwrite(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
         let _ = (name, bytes);
         Ok(())
     }
 
-    /// Flushes a file and forgets what memory holds of it, so that it is [read](Directory::read) from the disk. A system that
-    /// has once failed to write something may go on showing it, though the disk does not have it. Only a [`LogFile`] asks for
-    /// it.
+    /// Flushes a file and evicts it from the page cache, so that the next [`read`](Directory::read) comes
+    /// from the disk. After a failed write, the cache may hold data that never reached the disk. Used only by
+    /// [`LogFile`]. The default does nothing.
     ///
     /// # Errors
-    /// Those of the file system.
+    /// Returns any I/O error.
     fn settle(&mut self, name: &str) -> io::Result<()> {
         let _ = name;
         Ok(())
     }
 
-    /// Whether the directory has been marked as [used](Directory::mark_used).
+    /// Returns whether the directory is marked as [used](Directory::mark_used).
     ///
     /// # Errors
-    /// Those of the file system.
+    /// Returns any I/O error.
     fn used(&self) -> io::Result<bool> {
         Ok(false)
     }
 
-    /// Marks the directory as one that has held a disk, or takes the mark away, and flushes that. The mark is kept apart
-    /// from the cells' files, so that it does not go with them. Where it is not kept, a directory without cells is new.
+    /// Durably sets or clears the mark that the directory has held a disk. The mark must be stored separately
+    /// from the cell files, so that it survives their loss. The default stores no mark, so a directory
+    /// without cells always counts as new.
     ///
     /// # Errors
-    /// Those of the file system; either may be so then.
+    /// Returns any I/O error. The mark may then have either value.
     fn mark_used(&mut self, used: bool) -> io::Result<()> {
         let _ = used;
         Ok(())
     }
 }
 
-/// Cells in a directory, a file each, and in memory: reading costs no I/O.
+/// A [`Storage`] that keeps each cell in a file of its own. All cells are cached in memory, so reads need no
+/// I/O.
 ///
-/// After an operation has failed every other fails too, with the same error: what the disk holds is known again when
-/// it is opened anew. Files that are no cells are left alone; see [`FileStore::foreign`].
+/// After an I/O error, every later change fails with the same error until the store is reopened. Unrelated
+/// files are left untouched; see [`FileStore::foreign`].
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; pub use raftglass_node::store; }
@@ -160,50 +166,56 @@ pub struct FileStore<D = OsDirectory> {
     directory: D,
     cells: KeyValues,
     foreign: Vec<String>,
-    /// Whether the directory is marked as one that has held a disk.
+    /// Whether the directory is marked as having held a disk.
     used: bool,
     failed: Option<StorageError>,
 }
 
 impl FileStore {
-    /// Opens a directory, which is made if it is not there, and keeps all others out of it until it is dropped.
+    /// Opens the directory at `path`, creating it if necessary, and locks it exclusively until the store is
+    /// dropped.
     ///
     /// # Errors
-    /// [`OpenError`], which names the file.
+    /// Returns an [`OpenError`] if the directory is in use or a file cannot be accessed.
     pub fn open(path: &Path) -> Result<FileStore, OpenError> {
-        FileStore::on(OsDirectory::open(path)?).map_err(|error| error.within(path))
+        FileStore::with_directory(OsDirectory::open(path)?).map_err(|error| error.in_directory(path))
     }
 
-    /// The file of a cell, to be named to whoever has to look into it.
+    /// Returns the path of a cell's file, for use in error messages. For an invalid cell name, returns the
+    /// directory's path.
     #[must_use]
     pub fn path_of(&self, cell: &str) -> PathBuf {
-        file_of(cell).map_or_else(|| self.directory.path().into(), |file| self.directory.path().join(file))
+        file_name_of(cell)
+            .map_or_else(|| self.directory.path().into(), |file| self.directory.path().join(file))
     }
 }
 
 impl<D: Directory> FileStore<D> {
-    /// Reads all cells of a directory. What a crash has left of a cell that was being set is removed.
+    /// Opens a store in `directory` and loads all cells. Temporary files left by a crash are removed.
+    ///
+    /// The contents are not validated until [`recover`](super::recover). Invalid UTF-8 is replaced with
+    /// U+FFFD.
     ///
     /// # Errors
-    /// [`OpenError::Failed`] with the name of the file that cannot be read. What is in the files is for
-    /// [`recover`](super::recover) to judge; a byte that is not text reads as U+FFFD there.
-    pub fn on(directory: D) -> Result<FileStore<D>, OpenError> {
+    /// Returns [`OpenError::Failed`] with the name of a file that cannot be read.
+    pub fn with_directory(directory: D) -> Result<FileStore<D>, OpenError> {
         let (cells, foreign) = (KeyValues::default(), Vec::new());
         let used = directory.used().map_err(|error| OpenError::failed("", error))?;
         let mut store = FileStore { directory, cells, foreign, used, failed: None };
         let mut names = store.directory.names().map_err(|error| OpenError::failed("", error))?;
         names.sort_unstable();
         for name in names {
-            store.take_in(&name).map_err(|error| OpenError::failed(&name, error))?;
+            store.load_file(&name).map_err(|error| OpenError::failed(&name, error))?;
         }
-        // What was read must not go away again: a renaming may have been seen that is not on the disk yet.
+        // Make the loaded state durable: a rename may be visible without being on disk yet.
         store.directory.flush_names().map_err(|error| OpenError::failed("", error))?;
-        // A disk without room can be read; it is marked with the next write.
+        // Ignore errors, so that a full disk can still be read. The next write sets the mark.
         let _ = store.mark_used();
         Ok(store)
     }
 
-    /// Marks the directory once it holds a disk. A crash before leaves one that is whole, and marked when it is opened.
+    /// Marks the directory as used once it has a `state` cell. A crash before this leaves an intact disk,
+    /// which is marked when it is next opened.
     fn mark_used(&mut self) -> io::Result<()> {
         if !self.used && self.cells.get(STATE).is_some() {
             self.directory.mark_used(true)?;
@@ -212,33 +224,34 @@ impl<D: Directory> FileStore<D> {
         Ok(())
     }
 
-    /// Whether there was a disk and its `state` is gone.
-    fn lost(&self) -> bool {
+    /// Returns whether the directory has held a disk but `state` is missing.
+    fn is_state_lost(&self) -> bool {
         self.used && self.cells.get(STATE).is_none()
     }
 
-    fn take_in(&mut self, name: &str) -> io::Result<()> {
-        match cell_of(name) {
-            File::Cell(key) => {
+    fn load_file(&mut self, name: &str) -> io::Result<()> {
+        match classify(name) {
+            FileKind::Cell(key) => {
                 let value = String::from_utf8_lossy(&self.directory.read(name)?).into();
                 self.cells.apply(&[Change::Set { key, value }]);
             }
-            File::Unfinished => self.directory.remove(name)?,
-            File::Lock => {}
-            File::Foreign => self.foreign.push(name.to_owned()),
+            FileKind::Temporary => self.directory.remove(name)?,
+            FileKind::Lock => {}
+            FileKind::Foreign => self.foreign.push(name.to_owned()),
         }
         Ok(())
     }
 
-    /// The files in the directory that are no cells, in order of their names: not read and not touched. Many of them
-    /// and no cell may mean that this is not the directory that was meant.
+    /// Returns the sorted names of unrelated files in the directory, which the store never reads or modifies.
+    /// Many such files and no cells may indicate a wrong directory.
     #[must_use]
     pub fn foreign(&self) -> &[String] {
         &self.foreign
     }
 
-    /// Carries one operation out, unless an earlier one has failed.
-    fn attempt(
+    /// Runs `operation` on the file of `key`, unless an earlier operation has failed. An I/O error is stored
+    /// for all later calls.
+    fn try_operation(
         &mut self,
         key: &str,
         operation: impl FnOnce(&mut D, &str) -> io::Result<()>,
@@ -246,12 +259,12 @@ impl<D: Directory> FileStore<D> {
         if let Some(error) = &self.failed {
             return Err(error.clone());
         }
-        let Some(file) = file_of(key) else {
+        let Some(file) = file_name_of(key) else {
             return Err(StorageError::Failed(format!("no file name for cell `{key}`")));
         };
-        let done = operation(&mut self.directory, &file).map_err(|error| storage_error(&file, &error));
-        self.failed = done.clone().err();
-        done
+        let result = operation(&mut self.directory, &file).map_err(|error| storage_error(&file, &error));
+        self.failed = result.clone().err();
+        result
     }
 }
 
@@ -261,8 +274,8 @@ impl<D: Directory> Storage for FileStore<D> {
     }
 
     fn set(&mut self, key: &str, value: &Arc<str>) -> Result<(), StorageError> {
-        self.attempt(key, |directory, file| {
-            let new = new_file_of(file);
+        self.try_operation(key, |directory, file| {
+            let new = temp_name_of(file);
             let written = directory.write(&new, value.as_bytes())?;
             directory.flush(written)?;
             directory.rename(&new, file)?;
@@ -276,35 +289,35 @@ impl<D: Directory> Storage for FileStore<D> {
         })
     }
 
-    /// Without `state` a directory is new again; see [`wipe`](super::wipe).
+    /// Removes a cell. Removing `state` also marks the directory as new; see [`wipe`](super::wipe).
     fn remove(&mut self, key: &str) -> Result<(), StorageError> {
-        let there = self.cells.get(key).is_some();
-        let marked = key == STATE && self.used;
-        if !there && !marked {
+        let exists = self.cells.get(key).is_some();
+        let clears_mark = key == STATE && self.used;
+        if !exists && !clears_mark {
             return self.failed.clone().map_or(Ok(()), Err);
         }
-        self.attempt(key, |directory, file| {
-            if marked {
+        self.try_operation(key, |directory, file| {
+            if clears_mark {
                 directory.mark_used(false)?;
             }
-            if there {
+            if exists {
                 directory.remove(file)?;
                 directory.flush_names()?;
             }
             Ok(())
         })?;
-        self.used &= !marked;
+        self.used &= !clears_mark;
         self.cells.remove(key)
     }
 
-    /// The names of all cells; `state` is among them if it was there and is gone.
+    /// Returns the names of all cells. Includes `state` if it was lost, so that the disk does not appear new.
     fn keys(&self) -> Vec<Arc<str>> {
-        let lost = self.lost().then(|| STATE.into());
-        self.cells.keys().into_iter().chain(lost).collect()
+        let lost_state = self.is_state_lost().then(|| STATE.into());
+        self.cells.keys().into_iter().chain(lost_state).collect()
     }
 }
 
-/// What a file system's error means for a server.
+/// Converts an I/O error on `file` into a `StorageError`.
 pub(crate) fn storage_error(file: &str, error: &io::Error) -> StorageError {
     match error.kind() {
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => StorageError::Full,
@@ -312,16 +325,17 @@ pub(crate) fn storage_error(file: &str, error: &io::Error) -> StorageError {
     }
 }
 
-/// Why a directory cannot be used.
+/// An error from opening a data directory.
 #[derive(Debug)]
 pub enum OpenError {
-    /// Another process has it open, or another [`FileStore`] of this one.
+    /// The directory is locked by another process, or by another [`FileStore`] or [`LogFile`] in this
+    /// process.
     InUse(PathBuf),
-    /// The file system's own error.
+    /// An I/O error occurred.
     Failed {
-        /// The file, or the directory itself.
+        /// Path of the affected file, or of the directory itself.
         file: PathBuf,
-        /// What went wrong with it.
+        /// The underlying error.
         error: io::Error,
     },
 }
@@ -331,8 +345,8 @@ impl OpenError {
         OpenError::Failed { file: file.as_ref().into(), error }
     }
 
-    /// Names the file with the directory that it is in.
-    fn within(self, path: &Path) -> OpenError {
+    /// Prefixes the error's file name with the directory `path`.
+    fn in_directory(self, path: &Path) -> OpenError {
         match self {
             OpenError::Failed { file, error } => OpenError::failed(path.join(file), error),
             in_use @ OpenError::InUse(_) => in_use,
@@ -355,5 +369,13 @@ impl std::error::Error for OpenError {
             OpenError::InUse(_) => None,
             OpenError::Failed { error, .. } => Some(error),
         }
+    }
+}
+
+// Names from earlier releases.
+impl<D: Directory> FileStore<D> {
+    #[doc(hidden)]
+    pub fn on(directory: D) -> Result<FileStore<D>, OpenError> {
+        Self::with_directory(directory)
     }
 }

@@ -1,11 +1,13 @@
-//! Cells in memory: the simulated disk.
+//! In-memory cell storage, used as the simulated disk.
 
 use super::key::Key;
 use super::storage::{Change, Storage, StorageError};
 use std::sync::Arc;
 
-/// Cells in memory, in a sorted list: there is one for 64 entries, and nearly every change is to the last. A clone costs
-/// O(1); the first change to a clone copies the references to its cells, not their texts.
+/// An in-memory [`Storage`].
+///
+/// Cells are kept in a sorted vector, since there is only one per 64 entries and most changes affect the
+/// last. Cloning is O(1). The first change to a clone copies the references to the cells, but not their text.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_node::store; }
@@ -31,50 +33,50 @@ struct Cell {
 }
 
 impl KeyValues {
-    /// The cells with their texts: `state`, the blocks in the order of their entries, then cells that do not
-    /// belong on a disk.
+    /// Returns the keys and values of all cells: `state` first, then the log blocks in index order, then any
+    /// unrelated cells.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&str, &Arc<str>)> {
         self.cells.iter().map(|(_, cell)| (&*cell.key, &cell.text))
     }
 
-    /// Carries the changes out, in order; memory has room for them.
+    /// Applies the changes in order. Unlike other storage, this cannot fail.
     pub fn apply(&mut self, changes: &[Change]) {
         for change in changes {
             match change {
-                Change::Set { key, value } => self.put(key.clone(), value.clone()),
-                Change::Remove { key } => self.take(key),
+                Change::Set { key, value } => self.insert(key.clone(), value.clone()),
+                Change::Remove { key } => self.delete(key),
             }
         }
     }
 
-    fn put(&mut self, key: Arc<str>, text: Arc<str>) {
-        let place = self.find(&key);
+    fn insert(&mut self, key: Arc<str>, text: Arc<str>) {
+        let position = self.find(&key);
         let cells = Arc::make_mut(&mut self.cells);
-        match place {
-            Ok(place) => cells[place].1.text = text,
-            Err(place) => cells.insert(place, (Key::of(&key), Cell { key, text })),
+        match position {
+            Ok(position) => cells[position].1.text = text,
+            Err(position) => cells.insert(position, (Key::parse(&key), Cell { key, text })),
         }
     }
 
-    fn take(&mut self, key: &str) {
-        if let Ok(place) = self.find(key) {
-            Arc::make_mut(&mut self.cells).remove(place);
+    fn delete(&mut self, key: &str) {
+        if let Ok(position) = self.find(key) {
+            Arc::make_mut(&mut self.cells).remove(position);
         }
     }
 
-    /// How many cells there are.
+    /// Returns the number of cells.
     #[must_use]
     pub fn len(&self) -> usize {
         self.cells.len()
     }
 
-    /// The place of a cell, or the place where it would stand.
+    /// Returns the position of a cell, or as `Err` the position at which to insert it.
     fn find(&self, key: &str) -> Result<usize, usize> {
-        let key = Key::of(key);
+        let key = Key::parse(key);
         self.cells.binary_search_by(|(other, _)| other.cmp(&key))
     }
 
-    /// Whether there is no cell: a new disk.
+    /// Returns `true` if there are no cells, which denotes a new disk.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.cells.is_empty()

@@ -1,20 +1,20 @@
-//! From a disk's cells to what a server can be made from, or to the reason why it cannot.
+//! Recovers and validates a server's durable state from its cells.
 
 use super::BLOCK;
-use super::chain::Chain;
+use super::checksum_chain::ChecksumChain;
 use super::corruption::{Corruption, Expected, FoundContent};
-use super::key::{Key, STATE, block_after, block_key, ordered};
-use super::state::{HEAD_LINES, State};
+use super::key::{Key, STATE, block_after, block_key, sorted_keys};
+use super::state::{HEADER_LINES, State};
 use super::storage::Storage;
 use raftglass_raft::{Durable, Entry, Index, Log};
 use std::sync::Arc;
 
-/// Reads a disk. One without any cell is new; every other one holds exactly what the last finished write left
-/// there, or the one under way when its server crashed.
+/// Reads a server's durable state from `storage`. An empty storage is a new disk. Otherwise the result is the
+/// state of the last completed write, or of the write in progress when the server crashed.
 ///
 /// # Errors
-/// [`Corruption`] for whatever else is there, a newer version's disk among it. Nothing is guessed and nothing is
-/// changed: see [`repair`](super::repair()) and [`wipe`](super::wipe).
+/// Returns a [`Corruption`] for any other contents, including a newer format version. The storage is never
+/// modified: see [`repair`](super::repair()) and [`wipe`](super::wipe).
 pub fn recover<S: Storage + ?Sized>(storage: &S) -> Result<Durable, Corruption> {
     let keys = storage.keys();
     if keys.is_empty() {
@@ -25,12 +25,12 @@ pub fn recover<S: Storage + ?Sized>(storage: &S) -> Result<Durable, Corruption> 
     let state = State::parse(&text)?;
     let mut log = Log::default();
     read_log(storage, &state, &mut log)?;
-    check_others(storage, keys, state.tail)?;
+    check_leftover_cells(storage, keys, state.tail)?;
     Ok(Durable::recovered(state.term, state.vote, log))
 }
 
-/// Whether it is worth while to [`recover`] what is on a disk: `false` as long as the last block of its log is missing, as
-/// it is while somebody fills the disk cell by cell. Costs the same whatever the log's length.
+/// Checks in O(1) whether it is worth calling [`recover`]. Returns `false` if `state` is invalid or the block
+/// before the tail is missing, as it is while a disk is being filled cell by cell.
 #[doc(hidden)]
 pub fn may_be_whole<S: Storage + ?Sized>(storage: &S) -> bool {
     use super::key::block_before;
@@ -42,13 +42,13 @@ pub fn may_be_whole<S: Storage + ?Sized>(storage: &S) -> bool {
     State::parse(&text).is_ok_and(last_block)
 }
 
-/// Reads the log that `state` ends, entry by entry into `log`: all of it, or as far as it is intact.
+/// Appends the stored entries to `log`. On an error, `log` holds the intact prefix.
 pub(super) fn read_log<S: Storage + ?Sized>(
     storage: &S,
     state: &State<'_>,
     log: &mut Log,
 ) -> Result<(), Corruption> {
-    let mut chain = Chain::start(state.term);
+    let mut chain = ChecksumChain::start(state.term);
     let mut append = |entry| {
         log.append(entry);
     };
@@ -58,42 +58,42 @@ pub(super) fn read_log<S: Storage + ?Sized>(
         start = block_after(start);
     }
     let count = state.last.index.next().0 - state.tail.0;
-    read_lines(STATE, HEAD_LINES, state.lines.iter().copied(), count, &mut chain, &mut append)?;
+    read_lines(STATE, HEADER_LINES, state.lines.iter().copied(), count, &mut chain, &mut append)?;
     check_last(state, &chain)
 }
 
 fn read_block<S: Storage + ?Sized>(
     storage: &S,
     start: Index,
-    chain: &mut Chain,
-    take: &mut impl FnMut(Entry),
+    chain: &mut ChecksumChain,
+    on_entry: &mut impl FnMut(Entry),
 ) -> Result<(), Corruption> {
     let key = block_key(start);
     let text = storage.get(&key).ok_or_else(|| missing(&key, Expected::Block(start)))?;
-    read_lines(&key, 0, text.split('\n'), BLOCK, chain, take)
+    read_lines(&key, 0, text.split('\n'), BLOCK, chain, on_entry)
 }
 
-/// Reads `count` entries from a cell's lines, of which `before` are read already, and expects no more.
+/// Reads exactly `count` entries from a cell, whose first `before` lines have already been consumed.
 fn read_lines<'a>(
     cell: &str,
     before: u32,
     mut lines: impl Iterator<Item = &'a str>,
     count: u64,
-    chain: &mut Chain,
-    take: &mut impl FnMut(Entry),
+    chain: &mut ChecksumChain,
+    on_entry: &mut impl FnMut(Entry),
 ) -> Result<(), Corruption> {
     let mut number = before;
     for _ in 0..count {
         number = number.saturating_add(1);
-        take(chain.follow(cell, number, lines.next())?);
+        on_entry(chain.read_entry(cell, number, lines.next())?);
     }
-    let Some(more) = lines.next() else { return Ok(()) };
-    let (found, expected) = (FoundContent::text(more), Expected::Nothing);
+    let Some(extra) = lines.next() else { return Ok(()) };
+    let (found, expected) = (FoundContent::text(extra), Expected::Nothing);
     Err(Corruption { cell: cell.into(), line: Some(number.saturating_add(1)), found, expected })
 }
 
-/// What `state` calls the last entry is the one with which the chain ends.
-fn check_last(state: &State<'_>, chain: &Chain) -> Result<(), Corruption> {
+/// Checks that the last entry and checksum declared in `state` match the end of the chain.
+fn check_last(state: &State<'_>, chain: &ChecksumChain) -> Result<(), Corruption> {
     let corruption = |found, expected| {
         Err(Corruption { cell: STATE.into(), line: Some(State::LAST_LINE), found, expected })
     };
@@ -106,20 +106,20 @@ fn check_last(state: &State<'_>, chain: &Chain) -> Result<(), Corruption> {
     }
 }
 
-/// Besides `state` and the blocks before the tail there may be blocks that a crash has left: of a write that was not
-/// committed yet, or of a log that was cut. They follow on each other from the tail on, and each is whole.
-fn check_others<S: Storage + ?Sized>(
+/// Checks the cells that are not part of the log. Only blocks left by a crash during an uncommitted write or
+/// a truncation are allowed. They must be complete, and consecutive from the tail on.
+fn check_leftover_cells<S: Storage + ?Sized>(
     storage: &S,
     keys: Vec<Arc<str>>,
     tail: Index,
 ) -> Result<(), Corruption> {
     let mut start = tail;
-    for key in ordered(&keys) {
+    for key in sorted_keys(&keys) {
         match key {
             Key::State => {}
             Key::Block(found) if found < tail => {}
             Key::Block(found) if found == start => {
-                read_block(storage, found, &mut Chain::join(found), &mut |_| {})?;
+                read_block(storage, found, &mut ChecksumChain::start_at(found), &mut |_| {})?;
                 start = block_after(start);
             }
             Key::Block(found) => return Err(foreign(&block_key(found))),

@@ -1,33 +1,32 @@
-//! What can be done about a disk that is refused.
+//! Repairs or wipes a corrupt disk.
 
-use super::key::{Key, STATE, block_of, ordered};
+use super::key::{Key, STATE, block_of, sorted_keys};
 use super::recovery::read_log;
 use super::state::State;
 use super::storage::{Change, Storage};
 use super::write::changes;
 use raftglass_raft::{Durable, Log, Write};
 
-/// How a disk can be made readable again.
+/// A plan that makes a corrupt disk recoverable again.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Repair {
-    /// What the disk holds then: term and vote as they were, and the longest part of the log from its start that is
-    /// intact.
+    /// The state after the repair: the same term and vote, and the longest intact prefix of the log.
     pub durable: Durable,
-    /// How many entries are given up. If the server has acknowledged them, a committed entry may be lost (§5.4):
-    /// the cluster has one copy less than it counts on.
+    /// Number of entries discarded. If the server had acknowledged them, a committed entry may be lost
+    /// (§5.4), because the cluster has one copy fewer than it relies on.
     pub lost: u64,
-    /// The operations, to be carried out in this order.
+    /// The changes that perform the repair, to be applied in order.
     pub changes: Vec<Change>,
 }
 
-/// Looks for what is intact. Term and vote are never invented: where they cannot be read there is no repair, `None`,
-/// and only [`wipe`] is left.
+/// Plans a repair that keeps the longest intact prefix of the log, without modifying `storage`. Returns
+/// `None` if the term and vote are unreadable, in which case only [`wipe`] remains.
 #[must_use]
 pub fn repair<S: Storage + ?Sized>(storage: &S) -> Option<Repair> {
     let text = storage.get(STATE)?;
     let state = State::parse(&text).ok()?;
     let mut log = Log::default();
-    // Where reading stops is where the intact part ends.
+    // On an error, `log` holds the intact prefix.
     let _ = read_log(storage, &state, &mut log);
     let kept = log.last_index();
     let write = Write { term: state.term, vote: state.vote, log, changed_from: kept.next() };
@@ -42,14 +41,16 @@ pub fn repair<S: Storage + ?Sized>(storage: &S) -> Option<Repair> {
     Some(Repair { durable, lost: state.last.index.0.saturating_sub(kept.0), changes: operations })
 }
 
-/// Empties a disk. A server that starts from it has forgotten its term and its vote: it may vote a second time in
-/// one term, and a term may get two leaders (§5.2).
+/// Returns the changes that remove all cells of a disk.
+///
+/// This can violate safety: a server that starts from a wiped disk has lost its term and vote, so it may vote
+/// twice in one term, which can then have two leaders (§5.2).
 #[must_use]
 pub fn wipe<S: Storage + ?Sized>(storage: &S) -> Vec<Change> {
     removals(storage, |_| true)
 }
 
-fn removals<S: Storage + ?Sized>(storage: &S, goes: impl Fn(&Key) -> bool) -> Vec<Change> {
-    let last_first = ordered(&storage.keys()).into_iter().rev();
-    last_first.filter(goes).map(|key| Change::Remove { key: key.name() }).collect()
+fn removals<S: Storage + ?Sized>(storage: &S, should_remove: impl Fn(&Key) -> bool) -> Vec<Change> {
+    let last_first = sorted_keys(&storage.keys()).into_iter().rev();
+    last_first.filter(should_remove).map(|key| Change::Remove { key: key.name() }).collect()
 }

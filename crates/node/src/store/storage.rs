@@ -1,60 +1,60 @@
-//! Where cells are kept.
+//! The `Storage` trait for cells, with its changes and errors.
 
 use std::fmt;
 use std::sync::Arc;
 
-/// Cells of text under short names. A single [`set`](Storage::set) or [`remove`](Storage::remove) happens wholly or
-/// not at all; several may be cut off between any two by a crash.
+/// A key-value store of text values, called cells. Each [`set`](Storage::set) or [`remove`](Storage::remove)
+/// is atomic, but a crash may occur between any two.
 pub trait Storage {
-    /// The text of a cell, `None` if there is no such cell.
+    /// Returns the text of a cell, or `None` if it does not exist.
     fn get(&self, key: &str) -> Option<Arc<str>>;
 
-    /// Sets a cell.
+    /// Creates or replaces a cell.
     ///
     /// # Errors
-    /// [`StorageError`]; the cell is as it was.
+    /// Returns a [`StorageError`] if the cell cannot be written. The cell is then unchanged.
     fn set(&mut self, key: &str, value: &Arc<str>) -> Result<(), StorageError>;
 
-    /// Removes a cell, if it is there.
+    /// Removes a cell if it exists.
     ///
     /// # Errors
-    /// [`StorageError`]; the cell is as it was.
+    /// Returns a [`StorageError`] if the cell cannot be removed. The cell is then unchanged.
     fn remove(&mut self, key: &str) -> Result<(), StorageError>;
 
-    /// The names of all cells, in any order.
+    /// Returns the keys of all cells, in any order.
     fn keys(&self) -> Vec<Arc<str>>;
 }
 
-/// Why a cell could not be changed.
+/// An error from writing to storage.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum StorageError {
-    /// There is no room left.
+    /// The storage is full.
     Full,
-    /// Storage is there, but may not be used: private mode, a sandboxed frame.
+    /// Access to the storage is denied, for example in private browsing mode or in a sandboxed frame.
     Blocked,
-    /// Something else, in the storage's own words.
+    /// Any other error, with its message.
     Failed(String),
 }
 
-/// One operation on one cell.
+/// An operation that sets or removes one cell.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Change {
-    /// Set the cell to this text.
+    /// Creates or replaces a cell.
     Set {
-        /// The cell.
+        /// The cell's key.
         key: Arc<str>,
-        /// Its text from now on.
+        /// The cell's new text.
         value: Arc<str>,
     },
-    /// Remove the cell.
+    /// Removes a cell.
     Remove {
-        /// The cell.
+        /// The cell's key.
         key: Arc<str>,
     },
 }
 
 impl Change {
-    /// The cell that changes.
+    /// Returns the key of the affected cell.
     #[must_use]
     pub fn key(&self) -> &Arc<str> {
         match self {
@@ -63,10 +63,10 @@ impl Change {
     }
 }
 
-/// Carries the changes out, in order.
+/// Applies the changes to `storage` in order.
 ///
 /// # Errors
-/// The first change that fails ends it: what came before is done, as after a crash.
+/// Returns the error of the first change that fails. Earlier changes stay applied, as after a crash.
 pub fn apply<S: Storage + ?Sized>(storage: &mut S, changes: &[Change]) -> Result<(), StorageError> {
     changes.iter().try_for_each(|change| match change {
         Change::Set { key, value } => storage.set(key, value),
@@ -79,7 +79,7 @@ impl fmt::Display for StorageError {
         match self {
             StorageError::Full => f.write_str("the storage is full"),
             StorageError::Blocked => f.write_str("access to the storage is denied"),
-            StorageError::Failed(why) => f.write_str(why),
+            StorageError::Failed(message) => f.write_str(message),
         }
     }
 }

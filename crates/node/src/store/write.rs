@@ -1,37 +1,37 @@
-//! From a write to the operations on cells that carry it out.
+//! Translates a write into changes to cells.
 
 use super::key::{STATE, block_after, block_key, block_of};
 use super::key_values::KeyValues;
-use super::lines::Lines;
+use super::log_suffix::LogSuffix;
 use super::state::{State, state_text};
 use super::storage::{Change, Storage};
 use raftglass_raft::{Durable, Index, Write};
 
-/// The cell operations of a write, to be carried out in this order on these cells.
+/// Returns the changes that perform `write` on `storage`, to be applied in order.
 ///
-/// The cells hold what the write before has left, or what a crash in the middle of it has. After any number of the
-/// operations, a [`recover`](super::recover) finds either what was there before or what the write says; after all of
-/// them the cells are those of [`image`]. The work depends on what changes and on the size of a block, not on the
-/// length of the log.
+/// `storage` must hold the result of the previous write, which a crash may have interrupted. After any prefix
+/// of the changes, [`recover`](super::recover) returns either the old state or the new one. After all of
+/// them, the cells equal the [`image`] of the new state. The cost depends on the changed entries and the
+/// block size, not on the length of the log.
 ///
-/// On cells that hold something else, because they were edited under a running server, the whole log is written
-/// anew as far as that is noticed here; what is not noticed stays, for recovery to find.
+/// If the cells were edited under a running server and this function detects it, it rewrites the whole log.
+/// Undetected edits remain for recovery to find.
 #[must_use]
 pub fn changes<S: Storage + ?Sized>(storage: &S, write: &Write) -> Vec<Change> {
     let text = storage.get(STATE);
     let old = text.as_deref().and_then(|text| State::parse(text).ok());
     let from = write.changed_from.clamp(Index(1), write.log.last_index().next());
-    let built_on = old.as_ref().and_then(|old| Lines::gather(storage, old, &write.log, from));
-    let (from, lines) = match built_on {
+    let reused = old.as_ref().and_then(|old| LogSuffix::build(storage, old, &write.log, from));
+    let (from, lines) = match reused {
         Some(lines) => (from, lines),
-        None => (Index(1), Lines::whole(&write.log)),
+        None => (Index(1), LogSuffix::from_log(&write.log)),
     };
-    // What lies before the old tail stays as it is, unless the change begins there.
+    // The blocks before the old tail are kept, unless the change begins in one of them.
     let tail = old.map(|old| old.tail).filter(|tail| *tail <= block_of(from));
     operations(storage, write, tail, &lines)
 }
 
-/// The cells of a disk that holds this and nothing else.
+/// Returns the cells of a disk that holds exactly `durable`.
 #[must_use]
 pub fn image(durable: &Durable) -> KeyValues {
     let log = durable.log().clone();
@@ -41,18 +41,19 @@ pub fn image(durable: &Durable) -> KeyValues {
     cells
 }
 
-/// The operations, given where the tail that the disk has now starts; `None` if that tail does not hold all that
-/// changes, or if there is none.
+/// Builds the changes for a write. `old_tail` is the first index of the stored tail, or `None` if there is no
+/// valid tail or the change begins before it.
 fn operations<S: Storage + ?Sized>(
     storage: &S,
     write: &Write,
     old_tail: Option<Index>,
-    lines: &Lines,
+    lines: &LogSuffix,
 ) -> Vec<Change> {
     let tail = block_of(write.log.last_index());
     let mut changes = Vec::new();
     if old_tail.is_none() {
-        // Committed with a tail that holds all that changes, however long. Blocks in it do not count from here on.
+        // Commit first with a tail that holds all changed entries, however long it is. This invalidates the
+        // blocks that it overlaps.
         changes.push(set_state(write, lines, lines.start));
     }
     let mut start = old_tail.unwrap_or(lines.start);
@@ -67,11 +68,12 @@ fn operations<S: Storage + ?Sized>(
     changes
 }
 
-fn set_state(write: &Write, lines: &Lines, tail: Index) -> Change {
+fn set_state(write: &Write, lines: &LogSuffix, tail: Index) -> Change {
     Change::Set { key: STATE.into(), value: state_text(write, lines.sum, tail, lines.tail(tail)) }
 }
 
-/// Removes the blocks from the tail on, the last one first, so that those that are left still follow on each other.
+/// Returns the changes that remove the blocks from `tail` on, last first, so that the remaining blocks stay
+/// consecutive.
 fn removals<S: Storage + ?Sized>(storage: &S, tail: Index) -> Vec<Change> {
     let starts = std::iter::successors(Some(tail), |start| Some(block_after(*start)));
     let keys = starts.map(block_key).take_while(|key| storage.get(key).is_some());

@@ -1,4 +1,4 @@
-//! From bytes to a message, or to the reason why they are none.
+//! Decodes messages from bytes.
 
 use super::error::{Expected, FoundBytes, WireError};
 use super::tag;
@@ -6,17 +6,17 @@ use raftglass_raft::{
     AppendReply, Body, Entries, Entry, EntryId, Index, Message, Payload, ReadId, ServerId, Term,
 };
 
-/// A term and a no-op: the smallest entry.
-const SMALLEST_ENTRY: usize = 2;
+/// Size in bytes of the smallest encoded entry: a one-byte term and a no-op.
+const MIN_ENTRY_BYTES: usize = 2;
 
-/// Reads a message back.
+/// Decodes a message.
 ///
-/// Only what [`encode`](super::encode) writes is accepted: every message has exactly one form. What is allocated is
-/// bounded by a small multiple of the number of bytes, whatever lengths they claim. Whether the message makes sense
-/// is for its receiver to judge.
+/// Only the canonical encoding produced by [`encode`](super::encode) is accepted. Allocation is bounded by a
+/// small multiple of the input's size, regardless of the lengths that it claims. Semantic validation is left
+/// to the receiver.
 ///
 /// # Errors
-/// [`WireError`] at the first byte that does not fit.
+/// Returns a [`WireError`] with the offset of the first invalid byte.
 pub fn decode(bytes: &[u8]) -> Result<Message, WireError> {
     let mut reader = Reader { bytes, offset: 0 };
     let tag = reader.tag()?;
@@ -36,11 +36,11 @@ struct Reader<'a> {
 impl<'a> Reader<'a> {
     fn tag(&mut self) -> Result<u8, WireError> {
         let known = tag::REQUEST_VOTE..=tag::TERM_CONFIRMED;
-        self.byte_that(Expected::Tag, |byte| known.contains(&byte).then_some(byte))
+        self.parse_byte(Expected::Tag, |byte| known.contains(&byte).then_some(byte))
     }
 
     fn server(&mut self) -> Result<ServerId, WireError> {
-        self.byte_that(Expected::Server, ServerId::new)
+        self.parse_byte(Expected::Server, ServerId::new)
     }
 
     fn body(&mut self, tag: u8) -> Result<Body, WireError> {
@@ -64,19 +64,20 @@ impl<'a> Reader<'a> {
             tag::PRE_VOTE_REFUSED => Body::PreVoteReply { vote_granted: false },
             tag::PRE_VOTE_GRANTED => Body::PreVoteReply { vote_granted: true },
             tag::TIMEOUT_NOW => Body::TimeoutNow,
-            tag::CONFIRM_TERM => Body::ConfirmTerm { read: self.read()? },
-            // `tag` has let nothing else pass.
-            _ => Body::ConfirmTermReply { read: self.read()? },
+            tag::CONFIRM_TERM => Body::ConfirmTerm { read: self.read_id()? },
+            // `tag` has already rejected all other values.
+            _ => Body::ConfirmTermReply { read: self.read_id()? },
         })
     }
 
-    /// The claimed number is checked against the bytes that are there before anything is allocated.
+    /// Reads a list of entries. The claimed count is checked against the remaining input before anything is
+    /// allocated.
     fn entries(&mut self) -> Result<Entries, WireError> {
         let start = self.offset;
-        let count = self.number()?;
-        let most = (self.left().len() / SMALLEST_ENTRY) as u64;
-        if count > most {
-            return Err(error(start, FoundBytes::Number(count), Expected::EntriesAtMost(most)));
+        let count = self.varint()?;
+        let max = (self.remaining().len() / MIN_ENTRY_BYTES) as u64;
+        if count > max {
+            return Err(error(start, FoundBytes::Number(count), Expected::EntriesAtMost(max)));
         }
         (0..count).map(|_| self.entry()).collect()
     }
@@ -87,19 +88,19 @@ impl<'a> Reader<'a> {
 
     fn payload(&mut self) -> Result<Payload, WireError> {
         let start = self.offset;
-        let Some(length) = self.number()?.checked_sub(1) else { return Ok(Payload::Noop) };
-        let left = self.left();
-        let command = usize::try_from(length).ok().and_then(|length| left.get(..length));
+        let Some(length) = self.varint()?.checked_sub(1) else { return Ok(Payload::Noop) };
+        let remaining = self.remaining();
+        let command = usize::try_from(length).ok().and_then(|length| remaining.get(..length));
         let Some(command) = command else {
-            let expected = Expected::CommandBytesAtMost(left.len() as u64);
+            let expected = Expected::CommandBytesAtMost(remaining.len() as u64);
             return Err(error(start, FoundBytes::Number(length), expected));
         };
         self.offset += command.len();
         Ok(Payload::Command(command.into()))
     }
 
-    fn read(&mut self) -> Result<ReadId, WireError> {
-        self.number().map(ReadId)
+    fn read_id(&mut self) -> Result<ReadId, WireError> {
+        self.varint().map(ReadId)
     }
 
     fn entry_id(&mut self) -> Result<EntryId, WireError> {
@@ -108,18 +109,19 @@ impl<'a> Reader<'a> {
     }
 
     fn index(&mut self) -> Result<Index, WireError> {
-        self.number().map(Index)
+        self.varint().map(Index)
     }
 
     fn term(&mut self) -> Result<Term, WireError> {
-        self.number().map(Term)
+        self.varint().map(Term)
     }
 
-    /// At most ten bytes. Padding (a last byte of 0) and more than 64 bits are refused: one form per number.
-    fn number(&mut self) -> Result<u64, WireError> {
+    /// Reads a varint of at most ten bytes. Rejects padding (a final zero byte) and values above 64 bits, so
+    /// that each number has one encoding.
+    fn varint(&mut self) -> Result<u64, WireError> {
         let mut value = 0;
         for shift in (0..u64::BITS).step_by(7) {
-            let byte = self.byte_that(Expected::Number, Some)?;
+            let byte = self.parse_byte(Expected::Number, Some)?;
             let (bits, last) = (u64::from(byte & 0x7f), byte < 0x80);
             if (bits << shift) >> shift != bits || (last && bits == 0 && shift > 0) {
                 return Err(error(self.offset - 1, FoundBytes::Byte(byte), Expected::EndOfNumber));
@@ -134,26 +136,26 @@ impl<'a> Reader<'a> {
     }
 
     fn end(&self) -> Result<(), WireError> {
-        match self.left().first() {
+        match self.remaining().first() {
             None => Ok(()),
             Some(byte) => Err(error(self.offset, FoundBytes::Byte(*byte), Expected::End)),
         }
     }
 
-    fn byte_that<T>(
+    fn parse_byte<T>(
         &mut self,
         expected: Expected,
-        fits: impl FnOnce(u8) -> Option<T>,
+        parse: impl FnOnce(u8) -> Option<T>,
     ) -> Result<T, WireError> {
-        let Some(byte) = self.left().first().copied() else {
+        let Some(byte) = self.remaining().first().copied() else {
             return Err(error(self.offset, FoundBytes::End, expected));
         };
-        let value = fits(byte).ok_or(error(self.offset, FoundBytes::Byte(byte), expected))?;
+        let value = parse(byte).ok_or(error(self.offset, FoundBytes::Byte(byte), expected))?;
         self.offset += 1;
         Ok(value)
     }
 
-    fn left(&self) -> &'a [u8] {
+    fn remaining(&self) -> &'a [u8] {
         self.bytes.get(self.offset..).unwrap_or_default()
     }
 }

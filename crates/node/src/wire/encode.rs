@@ -1,9 +1,9 @@
-//! From a message to bytes.
+//! Encodes messages as bytes.
 
 use super::tag;
 use raftglass_raft::{AppendReply, Body, Entry, EntryId, Index, Message, Payload};
 
-/// The bytes of a message.
+/// Encodes a message into a new vector.
 #[must_use]
 pub fn encode(message: &Message) -> Vec<u8> {
     let mut bytes = Vec::new();
@@ -11,18 +11,19 @@ pub fn encode(message: &Message) -> Vec<u8> {
     bytes
 }
 
-/// Adds the bytes of a message at the end of `bytes`: for hashing many without allocating for each.
+/// Appends the encoded message to `bytes`. Use this to encode or hash many messages without allocating for
+/// each.
 pub fn encode_into(message: &Message, bytes: &mut Vec<u8>) {
     bytes.extend([tag_of(&message.body), message.from.number(), message.to.number()]);
-    number(message.term.0, bytes);
+    write_varint(message.term.0, bytes);
     match &message.body {
-        Body::RequestVote { last_log } | Body::PreVote { last_log } => entry_id(*last_log, bytes),
+        Body::RequestVote { last_log } | Body::PreVote { last_log } => write_entry_id(*last_log, bytes),
         Body::RequestVoteReply { .. } | Body::PreVoteReply { .. } | Body::TimeoutNow => {}
-        Body::ConfirmTerm { read } | Body::ConfirmTermReply { read } => number(read.0, bytes),
+        Body::ConfirmTerm { read } | Body::ConfirmTermReply { read } => write_varint(read.0, bytes),
         Body::AppendEntries { prev_log, entries, leader_commit } => {
-            append_entries(*prev_log, entries, *leader_commit, bytes);
+            write_append_entries(*prev_log, entries, *leader_commit, bytes);
         }
-        Body::AppendEntriesReply(reply) => append_reply(*reply, bytes),
+        Body::AppendEntriesReply(reply) => write_append_reply(*reply, bytes),
     }
 }
 
@@ -45,42 +46,42 @@ fn tag_of(body: &Body) -> u8 {
     }
 }
 
-fn append_entries(prev_log: EntryId, entries: &[Entry], leader_commit: Index, bytes: &mut Vec<u8>) {
-    entry_id(prev_log, bytes);
-    number(leader_commit.0, bytes);
-    number(entries.len() as u64, bytes);
+fn write_append_entries(prev_log: EntryId, entries: &[Entry], leader_commit: Index, bytes: &mut Vec<u8>) {
+    write_entry_id(prev_log, bytes);
+    write_varint(leader_commit.0, bytes);
+    write_varint(entries.len() as u64, bytes);
     for entry in entries {
-        number(entry.term.0, bytes);
+        write_varint(entry.term.0, bytes);
         match &entry.payload {
-            Payload::Noop => number(0, bytes),
+            Payload::Noop => write_varint(0, bytes),
             Payload::Command(command) => {
-                number(command.len() as u64 + 1, bytes);
+                write_varint(command.len() as u64 + 1, bytes);
                 bytes.extend_from_slice(command);
             }
         }
     }
 }
 
-fn append_reply(reply: AppendReply, bytes: &mut Vec<u8>) {
+fn write_append_reply(reply: AppendReply, bytes: &mut Vec<u8>) {
     match reply {
-        AppendReply::Matched { match_index } => number(match_index.0, bytes),
+        AppendReply::Matched { match_index } => write_varint(match_index.0, bytes),
         AppendReply::Mismatch { prev_log_index, conflict_term, first_index } => {
-            number(prev_log_index.0, bytes);
+            write_varint(prev_log_index.0, bytes);
             if let Some(term) = conflict_term {
-                number(term.0, bytes);
+                write_varint(term.0, bytes);
             }
-            number(first_index.0, bytes);
+            write_varint(first_index.0, bytes);
         }
         AppendReply::StaleTerm => {}
     }
 }
 
-fn entry_id(id: EntryId, bytes: &mut Vec<u8>) {
-    number(id.index.0, bytes);
-    number(id.term.0, bytes);
+fn write_entry_id(id: EntryId, bytes: &mut Vec<u8>) {
+    write_varint(id.index.0, bytes);
+    write_varint(id.term.0, bytes);
 }
 
-fn number(mut value: u64, bytes: &mut Vec<u8>) {
+fn write_varint(mut value: u64, bytes: &mut Vec<u8>) {
     while value >= 0x80 {
         bytes.push(value as u8 | 0x80);
         value >>= 7;

@@ -1,43 +1,43 @@
-//! Why bytes are not a message.
+//! Errors from decoding a message.
 
 use std::fmt;
 
-/// Bytes that are not a message: where, what is there, and what would fit.
+/// An error from decoding a message, with its position and the found and expected input.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct WireError {
-    /// Bytes from the start of the message to the mistake.
+    /// Byte offset of the error from the start of the message.
     pub offset: usize,
-    /// What is there.
+    /// The input that was found.
     pub found: FoundBytes,
-    /// What would fit.
+    /// The input that was expected.
     pub expected: Expected,
 }
 
-/// What stands where something else was expected.
+/// The unexpected input found at the position of a [`WireError`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum FoundBytes {
-    /// The bytes end.
+    /// The end of the input.
     End,
-    /// A byte.
+    /// An invalid byte.
     Byte(u8),
-    /// A number.
+    /// A count or length that exceeds the remaining input.
     Number(u64),
 }
 
-/// What would fit.
+/// The input expected at the position of a [`WireError`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Expected {
-    /// A message's tag, 1 to 14.
+    /// A message tag, from 1 to 14.
     Tag,
-    /// A server's number, 1 to [`ServerId::MAX`](raftglass_raft::ServerId::MAX).
+    /// A server number, from 1 to [`ServerId::MAX`](raftglass_raft::ServerId::MAX).
     Server,
-    /// A byte of a number.
+    /// The next byte of a variable-length number.
     Number,
-    /// The last byte of a number that fits into 64 bits and is written without padding.
+    /// The last byte of a number that fits in 64 bits and has no padding.
     EndOfNumber,
-    /// No more entries than the bytes that follow can hold.
+    /// An entry count of at most this value, the most that the remaining bytes can hold.
     EntriesAtMost(u64),
-    /// A command of no more bytes than follow.
+    /// A command length of at most this value, the number of remaining bytes.
     CommandBytesAtMost(u64),
     /// The end of the message.
     End,
@@ -66,8 +66,8 @@ impl fmt::Display for Expected {
             Expected::Server => write!(f, "a server ID, 1 to {}", raftglass_raft::ServerId::MAX),
             Expected::Number => write!(f, "a number"),
             Expected::EndOfNumber => write!(f, "the end of a 64-bit number"),
-            Expected::EntriesAtMost(most) => write!(f, "at most {most} entries"),
-            Expected::CommandBytesAtMost(most) => write!(f, "a command of at most {most} bytes"),
+            Expected::EntriesAtMost(max) => write!(f, "at most {max} entries"),
+            Expected::CommandBytesAtMost(max) => write!(f, "a command of at most {max} bytes"),
             Expected::End => write!(f, "end of input"),
         }
     }

@@ -1,4 +1,4 @@
-//! The first byte of a message: what it is, and whatever else fits into it.
+//! Message tags. The first byte of a message encodes its kind and, for replies, the outcome.
 
 pub(super) const REQUEST_VOTE: u8 = 1;
 pub(super) const VOTE_REFUSED: u8 = 2;

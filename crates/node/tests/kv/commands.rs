@@ -1,11 +1,11 @@
-//! Commands as text.
+//! Tests of parsing and formatting key-value commands.
 
 use proptest::prelude::*;
 use raftglass_node::kv::{Argument, Command, ParseError, Verb};
 
 pub fn command() -> impl Strategy<Value = Command> {
     let text = || prop_oneof![".*", "[a-z \"\\\\]{0,6}"];
-    (0..5, text(), text(), text()).prop_map(|(which, key, old, new)| match which {
+    (0..5, text(), text(), text()).prop_map(|(kind, key, old, new)| match kind {
         0 => Command::Set { key, value: new },
         1 => Command::Get { key },
         2 => Command::Del { key },
@@ -18,12 +18,12 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(2000))]
 
     #[test]
-    fn a_command_reads_back_as_it_was(command in command()) {
+    fn command_round_trips(command in command()) {
         prop_assert_eq!(command.to_string().parse(), Ok(command));
     }
 
     #[test]
-    fn any_text_is_no_command_or_says_the_same_in_canonical_form(
+    fn parsed_text_round_trips_through_canonical_form(
         text in prop_oneof!["\\PC*", "(set|get|cas|incr) [a-z0-9 \"\\\\]{0,12}"],
     ) {
         if let Ok(command) = text.parse::<Command>() {
@@ -33,7 +33,7 @@ proptest! {
 }
 
 #[test]
-fn the_canonical_form_is_plain_where_it_can_be() {
+fn canonical_form_quotes_only_when_needed() {
     for (text, canonical) in [
         ("set x 5", "set x 5"),
         ("  cas\tx  5 6 ", "cas x 5 6"),
@@ -48,7 +48,7 @@ fn the_canonical_form_is_plain_where_it_can_be() {
 }
 
 #[test]
-fn a_mistake_is_named_with_what_would_fit() {
+fn reports_the_kind_and_column_of_parse_errors() {
     use Argument::*;
     let missing = |verb, argument| ParseError::Missing { verb, argument };
     for (text, error) in [
@@ -73,13 +73,13 @@ fn a_mistake_is_named_with_what_would_fit() {
 }
 
 #[test]
-fn a_mistake_can_be_read() {
-    let say = |text: &str| text.parse::<Command>().unwrap_err().to_string();
+fn parse_errors_have_readable_messages() {
+    let message = |text: &str| text.parse::<Command>().unwrap_err().to_string();
     assert_eq!(
-        say(""),
+        message(""),
         "found nothing, expected one of `set KEY VALUE` `get KEY` `del KEY` `incr KEY` `cas KEY OLD NEW`"
     );
-    assert_eq!(say("put x 5"), "found `put`, expected set get del incr cas");
-    assert_eq!(say("cas x"), "found the end, expected OLD of `cas KEY OLD NEW`");
-    assert_eq!(say("set x a b"), "column 9: found `b`, expected the end after `set KEY VALUE`");
+    assert_eq!(message("put x 5"), "found `put`, expected set get del incr cas");
+    assert_eq!(message("cas x"), "found the end, expected OLD of `cas KEY OLD NEW`");
+    assert_eq!(message("set x a b"), "column 9: found `b`, expected the end after `set KEY VALUE`");
 }

@@ -1,15 +1,15 @@
-//! The duplicate table (§8).
+//! Tests of duplicate detection with the session table (§8).
 
 use super::service::{answers, apply};
 use proptest::prelude::*;
 use raftglass_node::kv::{Answer, KvStore};
 
 fn rows(kv: &KvStore) -> Vec<String> {
-    kv.newest().map(|(tag, answer)| format!("{tag}: {answer}")).collect()
+    kv.latest_requests().map(|(tag, answer)| format!("{tag}: {answer}")).collect()
 }
 
 #[test]
-fn a_command_asked_for_again_is_answered_again_and_not_done_again() {
+fn duplicate_returns_the_cached_answer_without_executing() {
     let mut kv = KvStore::default();
     let commands = ["c1#1 incr x", "c1#1 incr x", "incr x", "c1#1 incr x", "c1#2 incr x", "c1#2 incr x"];
     assert_eq!(answers(&mut kv, &commands), ["1", "1", "2", "1", "3", "3"]);
@@ -18,14 +18,14 @@ fn a_command_asked_for_again_is_answered_again_and_not_done_again() {
 }
 
 #[test]
-fn with_the_table_off_it_is_done_again() {
+fn duplicate_is_executed_again_without_sessions() {
     let mut kv = KvStore::without_sessions();
     assert_eq!(answers(&mut kv, &["c1#1 incr x", "c1#1 incr x", "c1#0 incr x"]), ["1", "2", "3"]);
     assert_eq!(rows(&kv), [""; 0]);
 }
 
 #[test]
-fn failures_are_answers_too() {
+fn failures_are_cached_too() {
     let mut kv = KvStore::default();
     let commands = ["c1#1 get x", "c2#1 cas x 1 2", "set x 1", "c1#1 get x", "c2#1 cas x 1 2"];
     assert_eq!(answers(&mut kv, &commands), ["not found", "not found", "ok", "not found", "not found"]);
@@ -33,7 +33,7 @@ fn failures_are_answers_too() {
 }
 
 #[test]
-fn what_is_older_than_the_newest_is_stale() {
+fn older_request_is_stale() {
     let mut kv = KvStore::default();
     answers(&mut kv, &["c1#5 incr x"]);
     assert_eq!(kv.apply(&apply(2, b"c1#4 incr x")), Ok(Some(Answer::Stale { newest: 5 })));
@@ -42,7 +42,7 @@ fn what_is_older_than_the_newest_is_stale() {
 }
 
 #[test]
-fn each_client_has_its_own_numbers() {
+fn serial_numbers_are_per_client() {
     let mut kv = KvStore::default();
     let commands = ["c2#1 incr x", "c1#1 incr x", "c10#1 incr x", "c1#1 incr x", "c2#7 get x"];
     assert_eq!(answers(&mut kv, &commands), ["1", "2", "3", "2", "3"]);
@@ -50,20 +50,20 @@ fn each_client_has_its_own_numbers() {
 }
 
 #[test]
-fn what_is_no_command_leaves_no_trace() {
+fn invalid_command_creates_no_session() {
     let mut kv = KvStore::default();
     answers(&mut kv, &["c1#1 boil x", "c1#x incr x", "c1#1 incr x"]);
     assert_eq!(rows(&kv), ["c1#1: 1"]);
 }
 
 proptest! {
-    /// Whatever clients ask again, and whenever: the store is as if each command had come once, in the order in which
-    /// each came first, without those that came after a newer one of the same client.
+    /// With arbitrary retries, the store ends up as if each request had arrived once, in order of first
+    /// arrival, omitting those that arrived after a newer request of the same client.
     #[test]
-    fn a_store_with_repeats_is_as_one_without(asked in prop::collection::vec((0..3u64, 0..6u64), 0..40)) {
+    fn retries_do_not_change_the_result(requests in prop::collection::vec((0..3u64, 0..6u64), 0..40)) {
         let (mut kv, mut once) = (KvStore::default(), KvStore::without_sessions());
         let mut newest = [None; 3];
-        for (client, serial) in asked {
+        for (client, serial) in requests {
             let text = format!("c{client}#{serial} cas x {} {}", client * serial % 3, serial % 3);
             let text = if serial % 2 == 0 { format!("c{client}#{serial} incr x") } else { text };
             answers(&mut kv, &[&text]);
@@ -74,6 +74,6 @@ proptest! {
             }
         }
         prop_assert!(kv.pairs().eq(once.pairs()));
-        prop_assert!(kv.newest().count() <= 3);
+        prop_assert!(kv.latest_requests().count() <= 3);
     }
 }

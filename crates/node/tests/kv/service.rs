@@ -1,4 +1,4 @@
-//! Commands applied.
+//! Tests of applying commands to the key-value store.
 
 use proptest::prelude::*;
 use raftglass_node::kv::{Answer, KvStore, OutOfOrder, ParseError};
@@ -8,7 +8,7 @@ pub fn apply(index: u64, command: &[u8]) -> Apply {
     Apply { index: Index(index), entry: Entry::command(Term(1), command) }
 }
 
-/// The answers to commands, each the next entry.
+/// Applies each command as the next log entry and returns the answers.
 pub fn answers(kv: &mut KvStore, commands: &[&str]) -> Vec<String> {
     commands
         .iter()
@@ -20,7 +20,7 @@ pub fn answers(kv: &mut KvStore, commands: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn each_command_answers_and_changes_what_it_says() {
+fn each_command_has_the_expected_answer_and_effect() {
     let mut kv = KvStore::default();
     let commands =
         ["get x", "set x 5", "get x", "incr x", "cas x 5 9", "cas x 6 seven", "get x", "del x", "del x"];
@@ -33,7 +33,7 @@ fn each_command_answers_and_changes_what_it_says() {
 }
 
 #[test]
-fn counting_stops_at_words_and_at_the_largest_number() {
+fn incr_rejects_non_numbers_and_overflow() {
     let mut kv = KvStore::default();
     let largest = i64::MAX.to_string();
     answers(&mut kv, &["set word five", &format!("set most {largest}"), "set least -1"]);
@@ -57,15 +57,15 @@ fn an_entry_without_a_command_changes_nothing_but_the_index() {
 }
 
 #[test]
-fn pairs_come_in_the_order_of_their_keys() {
+fn pairs_are_sorted_by_key() {
     let mut kv = KvStore::default();
     answers(&mut kv, &["set b 2", "set c 3", "set a 1"]);
     assert_eq!(kv.pairs().collect::<Vec<_>>(), [("a", "1"), ("b", "2"), ("c", "3")]);
 }
 
 proptest! {
-    /// "If a server applies an entry at a given index, no other server applies a different one" needs each index
-    /// once and in order, whatever the host hands over.
+    /// "If a server applies an entry at a given index, no other server applies a different one" requires that
+    /// each index is applied once and in order, whatever the host passes in.
     #[test]
     fn only_the_next_entry_is_applied_and_only_once(indexes in prop::collection::vec(0u64..8, 0..60)) {
         let mut kv = KvStore::default();

@@ -1,6 +1,6 @@
-//! Time as servers have it.
+//! Tests of election timers and of clocks that jump.
 
-use super::{Words, id};
+use super::{Recorder, id};
 use raftglass_node::node::{Clock, Disk, ManualHost, Node, Packet, Transport, Written};
 use raftglass_node::store::StorageError;
 use raftglass_raft::{Durable, Options, ServerSet, Timer, Write};
@@ -8,19 +8,22 @@ use std::mem;
 use std::ops::{Deref, DerefMut};
 use std::time::Duration;
 
-/// A host that says what the shortest election timeout is.
-pub struct Prompt<D> {
+/// A `ManualHost` that also reports a minimum election timeout.
+pub struct MinTimeoutHost<D> {
     host: ManualHost<D>,
-    pub shortest: Duration,
+    pub min_election_timeout: Duration,
 }
 
-impl<D> Prompt<D> {
-    pub fn new(disk: D, election_timeout: Duration) -> Prompt<D> {
-        Prompt { host: ManualHost::new(disk, election_timeout), shortest: Duration::from_millis(150) }
+impl<D> MinTimeoutHost<D> {
+    pub fn new(disk: D, election_timeout: Duration) -> MinTimeoutHost<D> {
+        MinTimeoutHost {
+            host: ManualHost::new(disk, election_timeout),
+            min_election_timeout: Duration::from_millis(150),
+        }
     }
 }
 
-impl<D> Deref for Prompt<D> {
+impl<D> Deref for MinTimeoutHost<D> {
     type Target = ManualHost<D>;
 
     fn deref(&self) -> &ManualHost<D> {
@@ -28,25 +31,25 @@ impl<D> Deref for Prompt<D> {
     }
 }
 
-impl<D> DerefMut for Prompt<D> {
+impl<D> DerefMut for MinTimeoutHost<D> {
     fn deref_mut(&mut self) -> &mut ManualHost<D> {
         &mut self.host
     }
 }
 
-impl<D> Transport for Prompt<D> {
+impl<D> Transport for MinTimeoutHost<D> {
     fn send(&mut self, packet: Packet) {
         self.host.send(packet);
     }
 }
 
-impl<D: Disk> Disk for Prompt<D> {
+impl<D: Disk> Disk for MinTimeoutHost<D> {
     fn write(&mut self, write: &Write) -> Result<Written, StorageError> {
         self.host.write(write)
     }
 }
 
-impl<D> Clock for Prompt<D> {
+impl<D> Clock for MinTimeoutHost<D> {
     fn now(&mut self) -> Duration {
         self.host.now()
     }
@@ -56,61 +59,62 @@ impl<D> Clock for Prompt<D> {
     }
 
     fn shortest_election_timeout(&mut self) -> Duration {
-        self.shortest
+        self.min_election_timeout
     }
 }
 
-type Server = Node<Prompt<Durable>, Words, ()>;
+type Server = Node<MinTimeoutHost<Durable>, Recorder, ()>;
 
-/// Servers with election timeouts of 150, 300, 450 ms, so S1 leads first.
+/// Starts three servers with election timeouts of 150, 300 and 450 ms, so that S1 becomes the leader.
 fn cluster() -> Vec<Server> {
     let start = |number: u8| {
-        let mut host = Prompt::new(Durable::default(), Duration::from_millis(150) * number.into());
+        let mut host = MinTimeoutHost::new(Durable::default(), Duration::from_millis(150) * number.into());
         host.now = Duration::from_secs(3600);
         let (members, options) = (ServerSet::up_to(3), Options::for_service());
-        Node::start(id(number), members, options, Durable::default(), host, Words::default())
+        Node::start(id(number), members, options, Durable::default(), host, Recorder::default())
     };
     let mut servers: Vec<Server> = (1..=3).map(start).collect();
-    pass(&mut servers, 400, 1);
+    advance(&mut servers, 400, 1);
     servers
 }
 
-/// Time passes for the servers from this number on; the others are dead.
-fn pass(servers: &mut [Server], milliseconds: u64, alive: u8) {
+/// Advances the time for the servers numbered `first_alive` and higher. The others are down.
+fn advance(servers: &mut [Server], milliseconds: u64, first_alive: u8) {
     for _ in 0..milliseconds {
         let sent: Vec<Packet> =
             servers.iter_mut().flat_map(|node| mem::take(&mut node.host().sent)).collect();
-        for packet in sent.into_iter().filter(|packet| packet.to() >= id(alive)) {
+        for packet in sent.into_iter().filter(|packet| packet.to() >= id(first_alive)) {
             servers[packet.to().position()].receive(packet);
         }
-        for node in &mut servers[usize::from(alive) - 1..] {
+        for node in &mut servers[usize::from(first_alive) - 1..] {
             node.host().now += Duration::from_millis(1);
             node.turn().expect("the disk works");
         }
     }
 }
 
-/// The others have not heard from it either, and need not wait until their own timers say so.
+/// The other followers have had no contact with the leader either, so they grant pre-votes before their own
+/// timers expire.
 #[test]
-fn the_first_timer_that_runs_out_replaces_a_dead_leader() {
-    for (shortest, after) in [(Duration::from_millis(150), 310), (Duration::MAX, 460)] {
+fn first_expired_timer_replaces_a_failed_leader() {
+    for (min_election_timeout, after) in [(Duration::from_millis(150), 310), (Duration::MAX, 460)] {
         let mut servers = cluster();
         assert_eq!(servers[2].raft().leader(), Some(id(1)));
-        servers.iter_mut().for_each(|node| node.host().shortest = shortest);
+        servers.iter_mut().for_each(|node| node.host().min_election_timeout = min_election_timeout);
         servers[0].host().sent.clear();
-        pass(&mut servers, after - 70, 2);
+        advance(&mut servers, after - 70, 2);
         assert!(servers[1..].iter().all(|node| node.raft().leader() != Some(id(2))));
-        pass(&mut servers, 70, 2);
+        advance(&mut servers, 70, 2);
         assert!(servers[1..].iter().all(|node| node.raft().leader().is_some_and(|leader| leader > id(1))));
     }
 }
 
-/// As long as a leader is heard, who does not hear it finds nobody to vote for him.
+/// A follower that is cut off from the leader gets no votes while the others still receive heartbeats.
 #[test]
-fn a_leader_that_is_heard_stays() {
+fn leader_in_contact_with_a_majority_is_not_deposed() {
     let mut servers = cluster();
     for _ in 0..1000 {
-        // S2 hears nobody but S3.
+        // Drop the messages from S1 to S2.
         for from in [0, 1, 2] {
             for packet in mem::take(&mut servers[from].host().sent) {
                 if [packet.from(), packet.to()] != [id(1), id(2)] {
@@ -126,14 +130,14 @@ fn a_leader_that_is_heard_stays() {
     assert_eq!((servers[0].raft().leader(), servers[0].raft().term().0), (Some(id(1)), 1));
 }
 
-/// As the time of day may be, which the first release named as an example of a clock.
+/// A wall clock can be set back, and the first release suggested one as a `Clock`.
 #[test]
-fn a_clock_that_is_set_back_stops_no_timer() {
+fn timers_still_fire_after_the_clock_is_set_back() {
     let mut servers = cluster();
     servers.iter_mut().for_each(|node| node.host().now -= Duration::from_secs(3600));
-    pass(&mut servers, 1000, 1);
+    advance(&mut servers, 1000, 1);
     assert_eq!((servers[2].raft().leader(), servers[2].raft().term().0), (Some(id(1)), 1));
     servers[0].host().sent.clear();
-    pass(&mut servers, 1000, 2);
+    advance(&mut servers, 1000, 2);
     assert!(servers[2].raft().leader().is_some_and(|leader| leader > id(1)), "a dead leader is replaced");
 }

@@ -1,5 +1,5 @@
-//! A cable that can be cut: whoever connects to it is connected to another address. While it is cut, nothing passes
-//! and nobody is told; what was on its way arrives afterwards.
+//! A TCP proxy for simulating network faults. While it is paused, it silently holds all traffic, and delivers
+//! it after it resumes.
 
 #![allow(dead_code, reason = "the tests of the node crate and of `kv_server` each use a part")]
 
@@ -10,81 +10,82 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, Mutex};
 use std::thread;
 
-/// A way from one address to another, in both directions.
+/// A proxy that forwards connections to a target address, in both directions.
 pub struct Proxy {
-    /// Where to connect.
+    /// The address on which the proxy listens.
     pub address: SocketAddr,
-    cable: Arc<Cable>,
+    state: Arc<ProxyState>,
 }
 
-struct Cable {
-    /// `None` while nobody is at the other end.
+struct ProxyState {
+    /// The address to forward to. While it is `None`, new connections are closed.
     target: Mutex<Option<SocketAddr>>,
-    cut: Mutex<bool>,
-    /// What passes is lost, and whoever has lost something gets nothing on that connection any more.
-    loses: AtomicBool,
-    mended: Condvar,
+    paused: Mutex<bool>,
+    /// Whether traffic is dropped. A connection that has lost data delivers nothing afterwards.
+    dropping: AtomicBool,
+    resumed: Condvar,
 }
 
 impl Proxy {
     pub fn new() -> Proxy {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
         let address = listener.local_addr().expect("an address");
-        let cable = Arc::new(Cable {
+        let state = Arc::new(ProxyState {
             target: Mutex::default(),
-            cut: Mutex::default(),
-            loses: AtomicBool::new(false),
-            mended: Condvar::new(),
+            paused: Mutex::default(),
+            dropping: AtomicBool::new(false),
+            resumed: Condvar::new(),
         });
-        let far = cable.clone();
+        let thread_state = state.clone();
         start("proxy", move || {
             for stream in listener.incoming().flatten() {
-                // One that leads nowhere is closed.
-                let _ = connect(&far, stream);
+                // A connection that cannot be forwarded is closed.
+                let _ = connect(&thread_state, stream);
             }
         });
-        Proxy { address, cable }
+        Proxy { address, state }
     }
 
-    /// Leads connections made from now on to this address.
-    pub fn lead_to(&self, target: Option<SocketAddr>) {
-        *self.cable.target.lock().unwrap() = target;
+    /// Sets the address to which new connections are forwarded.
+    pub fn set_target(&self, target: Option<SocketAddr>) {
+        *self.state.target.lock().unwrap() = target;
     }
 
-    pub fn cut(&self) {
-        *self.cable.cut.lock().unwrap() = true;
+    /// Holds all traffic until `resume` is called.
+    pub fn pause(&self) {
+        *self.state.paused.lock().unwrap() = true;
     }
 
-    /// Drops all that passes, as a network does in which a router has failed.
-    pub fn lose(&self, loses: bool) {
-        self.cable.loses.store(loses, Ordering::Relaxed);
+    /// Sets whether all traffic is silently dropped, as by a failed router.
+    pub fn set_dropping(&self, dropping: bool) {
+        self.state.dropping.store(dropping, Ordering::Relaxed);
     }
 
-    pub fn mend(&self) {
-        *self.cable.cut.lock().unwrap() = false;
-        self.cable.mended.notify_all();
-    }
-}
-
-impl Cable {
-    fn wait_until_whole(&self) {
-        let cut = self.cut.lock().unwrap();
-        drop(self.mended.wait_while(cut, |cut| *cut).unwrap());
+    pub fn resume(&self) {
+        *self.state.paused.lock().unwrap() = false;
+        self.state.resumed.notify_all();
     }
 }
 
-fn connect(cable: &Arc<Cable>, near: TcpStream) -> io::Result<()> {
-    let target = *cable.target.lock().unwrap();
-    let far = TcpStream::connect(target.ok_or(io::ErrorKind::NotConnected)?)?;
-    near.set_nodelay(true)?;
-    far.set_nodelay(true)?;
+impl ProxyState {
+    fn wait_until_resumed(&self) {
+        let paused = self.paused.lock().unwrap();
+        drop(self.resumed.wait_while(paused, |paused| *paused).unwrap());
+    }
+}
+
+fn connect(state: &Arc<ProxyState>, client: TcpStream) -> io::Result<()> {
+    let target = *state.target.lock().unwrap();
+    let server = TcpStream::connect(target.ok_or(io::ErrorKind::NotConnected)?)?;
+    client.set_nodelay(true)?;
+    server.set_nodelay(true)?;
     let is_lost = Arc::new(AtomicBool::new(false));
-    for (from, to) in [(near.try_clone()?, far.try_clone()?), (far, near)] {
-        let (cable, is_lost) = (cable.clone(), is_lost.clone());
+    for (from, to) in [(client.try_clone()?, server.try_clone()?), (server, client)] {
+        let (state, is_lost) = (state.clone(), is_lost.clone());
         start("cable", move || {
-            let _ = pass(&cable, &is_lost, &from, &to);
+            let _ = forward(&state, &is_lost, &from, &to);
             if is_lost.load(Ordering::Relaxed) {
-                // Neither end hears that the other is gone.
+                // Leak the sockets, so that neither end sees the connection close.
                 return mem::forget((from, to));
             }
             let _ = (from.shutdown(Shutdown::Both), to.shutdown(Shutdown::Both));
@@ -93,12 +94,17 @@ fn connect(cable: &Arc<Cable>, near: TcpStream) -> io::Result<()> {
     Ok(())
 }
 
-fn pass(cable: &Cable, is_lost: &AtomicBool, mut from: &TcpStream, mut to: &TcpStream) -> io::Result<()> {
+fn forward(
+    state: &ProxyState,
+    is_lost: &AtomicBool,
+    mut from: &TcpStream,
+    mut to: &TcpStream,
+) -> io::Result<()> {
     let mut bytes = [0; 16 * 1024];
     loop {
         let count = from.read(&mut bytes)?;
-        cable.wait_until_whole();
-        is_lost.fetch_or(cable.loses.load(Ordering::Relaxed), Ordering::Relaxed);
+        state.wait_until_resumed();
+        is_lost.fetch_or(state.dropping.load(Ordering::Relaxed), Ordering::Relaxed);
         if count > 0 && is_lost.load(Ordering::Relaxed) {
             continue;
         }

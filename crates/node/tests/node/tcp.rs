@@ -1,4 +1,4 @@
-//! A service over TCP as processes that are killed: this program starts itself again as each of the servers.
+//! Tests a TCP service whose server processes are killed. The test binary runs itself as each server.
 
 use super::id;
 use raftglass_node::node::tcp::{Client, Server, Settings};
@@ -9,10 +9,11 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-/// What a process is told that is to be a server: its number, its directory, and the addresses of all.
-const SERVER: &str = "RAFTGLASS_TEST_SERVER";
+/// Environment variable that makes a child process a server. It holds the server's number, its directory and
+/// all addresses.
+const SERVER_ENV_VAR: &str = "RAFTGLASS_TEST_SERVER";
 
-/// Who was given each ticket, and how often.
+/// A state machine that records each ticket's first claimant and the number of claims.
 #[derive(Default)]
 pub struct Tickets(BTreeMap<String, (String, u32)>);
 
@@ -21,8 +22,8 @@ impl StateMachine for Tickets {
 
     fn run(&mut self, command: &[u8]) -> String {
         let command = String::from_utf8_lossy(command);
-        let (ticket, who) = command.split_once(' ').unwrap_or((&*command, ""));
-        let (owner, times) = self.0.entry(ticket.into()).or_insert_with(|| (who.into(), 0));
+        let (ticket, name) = command.split_once(' ').unwrap_or((&*command, ""));
+        let (owner, times) = self.0.entry(ticket.into()).or_insert_with(|| (name.into(), 0));
         *times += 1;
         format!("{owner}\n{times}")
     }
@@ -34,10 +35,10 @@ impl StateMachine for Tickets {
 }
 
 #[test]
-#[ignore = "a server of the test beside it"]
+#[ignore = "runs as a child process of the other test in this file"]
 fn server() {
-    let Ok(told) = std::env::var(SERVER) else { return };
-    let mut words = told.split(' ');
+    let Ok(config) = std::env::var(SERVER_ENV_VAR) else { return };
+    let mut words = config.split(' ');
     let me = id(words.next().expect("a number").parse().expect("a number"));
     let data = words.next().expect("a directory").to_owned();
     let mut servers: BTreeMap<_, _> = (1..).map(id).zip(words.map(String::from)).collect();
@@ -56,30 +57,30 @@ struct Servers {
 
 impl Servers {
     fn start(&mut self, number: usize) -> Child {
-        let folder = Path::new(&self.data).join(format!("S{number}"));
-        let told = format!("{number} {} {}", folder.display(), self.addresses.join(" "));
+        let directory = Path::new(&self.data).join(format!("S{number}"));
+        let config = format!("{number} {} {}", directory.display(), self.addresses.join(" "));
         let mut command = Command::new(std::env::current_exe().expect("a program"));
-        command.args(["--exact", "node::tcp::server", "--ignored"]).env(SERVER, told);
+        command.args(["--exact", "node::tcp::server", "--ignored"]).env(SERVER_ENV_VAR, config);
         command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts")
     }
 
-    fn kill(&mut self, at: usize) {
-        self.running[at].kill().expect("it runs");
-        self.running[at].wait().expect("an end");
+    fn kill(&mut self, index: usize) {
+        self.running[index].kill().expect("it runs");
+        self.running[index].wait().expect("an end");
     }
 }
 
 impl Drop for Servers {
     fn drop(&mut self) {
-        (0..self.running.len()).for_each(|at| self.kill(at));
+        (0..self.running.len()).for_each(|index| self.kill(index));
     }
 }
 
 #[test]
-fn what_a_service_of_one_s_own_acknowledges_is_done_once_whoever_is_killed() {
+fn acknowledged_commands_execute_once_despite_killed_servers() {
     let data = format!("{}/node-tcp", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&data);
-    // Free ones, for a moment at least.
+    // Find ports that are free, at least for now.
     let ports: Vec<TcpListener> =
         (0..3).map(|_| TcpListener::bind("127.0.0.1:0").expect("a free port")).collect();
     let addresses: Vec<String> =
@@ -91,16 +92,16 @@ fn what_a_service_of_one_s_own_acknowledges_is_done_once_whoever_is_killed() {
         servers.running.push(server);
     }
     let clients = [("anna", Duration::from_secs(60)), ("b\nb", Duration::MAX)];
-    let mut clients = clients.map(|(who, patience)| (who, Client::new(addresses.clone(), patience)));
+    let mut clients = clients.map(|(name, timeout)| (name, Client::new(addresses.clone(), timeout)));
     for ticket in 0..30 {
-        for (at, (who, client)) in clients.iter_mut().enumerate() {
-            let answer = client.ask(&format!("t{ticket} {who}")).expect("an answer");
-            assert_eq!(answer, format!("anna\n{}", at + 1));
+        for (index, (name, client)) in clients.iter_mut().enumerate() {
+            let answer = client.ask(&format!("t{ticket} {name}")).expect("an answer");
+            assert_eq!(answer, format!("anna\n{}", index + 1));
         }
         if ticket % 5 == 4 {
-            let at = ticket / 5 % 3;
-            servers.kill(at);
-            servers.running[at] = servers.start(at + 1);
+            let index = ticket / 5 % 3;
+            servers.kill(index);
+            servers.running[index] = servers.start(index + 1);
         }
     }
     for ticket in 0..30 {

@@ -1,7 +1,6 @@
-//! Bytes that no write has left are refused, with what was found where and what would fit; whatever a change cannot
-//! do harm to is as good as before.
+//! Tests that recovery rejects corrupt cells, and reports the location and the found and expected contents.
 
-use super::history::History;
+use super::write_generator::History;
 use raftglass_node::store::{self, Change, Corruption, Expected, FoundContent, KeyValues, Storage};
 use raftglass_raft::{Index, Term};
 
@@ -17,27 +16,28 @@ fn remove(cells: &KeyValues, key: &str) -> KeyValues {
     cells
 }
 
-fn refused(cells: &KeyValues) -> (String, Option<u32>, FoundContent, Expected) {
+fn recovery_error(cells: &KeyValues) -> (String, Option<u32>, FoundContent, Expected) {
     let Corruption { cell, line, found, expected } = store::recover(cells).unwrap_err();
     (cell.to_string(), line, found, expected)
 }
 
-/// The text with one line changed; lines count from 1.
+/// Returns a copy of `cells` in which line `number` of a cell, counted from 1, is changed.
 fn with_line(cells: &KeyValues, key: &str, number: usize, change: impl Fn(&str) -> String) -> KeyValues {
     let text = cells.get(key).unwrap();
     let lines = text.split('\n').enumerate();
-    let lines: Vec<String> =
-        lines.map(|(place, line)| if place + 1 == number { change(line) } else { line.into() }).collect();
+    let lines: Vec<String> = lines
+        .map(|(position, line)| if position + 1 == number { change(line) } else { line.into() })
+        .collect();
     set(cells, key, &lines.join("\n"))
 }
 
 #[test]
-fn every_character_counts() {
+fn detects_any_changed_character() {
     for (seed, count) in [(0, 3), (1, 70), (2, 135)] {
         let History { cells, disk, .. } = History::with_entries(seed, count);
         for (key, text) in cells.iter() {
-            for (place, old) in text.char_indices() {
-                let (before, after) = (&text[..place], &text[place + old.len_utf8()..]);
+            for (position, old) in text.char_indices() {
+                let (before, after) = (&text[..position], &text[position + old.len_utf8()..]);
                 let changed =
                     ["", " ", "\n", "0", "9", "a", "\\", "ä"].map(|new| format!("{before}{new}{after}"));
                 let doubled = format!("{before}{old}{old}{after}");
@@ -45,7 +45,7 @@ fn every_character_counts() {
                     let found = store::recover(&set(&cells, key, changed));
                     assert!(
                         found.is_err(),
-                        "{key} at {place}: {old:?} in {changed:?} is {found:?}, not {disk:?}"
+                        "{key} at {position}: {old:?} in {changed:?} is {found:?}, not {disk:?}"
                     );
                 }
             }
@@ -54,22 +54,22 @@ fn every_character_counts() {
 }
 
 #[test]
-fn every_beginning_and_every_line_counts() {
+fn detects_truncation_and_removed_duplicated_or_swapped_lines() {
     let History { cells, .. } = History::with_entries(4, 150);
     for (key, text) in cells.iter() {
         for end in (0..text.len()).filter(|end| text.is_char_boundary(*end)) {
             assert!(store::recover(&set(&cells, key, &text[..end])).is_err(), "{key} cut at {end}");
         }
         let lines: Vec<&str> = text.split('\n').collect();
-        for place in 0..lines.len() {
+        for position in 0..lines.len() {
             let mut fewer = lines.clone();
-            let line = fewer.remove(place);
+            let line = fewer.remove(position);
             assert!(store::recover(&set(&cells, key, &fewer.join("\n"))).is_err(), "{key} without {line}");
             let mut more = lines.clone();
-            more.insert(place, line);
+            more.insert(position, line);
             assert!(store::recover(&set(&cells, key, &more.join("\n"))).is_err(), "{key} with two of {line}");
             let mut swapped = lines.clone();
-            swapped.swap(place, lines.len() - 1 - place);
+            swapped.swap(position, lines.len() - 1 - position);
             if swapped != lines {
                 assert!(
                     store::recover(&set(&cells, key, &swapped.join("\n"))).is_err(),
@@ -81,45 +81,51 @@ fn every_beginning_and_every_line_counts() {
 }
 
 #[test]
-fn no_cell_is_a_new_disk_and_fewer_cells_are_none() {
+fn empty_disk_is_new_but_a_missing_cell_is_corruption() {
     let History { cells, .. } = History::with_entries(5, 150);
     assert_eq!(store::recover(&KeyValues::default()), Ok(raftglass_raft::Durable::default()));
     assert_eq!(
-        refused(&remove(&cells, "state")),
+        recovery_error(&remove(&cells, "state")),
         ("state".into(), None, FoundContent::Nothing, Expected::State)
     );
     let expected = Expected::Block(Index(65));
-    assert_eq!(refused(&remove(&cells, "log/65")), ("log/65".into(), None, FoundContent::Nothing, expected));
+    assert_eq!(
+        recovery_error(&remove(&cells, "log/65")),
+        ("log/65".into(), None, FoundContent::Nothing, expected)
+    );
 }
 
 #[test]
-fn a_newer_version_is_named() {
+fn reports_a_newer_version() {
     let cells = with_line(&History::with_entries(6, 3).cells, "state", 1, |_| "raftglass disk 2".into());
-    assert_eq!(refused(&cells), ("state".into(), Some(1), FoundContent::Version(2), Expected::Version(1)));
+    assert_eq!(
+        recovery_error(&cells),
+        ("state".into(), Some(1), FoundContent::Version(2), Expected::Version(1))
+    );
     let error = store::recover(&cells).unwrap_err().to_string();
     assert_eq!(error, "cell state, line 1: found version 2, expected `raftglass disk 1`");
 }
 
 #[test]
-fn what_was_never_a_disk_is_named() {
+fn reports_an_unrecognized_state_cell() {
     let text = "{\"a\":\"json\"}";
     let cells = set(&KeyValues::default(), "state", text);
     assert_eq!(
-        refused(&cells),
+        recovery_error(&cells),
         ("state".into(), Some(1), FoundContent::Text(text.into()), Expected::Version(1))
     );
     let cells = set(&KeyValues::default(), "state", &"x".repeat(5000));
-    assert_eq!(refused(&cells).2, FoundContent::Text("x".repeat(FoundContent::LONGEST)));
+    assert_eq!(recovery_error(&cells).2, FoundContent::Text("x".repeat(FoundContent::MAX_CHARS)));
 }
 
 #[test]
-fn cells_that_do_not_belong_here_are_named() {
+fn reports_unexpected_cells() {
     let History { cells, .. } = History::with_entries(7, 150);
     for key in
         ["log/2", "log/065", "log/", "log/x", "State", "snapshot", "log/1/1", "log/18446744073709551615"]
     {
         let found = FoundContent::Text(key.into());
-        assert_eq!(refused(&set(&cells, key, "")), (key.into(), None, found, Expected::Cell));
+        assert_eq!(recovery_error(&set(&cells, key, "")), (key.into(), None, found, Expected::Cell));
     }
     let block = cells.get("log/1").unwrap();
     assert!(store::recover(&set(&cells, "log/129", &block)).is_err(), "the right name, but another block");
@@ -127,7 +133,7 @@ fn cells_that_do_not_belong_here_are_named() {
 }
 
 #[test]
-fn an_edited_line_is_named_with_what_would_fit() {
+fn reports_an_edited_entry_line() {
     let History { cells, disk, .. } = History::with_entries(8, 150);
     let term = |line: &str| line.split(' ').nth(1).unwrap().parse().map(Term).unwrap();
     let text = cells.get("log/65").unwrap();
@@ -138,18 +144,18 @@ fn an_edited_line_is_named_with_what_would_fit() {
     {
         let edited = with_line(&cells, "log/65", 10, |_| line.into());
         let found = FoundContent::Text(line.into());
-        assert_eq!(refused(&edited), ("log/65".into(), Some(10), found, expected.clone()));
+        assert_eq!(recovery_error(&edited), ("log/65".into(), Some(10), found, expected.clone()));
     }
     let edited = with_line(&cells, "log/65", 10, |line| {
         format!("74 {} set x 6 {}", term(line), &line[line.len() - 9..])
     });
-    let (cell, line, found, expected) = refused(&edited);
+    let (cell, line, found, expected) = recovery_error(&edited);
     assert!(matches!((found, expected), (FoundContent::Sum(_), Expected::Sum(_))));
     assert_eq!((cell.as_str(), line), ("log/65", Some(10)));
 }
 
 #[test]
-fn a_line_of_the_head_is_named_with_what_would_fit() {
+fn reports_an_edited_header_line() {
     let History { cells, .. } = History::with_entries(9, 150);
     let edits = [
         (2, "term -1", Expected::Term),
@@ -167,13 +173,13 @@ fn a_line_of_the_head_is_named_with_what_would_fit() {
     for (number, line, expected) in edits {
         let edited = with_line(&cells, "state", number, |_| line.into());
         let found = FoundContent::Text(line.into());
-        assert_eq!(refused(&edited), ("state".into(), Some(number as u32), found, expected));
+        assert_eq!(recovery_error(&edited), ("state".into(), Some(number as u32), found, expected));
     }
     let edited = with_line(&cells, "state", 2, |_| "term 77".into());
-    let (cell, line, found, expected) = refused(&edited);
+    let (cell, line, found, expected) = recovery_error(&edited);
     assert!(
         matches!((found, expected), (FoundContent::Sum(_), Expected::Sum(_))),
-        "legible, but nobody wrote it"
+        "a well-formed edit fails the checksum"
     );
     assert_eq!((cell.as_str(), line), ("state", Some(6)));
 }

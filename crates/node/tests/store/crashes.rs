@@ -1,11 +1,13 @@
-//! A crash between any two cell operations of a write leaves what was or what is to be (DESIGN: "never a mixture").
+//! Tests that a crash between any two cell changes of a write leaves either the old state or the new one,
+//! never a mixture.
 
-use super::history::History;
+use super::write_generator::History;
 use raftglass_node::store::{self, Change, KeyValues};
 use raftglass_raft::{Durable, Entry, Index, Term, Write};
 
-/// All that a crash in the middle of a write can leave, each with what it holds.
-fn torn(cells: &KeyValues, disk: &Durable, write: &Write) -> Vec<(KeyValues, Durable)> {
+/// Returns the cells after each prefix of the write's changes, with the state recovered from them. Asserts
+/// that each is the old or the new state.
+fn crash_states(cells: &KeyValues, disk: &Durable, write: &Write) -> Vec<(KeyValues, Durable)> {
     let mut new = disk.clone();
     new.complete(write);
     let changes = store::changes(cells, write);
@@ -16,15 +18,11 @@ fn torn(cells: &KeyValues, disk: &Durable, write: &Write) -> Vec<(KeyValues, Dur
             torn.apply(&changes[..done]);
             let found = store::recover(&torn).unwrap();
             assert!(found == *disk || found == new, "{done} of {changes:#?}");
-            assert!(!committed || found == new, "what was committed stays so");
+            assert!(!committed || found == new, "a committed write stays committed");
             committed |= found != *disk;
             if done == changes.len() {
                 assert_eq!(found, new);
-                assert_eq!(
-                    torn,
-                    store::image(&new),
-                    "a finished disk depends on what it holds and nothing else"
-                );
+                assert_eq!(torn, store::image(&new), "the cells depend only on the durable state");
             }
             (torn, found)
         })
@@ -33,30 +31,30 @@ fn torn(cells: &KeyValues, disk: &Durable, write: &Write) -> Vec<(KeyValues, Dur
 
 #[test]
 fn any_number_of_operations_leaves_the_old_state_or_the_new_one() {
-    let mut most = 0;
+    let mut max_states = 0;
     for seed in 0..40 {
         let mut history = History::new(seed);
         for _ in 0..60 {
-            let write = history.write();
-            let mut left = torn(&history.cells, &history.disk, &write);
-            most = most.max(left.len());
-            // Go on from the whole write, or from what a crash has left of it.
-            let last = left.len() as u64 - 1;
-            let here = if history.draw(2) == 0 { last } else { history.draw(last + 1) };
-            (history.cells, history.disk) = left.swap_remove(here as usize);
+            let write = history.next_write();
+            let mut states = crash_states(&history.cells, &history.disk, &write);
+            max_states = max_states.max(states.len());
+            // Continue from the complete write or from a random crash point.
+            let last = states.len() as u64 - 1;
+            let chosen = if history.random_below(2) == 0 { last } else { history.random_below(last + 1) };
+            (history.cells, history.disk) = states.swap_remove(chosen as usize);
         }
     }
-    assert!(most > 8, "writes of many operations occur");
+    assert!(max_states > 8, "writes of many operations occur");
 }
 
 #[test]
-fn a_write_is_no_different_after_many_crashes_in_the_middle_of_it() {
+fn retried_write_gives_the_same_cells_after_repeated_crashes() {
     for seed in 0..200 {
         let mut history = History::with_entries(seed, 150 + seed);
-        let write = history.write();
+        let write = history.next_write();
         for _ in 0..4 {
             let changes = store::changes(&history.cells, &write);
-            let done = history.draw(changes.len() as u64) as usize;
+            let done = history.random_below(changes.len() as u64) as usize;
             history.cells.apply(&changes[..done]);
         }
         history.complete(&write);
@@ -65,25 +63,25 @@ fn a_write_is_no_different_after_many_crashes_in_the_middle_of_it() {
 }
 
 #[test]
-fn a_new_disk_is_new_until_its_first_write_is_there() {
+fn first_write_to_a_new_disk_is_atomic() {
     for count in [0, 1, 64, 65, 500] {
         let log = (0..count).map(|_| Entry::noop(Term(1))).collect();
         let write = Write { term: Term(1), vote: None, log, changed_from: Index(1) };
-        torn(&KeyValues::default(), &Durable::default(), &write);
+        crash_states(&KeyValues::default(), &Durable::default(), &write);
     }
 }
 
 #[test]
-fn cells_edited_under_a_running_server_become_what_it_writes_or_are_refused() {
+fn cells_edited_under_a_running_server_are_rewritten_or_rejected() {
     let (mut written, mut refused) = (0, 0);
     for seed in 0..100 {
         let mut history = History::with_entries(seed, 1 + seed);
         let older = history.cells.clone();
         while history.disk.log().last_index() < Index(200) {
-            let write = history.write();
+            let write = history.next_write();
             history.complete(&write);
         }
-        let write = history.write();
+        let write = history.next_write();
         let mut new = history.disk.clone();
         new.complete(&write);
         let unreadable = Change::Set { key: "state".into(), value: "?".into() };

@@ -1,4 +1,4 @@
-//! What a student sees in the browser's storage view.
+//! Tests of the cell format, which students see in the browser's storage view.
 
 use proptest::collection::vec;
 use proptest::option;
@@ -10,13 +10,13 @@ fn durable(entries: impl IntoIterator<Item = Entry>) -> Durable {
     Durable::recovered(Term(4), ServerId::new(2), entries.into_iter().collect())
 }
 
-/// The lines of a cell without their checksums.
+/// Returns the lines of a cell without their checksums.
 fn lines(text: &str) -> Vec<&str> {
     text.lines().map(|line| line.rsplit_once(" #").map_or(line, |(text, _)| text)).collect()
 }
 
 #[test]
-fn a_small_disk_is_one_legible_cell() {
+fn small_disk_is_one_readable_cell() {
     let entries = [
         Entry::noop(Term(1)),
         Entry::command(Term(3), *b"set x 5"),
@@ -48,9 +48,9 @@ fn a_small_disk_is_one_legible_cell() {
     assert_eq!(store::recover(&cells), Ok(disk));
 }
 
-/// The checksums were computed apart from this code.
+/// The expected checksums were computed independently of this code.
 #[test]
-fn the_format_stays_what_it_is() {
+fn format_is_stable() {
     let disk = durable([Entry::noop(Term(1)), Entry::command(Term(3), *b"set x 5")]);
     let expected = "raftglass disk 1
 term 4
@@ -79,7 +79,7 @@ fn a_longer_disk_has_a_cell_for_each_full_block_before_the_tail() {
 
 proptest! {
     #[test]
-    fn any_commands_read_back(commands in vec(option::of(command()), 0..80)) {
+    fn arbitrary_commands_round_trip(commands in vec(option::of(command()), 0..80)) {
         let entry = |command: Option<Vec<u8>>| {
             command.map_or(Entry::noop(Term(1)), |command| Entry::command(Term(2), command))
         };
@@ -95,9 +95,9 @@ proptest! {
         prop_assert_eq!(store::recover(&cells), Ok(disk));
     }
 
-    /// Whatever cells hold, recovery answers.
+    /// Recovery and repair never panic, whatever the cells contain.
     #[test]
-    fn any_cells_have_an_answer(
+    fn recovery_handles_arbitrary_cells(
         cells in vec(("(state|log/1|log/65|x)", "(raftglass disk 1\n)?(term 1\nvote none\n)?(.|\n){0,60}"), 0..4),
     ) {
         let mut disk = store::KeyValues::default();

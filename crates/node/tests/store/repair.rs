@@ -1,6 +1,6 @@
-//! Repair keeps the longest intact part of the log, and invents nothing.
+//! Tests that repair keeps the longest intact prefix of the log and never invents a term or vote.
 
-use super::history::History;
+use super::write_generator::History;
 use raftglass_node::store::{self, Change, KeyValues, Storage};
 use raftglass_raft::{Durable, Index};
 
@@ -17,8 +17,9 @@ fn with_line(cells: &KeyValues, key: &str, number: usize, line: &str) -> KeyValu
     edited
 }
 
-/// Repairs what is left of a disk so that `kept` entries stay, crashing at every operation.
-fn repairs_to(damaged: &KeyValues, disk: &Durable, kept: u64) {
+/// Asserts that repairing `damaged` keeps `kept` entries, even with a crash after any of the repair's
+/// changes.
+fn assert_repairs_to(damaged: &KeyValues, disk: &Durable, kept: u64) {
     let repair = store::repair(damaged).unwrap();
     let mut log = disk.log().clone();
     log.truncate_from(Index(kept + 1));
@@ -29,7 +30,7 @@ fn repairs_to(damaged: &KeyValues, disk: &Durable, kept: u64) {
         let mut torn = damaged.clone();
         torn.apply(&repair.changes[..done]);
         let again = store::repair(&torn).unwrap();
-        assert_eq!(again.durable, expected, "what a crash has left can be repaired to the same");
+        assert_eq!(again.durable, expected, "an interrupted repair can be repeated with the same result");
         torn.apply(&again.changes);
         assert_eq!(torn, store::image(&expected));
         assert_eq!(store::recover(&torn), Ok(expected.clone()));
@@ -37,37 +38,37 @@ fn repairs_to(damaged: &KeyValues, disk: &Durable, kept: u64) {
 }
 
 #[test]
-fn the_longest_intact_part_stays() {
+fn keeps_the_longest_intact_prefix() {
     for seed in 0..10 {
         let History { cells, disk, .. } = History::with_entries(seed, 150);
         for start in [1, 65] {
             for number in [1, 2, 33, 64] {
                 let damaged = with_line(&cells, &format!("log/{start}"), number, "?");
-                repairs_to(&damaged, &disk, start + number as u64 - 2);
+                assert_repairs_to(&damaged, &disk, start + number as u64 - 2);
             }
             let mut missing = cells.clone();
             missing.apply(&[Change::Remove { key: format!("log/{start}").into() }]);
-            repairs_to(&missing, &disk, start - 1);
+            assert_repairs_to(&missing, &disk, start - 1);
         }
         for number in [7, 8, 28] {
-            repairs_to(&with_line(&cells, "state", number, "?"), &disk, 129 + number as u64 - 8);
+            assert_repairs_to(&with_line(&cells, "state", number, "?"), &disk, 129 + number as u64 - 8);
         }
     }
 }
 
 #[test]
-fn what_does_not_belong_goes() {
+fn removes_unexpected_cells() {
     let History { mut cells, disk, .. } = History::with_entries(3, 150);
     set(&mut cells, "log/129", "?");
     set(&mut cells, "log/641", "?");
     set(&mut cells, "notes", "milk");
-    repairs_to(&cells, &disk, 150);
+    assert_repairs_to(&cells, &disk, 150);
 }
 
 #[test]
-fn an_intact_disk_stays_as_it_is() {
+fn leaves_an_intact_disk_unchanged() {
     let History { cells, disk, .. } = History::with_entries(4, 100);
-    repairs_to(&cells, &disk, 100);
+    assert_repairs_to(&cells, &disk, 100);
 }
 
 #[test]

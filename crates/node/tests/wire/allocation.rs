@@ -1,55 +1,56 @@
-//! Reading allocates no more than a small multiple of the bytes that are there.
+//! Tests that decoding allocates at most a small multiple of the input's size.
 
-use super::messages::message;
+use super::strategies::message;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raftglass_node::wire;
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 
-/// The system's allocator, counting what each thread asks for.
-struct Counting;
+/// A wrapper around the system allocator that counts the bytes allocated by each thread.
+struct CountingAllocator;
 
 thread_local! {
-    static ASKED: Cell<usize> = const { Cell::new(0) };
+    static ALLOCATED_BYTES: Cell<usize> = const { Cell::new(0) };
 }
 
-// SAFETY: every call goes to the system's allocator as it came.
-unsafe impl GlobalAlloc for Counting {
+// SAFETY: every call is forwarded unchanged to the system allocator.
+unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        let _ = ASKED.try_with(|asked| asked.set(asked.get() + layout.size()));
-        // SAFETY: the caller keeps `alloc`'s contract.
+        let _ = ALLOCATED_BYTES.try_with(|allocated| allocated.set(allocated.get() + layout.size()));
+        // SAFETY: the caller upholds the contract of `alloc`.
         unsafe { System.alloc(layout) }
     }
 
     unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        // SAFETY: the caller keeps `dealloc`'s contract.
+        // SAFETY: the caller upholds the contract of `dealloc`.
         unsafe { System.dealloc(pointer, layout) }
     }
 }
 
 #[global_allocator]
-static ALLOCATOR: Counting = Counting;
+static ALLOCATOR: CountingAllocator = CountingAllocator;
 
-fn asked_for(bytes: &[u8]) -> usize {
-    let before = ASKED.get();
+fn allocated_by_decode(bytes: &[u8]) -> usize {
+    let before = ALLOCATED_BYTES.get();
     let _ = wire::decode(bytes);
-    ASKED.get() - before
+    ALLOCATED_BYTES.get() - before
 }
 
-/// The smallest entry has 2 bytes and takes 32 in memory; vectors double.
+/// Returns the allocation limit for decoding `bytes`. The smallest entry takes 2 bytes encoded and 32 in
+/// memory, and vectors grow by doubling.
 fn bound(bytes: &[u8]) -> usize {
     1024 + 128 * bytes.len()
 }
 
 #[test]
-fn the_count_counts() {
+fn allocator_counts_allocations() {
     let many = wire::decode(&entries(1000)).unwrap();
-    assert!(asked_for(&wire::encode(&many)) > 1000 * 16);
+    assert!(allocated_by_decode(&wire::encode(&many)) > 1000 * 16);
 }
 
 #[test]
-fn claims_of_any_size_cost_nothing() {
+fn claimed_lengths_do_not_cause_large_allocations() {
     for shift in 0..64 {
         for start in [&[4, 1, 2, 3, 0, 0, 0][..], &[4, 1, 2, 3, 0, 0, 0, 1, 1]] {
             let mut bytes = start.to_vec();
@@ -59,7 +60,11 @@ fn claims_of_any_size_cost_nothing() {
                 claim >>= 7;
             }
             bytes.push(claim as u8);
-            assert!(asked_for(&bytes) <= bound(&bytes), "{} bytes for {bytes:?}", asked_for(&bytes));
+            assert!(
+                allocated_by_decode(&bytes) <= bound(&bytes),
+                "{} bytes for {bytes:?}",
+                allocated_by_decode(&bytes)
+            );
         }
     }
 }
@@ -67,7 +72,7 @@ fn claims_of_any_size_cost_nothing() {
 #[test]
 fn many_small_entries_stay_in_bounds() {
     let bytes = entries(10_000);
-    assert!(asked_for(&bytes) <= bound(&bytes));
+    assert!(allocated_by_decode(&bytes) <= bound(&bytes));
 }
 
 proptest! {
@@ -76,7 +81,7 @@ proptest! {
         let mut bytes = wire::encode(&start);
         bytes.truncate(rest.len());
         bytes.extend(rest);
-        prop_assert!(asked_for(&bytes) <= bound(&bytes));
+        prop_assert!(allocated_by_decode(&bytes) <= bound(&bytes));
     }
 }
 

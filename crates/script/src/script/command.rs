@@ -3,8 +3,8 @@
 use raftglass_node::kv;
 use std::borrow::Cow;
 
-/// The command that is [meant](kv::as_meant).
+/// The command that is [meant](kv::normalize).
 #[must_use]
 pub fn command(text: &str) -> Cow<'_, str> {
-    kv::as_meant(text).map_or(Cow::Borrowed(text), Cow::Owned)
+    kv::normalize(text).map_or(Cow::Borrowed(text), Cow::Owned)
 }

@@ -122,7 +122,7 @@ fn print_running(running: &Running, ink: &mut DigestInput) {
     for (key, value) in running.kv.pairs() {
         ink.bytes(key.as_bytes()).bytes(value.as_bytes());
     }
-    for (tag, answer) in running.kv.newest() {
+    for (tag, answer) in running.kv.latest_requests() {
         ink.tag(1).number(tag.client.0).number(tag.serial).bytes(answer.to_string().as_bytes());
     }
     for armed in [running.election, running.heartbeat] {

@@ -10,7 +10,7 @@ use crate::random::Generator;
 use crate::read::ReadResult;
 use crate::server::{Armed, Running, Server, State, StopReason};
 use raftglass_node::kv::KvStore;
-use raftglass_node::node::{Effects, carry_out};
+use raftglass_node::node::{Effects, execute_output};
 use raftglass_raft::{
     Apply, EntryId, Gated, Message, Output, Passage, Raft, ReadOutcome, ServerId, Timer, TimerChange, Write,
 };
@@ -127,7 +127,7 @@ impl World {
         for decision in output.decisions.iter_mut().flat_map(|decisions| decisions.drain(..)) {
             self.happenings.add(HappeningKind::Decided { server: id, decision });
         }
-        let Ok(()) = carry_out(&mut output, &mut HostOf { world: self, server: id });
+        let Ok(()) = execute_output(&mut output, &mut HostOf { world: self, server: id });
         self.output = output;
     }
 

@@ -278,7 +278,7 @@ fn the_duplicate_table_survives_restarts() {
     }
     let table = |world: &World, id| {
         let kv = world.server(id).unwrap().kv().unwrap();
-        kv.newest().map(|(tag, answer)| format!("{tag}: {answer}")).collect::<Vec<_>>()
+        kv.latest_requests().map(|(tag, answer)| format!("{tag}: {answer}")).collect::<Vec<_>>()
     };
     let rows = ["c1#2: 3", "c2#1: 2", "c3#1: 3"];
     assert!(world.members().iter().all(|id| table(&world, id) == rows));
@@ -314,7 +314,7 @@ fn all_servers_have_the_same_table_after_any_trouble() {
         }
         let stores: Vec<_> = world.servers().map(|server| server.kv().unwrap()).collect();
         assert!(stores.windows(2).all(|pair| pair[0] == pair[1]), "seed {seed}");
-        assert!(stores[0].newest().count() >= 3, "seed {seed}");
+        assert!(stores[0].latest_requests().count() >= 3, "seed {seed}");
         replays(&world);
     }
 }

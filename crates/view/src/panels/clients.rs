@@ -132,7 +132,7 @@ fn message(ClientMessage { tag, server, says, .. }: &ClientMessage) -> String {
 }
 
 fn duplicate_table(kv: &KvStore) -> Vec<(RequestTag, String)> {
-    kv.newest().map(|(tag, answer)| (tag, words::answer(answer))).collect()
+    kv.latest_requests().map(|(tag, answer)| (tag, words::answer(answer))).collect()
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Clients for async code of any runtime: they wait in threads of their own, and wake whoever awaits an answer.
+//! An async client for any runtime, backed by blocking clients in worker threads.
 
 use super::client::Client;
 use crate::node::NoAnswer;
@@ -10,8 +10,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll, Waker};
 use std::thread;
 
-/// Several [`Client`]s, for programs that ask from many places at once: each asks for one command at a time, and what they cannot
-/// begin yet waits. Clones share them.
+/// A pool of [`Client`]s with an async interface, for concurrent requests. Each client handles one request at
+/// a time, and further requests are queued. Clones share the pool.
 ///
 /// ```no_run
 /// # mod raftglass { pub use raftglass_node::node; }
@@ -31,62 +31,63 @@ use std::thread;
 pub struct AsyncClient(Sender<Request>);
 
 struct Request {
-    ask: fn(&mut Client, &str) -> Result<String, NoAnswer>,
+    method: fn(&mut Client, &str) -> Result<String, NoAnswer>,
     line: String,
     promise: Promise,
 }
 
 impl AsyncClient {
-    /// Starts a thread for each of these clients. They end when the last clone is dropped.
+    /// Starts one worker thread per client. The threads stop when the last clone of the pool is dropped.
     ///
     /// # Errors
-    /// That of a thread that cannot be started.
+    /// Returns an error if a thread cannot be spawned.
     pub fn new(clients: impl IntoIterator<Item = Client>) -> io::Result<AsyncClient> {
-        let (requests, waiting) = channel();
-        let waiting = Arc::new(Mutex::new(waiting));
+        let (requests, receiver) = channel();
+        let receiver = Arc::new(Mutex::new(receiver));
         for client in clients {
-            let waiting = waiting.clone();
-            thread::Builder::new().name("client".into()).spawn(move || answer(client, &waiting))?;
+            let receiver = receiver.clone();
+            thread::Builder::new().name("client".into()).spawn(move || run_worker(client, &receiver))?;
         }
         Ok(AsyncClient(requests))
     }
 
-    /// As [`Client::ask`]. What is dropped before a client has begun to ask is never asked for.
+    /// Submits a command and resolves to its answer, like [`Client::ask`]. If the future is dropped before a
+    /// worker picks up the command, the command is never sent.
     ///
     /// # Errors
-    /// [`NoAnswer`].
+    /// Returns [`NoAnswer`] if the command is rejected or times out.
     pub fn ask(&self, command: &str) -> impl Future<Output = Result<String, NoAnswer>> + Send + use<> {
         self.request(Client::ask, command)
     }
 
-    /// As [`Client::read`].
+    /// Submits a read-only query and resolves to its answer, like [`Client::read`].
     ///
     /// # Errors
-    /// [`NoAnswer`].
-    pub fn read(&self, question: &str) -> impl Future<Output = Result<String, NoAnswer>> + Send + use<> {
-        self.request(Client::read, question)
+    /// Returns [`NoAnswer`] if the query is rejected or times out.
+    pub fn read(&self, query: &str) -> impl Future<Output = Result<String, NoAnswer>> + Send + use<> {
+        self.request(Client::read, query)
     }
 
-    fn request(&self, ask: fn(&mut Client, &str) -> Result<String, NoAnswer>, line: &str) -> Answer {
+    fn request(&self, method: fn(&mut Client, &str) -> Result<String, NoAnswer>, line: &str) -> AnswerFuture {
         let promise = Promise(Arc::default());
-        let answer = Answer(promise.0.clone());
-        // Without a client the promise is dropped, which answers.
-        let _ = self.0.send(Request { ask, line: line.into(), promise });
+        let answer = AnswerFuture(promise.0.clone());
+        // If there is no worker, the promise is dropped, which resolves the future with an error.
+        let _ = self.0.send(Request { method, line: line.into(), promise });
         answer
     }
 }
 
-fn answer(mut client: Client, waiting: &Mutex<Receiver<Request>>) {
-    let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).recv();
-    while let Ok(Request { ask, line, promise }) = next() {
+fn run_worker(mut client: Client, receiver: &Mutex<Receiver<Request>>) {
+    let next = || receiver.lock().unwrap_or_else(PoisonError::into_inner).recv();
+    while let Ok(Request { method, line, promise }) = next() {
         if promise.is_awaited() {
-            promise.keep(ask(&mut client, &line));
+            promise.fulfill(method(&mut client, &line));
         }
     }
 }
 
-/// What a client was answered, once it is awaited.
-struct Answer(Arc<Mutex<State>>);
+/// A future that resolves to the answer to a request.
+struct AnswerFuture(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
@@ -98,7 +99,7 @@ fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Future for Answer {
+impl Future for AnswerFuture {
     type Output = Result<String, NoAnswer>;
 
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
@@ -111,7 +112,7 @@ impl Future for Answer {
     }
 }
 
-/// The other end of an [`Answer`]. One that is dropped without an answer says so.
+/// The sending half of an [`AnswerFuture`]. Dropping it unfulfilled resolves the future to `NoAnswer::Maybe`.
 struct Promise(Arc<Mutex<State>>);
 
 impl Promise {
@@ -119,7 +120,7 @@ impl Promise {
         Arc::strong_count(&self.0) > 1
     }
 
-    fn keep(&self, answer: Result<String, NoAnswer>) {
+    fn fulfill(&self, answer: Result<String, NoAnswer>) {
         let mut state = lock(&self.0);
         state.answer = Some(answer);
         let waker = state.waker.take();
@@ -130,9 +131,9 @@ impl Promise {
 
 impl Drop for Promise {
     fn drop(&mut self) {
-        let is_kept = lock(&self.0).answer.is_some();
-        if !is_kept {
-            self.keep(Err(NoAnswer::Maybe));
+        let is_fulfilled = lock(&self.0).answer.is_some();
+        if !is_fulfilled {
+            self.fulfill(Err(NoAnswer::Maybe));
         }
     }
 }

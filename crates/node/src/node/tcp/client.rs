@@ -1,34 +1,39 @@
-//! A client: finds the leader, asks again until it is answered, and is done once all the same (§8).
+//! Blocking clients that find the leader and retry until they get an answer, with each command executed only
+//! once (§8).
 
-use super::frames::{CLIENT, CLUSTER, LONGEST_LINE, STATUS, invalid, read_line};
+use super::escape;
+use super::frames::{
+    CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_line,
+};
 use super::identity::ClusterName;
 use super::reply::Reply;
-use super::service::READ;
+use super::service::READ_PREFIX;
 use super::stream::{Stream, Wrapper};
-use super::text;
-use super::time::{after, moment};
+use super::time::{deadline_after, instant_now};
 use crate::node::{ClientId, NoAnswer, REGISTER, RequestTag, Stale};
 use raftglass_raft::ServerId;
 use std::io::{self, BufReader};
 use std::thread;
 use std::time::Duration;
 
-/// How long the first server may take to answer before another is asked. It doubles each time: a slow cluster answers, too.
-const PATIENCE: Duration = Duration::from_secs(1);
+/// Timeout for connecting, and for the first attempt of a request. The latter doubles after each lost reply,
+/// so that a slow cluster can still answer.
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// The most bytes of a reply.
-const LONGEST_REPLY: usize = 16 << 20;
+/// Maximum size of a reply in bytes.
+const MAX_REPLY_BYTES: usize = 16 << 20;
 
-/// Between two attempts.
-const PAUSE: Duration = Duration::from_millis(20);
+/// Delay between two attempts.
+const RETRY_DELAY: Duration = Duration::from_millis(20);
 
-/// The same after a server has had too much to do.
-const LONG_PAUSE: Duration = Duration::from_millis(200);
+/// Delay before the next attempt after a busy reply.
+const BUSY_RETRY_DELAY: Duration = Duration::from_millis(200);
 
-/// A client of a [`Replicated`](crate::node::Replicated) service. It asks for one command at a time. Make one and keep it: the cluster
-/// keeps a row for each for ever.
+/// A blocking client for a [`Replicated`](crate::node::Replicated) service, which sends one request at a
+/// time. Create one and reuse it: the cluster keeps a session for each client forever.
 ///
-/// It belongs to the cluster that answers it first, and takes no answer from another, such as one that has got a server's address since.
+/// The client binds to the first cluster that answers. It rejects servers of any other cluster, such as one
+/// that has since taken over a server's address.
 ///
 /// ```no_run
 /// # mod raftglass { pub use raftglass_node::node; }
@@ -42,162 +47,180 @@ const LONG_PAUSE: Duration = Duration::from_millis(200);
 /// ```
 #[derive(Debug)]
 pub struct Client {
-    lines: Lines,
-    patience: Duration,
-    /// The name that the cluster has given it, and the newest command's number.
-    name: Option<ClientId>,
+    lines: LineClient,
+    timeout: Duration,
+    /// The ID assigned by the cluster, or `None` before registration.
+    id: Option<ClientId>,
+    /// Serial number of the latest command.
     serial: u64,
 }
 
 impl Client {
-    /// A client of these servers; S1 first finds the leader sooner. Each command is asked for during this time.
-    pub fn new(servers: impl IntoIterator<Item = String>, patience: Duration) -> Client {
-        Client { lines: Lines::new(servers), patience, name: None, serial: 0 }
+    /// Creates a client for the given server addresses. Listing them in ID order, S1 first, finds the leader
+    /// sooner. Each request is retried until `timeout` has elapsed.
+    pub fn new(servers: impl IntoIterator<Item = String>, timeout: Duration) -> Client {
+        Client { lines: LineClient::new(servers), timeout, id: None, serial: 0 }
     }
 
-    /// The same with something around its connections, such as TLS: see [`Settings::wrapper`](super::Settings::wrapper).
+    /// Wraps each of the client's connections, for example in TLS. See
+    /// [`Settings::wrapper`](super::Settings::wrapper).
     #[must_use]
     pub fn wrapped(mut self, wrapper: Wrapper) -> Client {
         self.lines = self.lines.wrapped(wrapper);
         self
     }
 
-    /// Asks for a command until there is an answer. However often it has to ask, the command is done once. It may have 16 kB.
+    /// Submits a command and returns the service's answer, retrying until the timeout. The command is
+    /// executed at most once, regardless of retries. Its size is limited to about 16 kB.
     ///
     /// # Errors
-    /// [`NoAnswer`].
+    /// Returns [`NoAnswer`] if the command is rejected or times out.
     pub fn ask(&mut self, command: &str) -> Result<String, NoAnswer> {
-        let client = match self.name {
-            Some(name) => name,
+        let client = match self.id {
+            Some(id) => id,
             None => self.register()?,
         };
         self.serial += 1;
         let request = RequestTag { client, serial: self.serial };
-        self.done(&format!("{request} {}", text::line(command)))
+        self.request(&format!("{request} {}", escape::encode(command)))
     }
 
-    /// Asks a question, which changes nothing. The answer has all that was acknowledged before.
+    /// Submits a read-only query and returns the service's answer. The answer reflects every command
+    /// acknowledged before the call.
     ///
     /// # Errors
-    /// [`NoAnswer`].
-    pub fn read(&mut self, question: &str) -> Result<String, NoAnswer> {
-        self.done(&format!("{READ}{}", text::line(question)))
+    /// Returns [`NoAnswer`] if the query is rejected or times out.
+    pub fn read(&mut self, query: &str) -> Result<String, NoAnswer> {
+        self.request(&format!("{READ_PREFIX}{}", escape::encode(query)))
     }
 
-    fn done(&mut self, line: &str) -> Result<String, NoAnswer> {
-        let answer = self.lines.ask(line, self.patience)?;
+    fn request(&mut self, line: &str) -> Result<String, NoAnswer> {
+        let answer = self.lines.ask(line, self.timeout)?;
         if answer == (Stale { newest: self.serial }).to_string() {
-            // It was asked for before, and is done; its answer is not known any more.
+            // An earlier attempt executed the command, but its answer is no longer available.
             return Err(NoAnswer::Maybe);
         }
-        answer.strip_prefix("done ").map(text::plain).ok_or(NoAnswer::Refused(answer))
+        answer.strip_prefix("done ").map(escape::decode).ok_or(NoAnswer::Refused(answer))
     }
 
-    /// One that is lost on the way costs the cluster a row, and no more.
+    /// Obtains a client ID from the cluster. A registration whose reply is lost only costs an unused session.
     fn register(&mut self) -> Result<ClientId, NoAnswer> {
-        let answer = self.lines.ask(&String::from_utf8_lossy(REGISTER), self.patience);
-        let answer = answer.map_err(|why| match why {
+        let answer = self.lines.ask(&String::from_utf8_lossy(REGISTER), self.timeout);
+        let answer = answer.map_err(|reason| match reason {
             // The command itself was never sent.
             NoAnswer::Maybe => NoAnswer::NotDone(None),
-            why => why,
+            reason => reason,
         })?;
-        let name = answer.strip_prefix("client ").and_then(|name| name.parse().ok());
-        self.name = name;
-        name.ok_or(NoAnswer::Refused(answer))
+        let id = answer.strip_prefix("client ").and_then(|id| id.parse().ok());
+        self.id = id;
+        id.ok_or(NoAnswer::Refused(answer))
     }
 }
 
-/// Asks any [`TextService`](super::TextService), line by line, and only the servers of one cluster: see [`Client`].
+/// A blocking client that sends raw request lines to any [`TextService`](super::TextService). Like
+/// [`Client`], it binds to the first cluster that answers.
 #[derive(Debug)]
-pub struct Lines {
+pub struct LineClient {
     servers: Vec<String>,
-    /// What the cluster is called, once one of its servers has said so.
+    /// The cluster's name, once a server has reported it.
     cluster: Option<ClusterName>,
-    /// Whether S1 may be the first of them, S2 the second: none has pointed to itself there as to another yet.
+    /// Whether `servers` is assumed to be in ID order. Cleared when a server redirects to its own position in
+    /// the list.
     in_order: bool,
-    /// The one to be asked next.
-    place: usize,
+    /// Index in `servers` of the server to try next.
+    server_index: usize,
     connection: Option<BufReader<Stream>>,
     wrapper: Option<Wrapper>,
 }
 
-impl Lines {
-    /// These servers; S1 first finds the leader sooner.
-    pub fn new(servers: impl IntoIterator<Item = String>) -> Lines {
+impl LineClient {
+    /// Creates a client for the given server addresses. Listing them in ID order, S1 first, finds the leader
+    /// sooner.
+    pub fn new(servers: impl IntoIterator<Item = String>) -> LineClient {
         let servers = servers.into_iter().collect();
-        Lines { servers, cluster: None, in_order: true, place: 0, connection: None, wrapper: None }
+        LineClient {
+            servers,
+            cluster: None,
+            in_order: true,
+            server_index: 0,
+            connection: None,
+            wrapper: None,
+        }
     }
 
-    /// The same with something around its connections, such as TLS: see [`Settings::wrapper`](super::Settings::wrapper).
+    /// Wraps each of the client's connections, for example in TLS. See
+    /// [`Settings::wrapper`](super::Settings::wrapper).
     #[must_use]
-    pub fn wrapped(self, wrapper: Wrapper) -> Lines {
-        Lines { wrapper: Some(wrapper), ..self }
+    pub fn wrapped(self, wrapper: Wrapper) -> LineClient {
+        LineClient { wrapper: Some(wrapper), ..self }
     }
 
-    /// Asks one server after the other until there is an answer. The line may be taken more than once: it has to say by a
-    /// [`RequestTag`] that it is the same.
+    /// Sends a request line and returns the answer, trying one server after another until `timeout` has
+    /// elapsed. The line may be committed more than once, so it needs a [`RequestTag`] for deduplication.
     ///
     /// # Errors
-    /// [`NoAnswer`].
-    pub fn ask(&mut self, line: &str, patience: Duration) -> Result<String, NoAnswer> {
-        check(line).map_err(NoAnswer::Refused)?;
+    /// Returns [`NoAnswer`] if the request is rejected or times out.
+    pub fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
+        validate_line(line).map_err(NoAnswer::Refused)?;
         if self.servers.is_empty() {
             return Err(NoAnswer::NotDone(None));
         }
-        let until = after(patience);
-        let (mut patience, mut outcome) = (PATIENCE, NoAnswer::NotDone(None));
-        // Why a server that was reached has not even looked at it.
-        let mut unserved = None;
-        while moment() < until {
-            let mut pause = PAUSE;
-            match self.ask_once(line, patience.min(until.saturating_duration_since(moment()))) {
+        let deadline = deadline_after(timeout);
+        let (mut attempt_timeout, mut outcome) = (ATTEMPT_TIMEOUT, NoAnswer::NotDone(None));
+        // The latest reason why a reachable server could not be used.
+        let mut unavailable_reason = None;
+        while instant_now() < deadline {
+            let mut delay = RETRY_DELAY;
+            match self.attempt(line, attempt_timeout.min(deadline.saturating_duration_since(instant_now()))) {
                 Ok(Reply::Done(answer)) => return Ok(answer),
-                Ok(Reply::Bad(why)) => return Err(NoAnswer::Refused(why)),
+                Ok(Reply::Bad(reason)) => return Err(NoAnswer::Refused(reason)),
                 Ok(Reply::Redirect(leader)) => {
                     if let NoAnswer::NotDone(known) = &mut outcome {
                         *known = leader;
                     }
-                    self.follow(leader);
+                    self.follow_redirect(leader);
                 }
-                // Another may have room, and know who leads.
+                // Another server may have capacity and know the leader.
                 Ok(busy @ (Reply::Busy | Reply::Full(_))) => {
                     if let Reply::Full(clients) = busy {
-                        let server = &self.servers[self.place];
-                        unserved = Some(format!("{server} has reached its limit of {clients} clients"));
+                        let server = &self.servers[self.server_index];
+                        unavailable_reason =
+                            Some(format!("{server} has reached its limit of {clients} clients"));
                     }
-                    pause = LONG_PAUSE;
-                    self.turn_to_next();
+                    delay = BUSY_RETRY_DELAY;
+                    self.select_next_server();
                 }
-                Err(Lost::Stranger(why)) => {
-                    unserved = Some(why);
-                    self.turn_to_next();
+                Err(AttemptError::Incompatible(reason)) => {
+                    unavailable_reason = Some(reason);
+                    self.select_next_server();
                 }
-                Err(Lost::Before) => self.turn_to_next(),
-                Err(Lost::After) => {
+                Err(AttemptError::NotSent) => self.select_next_server(),
+                Err(AttemptError::NoReply) => {
                     outcome = NoAnswer::Maybe;
-                    patience = patience.saturating_mul(2);
-                    self.turn_to_next();
+                    attempt_timeout = attempt_timeout.saturating_mul(2);
+                    self.select_next_server();
                 }
             }
-            thread::park_timeout(pause);
+            thread::park_timeout(delay);
         }
-        Err(match (outcome, unserved) {
-            (NoAnswer::NotDone(_), Some(why)) => {
-                NoAnswer::Refused(format!("no leader accepted the request: {why}"))
+        Err(match (outcome, unavailable_reason) {
+            (NoAnswer::NotDone(_), Some(reason)) => {
+                NoAnswer::Refused(format!("no leader accepted the request: {reason}"))
             }
             (outcome, _) => outcome,
         })
     }
 
-    /// What the next server in turn says of itself.
+    /// Returns the status line of the currently selected server.
     ///
     /// # Errors
-    /// Those of the connection.
+    /// Returns an error if the connection fails, or if no status arrives within one second.
     pub fn status(&mut self) -> io::Result<String> {
-        let said = self.connect().and_then(|connection| exchange(connection, STATUS, PATIENCE));
-        match said.map(|(reply, _)| reply) {
+        let result =
+            self.connect().and_then(|connection| exchange(connection, STATUS_REQUEST, ATTEMPT_TIMEOUT));
+        match result.map(|(reply, _)| reply) {
             Ok(Reply::Done(status)) => Ok(status),
-            Ok(other) => Err(invalid(other.to_string())),
+            Ok(other) => Err(invalid_data(other.to_string())),
             Err(error) => Err(match error.kind() {
                 io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut => {
                     io::Error::new(io::ErrorKind::TimedOut, "timed out after 1 s")
@@ -207,107 +230,113 @@ impl Lines {
         }
     }
 
-    /// Goes where the leader is. A server that points to its own place is another than the list says.
-    fn follow(&mut self, leader: Option<ServerId>) {
-        let place = leader.map(ServerId::position).filter(|place| *place < self.servers.len());
-        self.in_order &= place != Some(self.place);
-        match place.filter(|_| self.in_order) {
-            Some(place) => self.turn_to(place),
-            None => self.turn_to_next(),
+    /// Selects the leader as the next server, or the next one in the list if the leader's position is
+    /// unknown. A server that redirects to its own position shows that the list is not in ID order.
+    fn follow_redirect(&mut self, leader: Option<ServerId>) {
+        let server_index =
+            leader.map(ServerId::position).filter(|server_index| *server_index < self.servers.len());
+        self.in_order &= server_index != Some(self.server_index);
+        match server_index.filter(|_| self.in_order) {
+            Some(server_index) => self.select_server(server_index),
+            None => self.select_next_server(),
         }
     }
 
-    fn turn_to_next(&mut self) {
-        self.turn_to((self.place + 1) % self.servers.len());
+    fn select_next_server(&mut self) {
+        self.select_server((self.server_index + 1) % self.servers.len());
     }
 
-    fn turn_to(&mut self, place: usize) {
-        self.place = place;
+    fn select_server(&mut self, server_index: usize) {
+        self.server_index = server_index;
         self.connection = None;
     }
 
-    /// Sends the line and waits for the reply. A connection that has failed is not used again: a late reply would be
-    /// taken for the next one's.
-    fn ask_once(&mut self, line: &str, patience: Duration) -> Result<Reply, Lost> {
-        let known = self.connection.take().filter(|known| !known.get_ref().is_closed());
-        let connection = match known {
+    /// Sends `line` to the selected server and waits for the reply. A failed connection is discarded, because
+    /// a late reply would be mistaken for the reply to the next request.
+    fn attempt(&mut self, line: &str, timeout: Duration) -> Result<Reply, AttemptError> {
+        let existing = self.connection.take().filter(|existing| !existing.get_ref().is_closed());
+        let connection = match existing {
             Some(connection) => connection,
             None => {
-                let greeted = self.connect().and_then(|connection| exchange(connection, CLUSTER, patience));
-                let (reply, connection) = greeted.map_err(|error| match error.kind() {
-                    // Somebody is there, with a certificate that is not trusted, say.
+                let handshake =
+                    self.connect().and_then(|connection| exchange(connection, CLUSTER_REQUEST, timeout));
+                let (reply, connection) = handshake.map_err(|error| match error.kind() {
+                    // The server is reachable but unusable, for example because its certificate is not
+                    // trusted.
                     io::ErrorKind::InvalidData => {
-                        Lost::Stranger(format!("{}: {error}", self.servers[self.place]))
+                        AttemptError::Incompatible(format!("{}: {error}", self.servers[self.server_index]))
                     }
-                    _ => Lost::Before,
+                    _ => AttemptError::NotSent,
                 })?;
-                // Its cluster has no name yet, or it has no room.
+                // The server's cluster has no name yet, or the server is at its client limit.
                 if matches!(reply, Reply::Redirect(_) | Reply::Busy | Reply::Full(_)) {
                     return Ok(reply);
                 }
-                self.check(&reply).map_err(Lost::Stranger)?;
+                self.check_cluster(&reply).map_err(AttemptError::Incompatible)?;
                 connection
             }
         };
-        let (reply, connection) = exchange(connection, line, patience).map_err(|_| Lost::After)?;
+        let (reply, connection) = exchange(connection, line, timeout).map_err(|_| AttemptError::NoReply)?;
         self.connection = Some(connection);
         Ok(reply)
     }
 
-    /// Whether a server that has said this belongs to the cluster of those before it. Servers of earlier versions say no name: they are
-    /// asked as long as none has said one.
-    fn check(&mut self, said: &Reply) -> Result<(), String> {
-        let name = if let Reply::Done(name) = said { ClusterName::parse(name) } else { None };
-        let (server, mine) = (&self.servers[self.place], self.cluster.or(name));
-        match (mine, name) {
-            (Some(mine), None) => {
-                Err(format!("{server} sent no cluster name (expected {mine}); it may run an older version"))
-            }
-            (Some(mine), Some(name)) if mine != name => {
-                Err(format!("{server} belongs to cluster {name}, expected cluster {mine}"))
+    /// Checks that a server's reply to the cluster name request matches this client's cluster. Servers of
+    /// earlier versions report no name, and are accepted only until some server has reported one.
+    fn check_cluster(&mut self, reply: &Reply) -> Result<(), String> {
+        let name = if let Reply::Done(name) = reply { ClusterName::parse(name) } else { None };
+        let (server, expected) = (&self.servers[self.server_index], self.cluster.or(name));
+        match (expected, name) {
+            (Some(expected), None) => Err(format!(
+                "{server} sent no cluster name (expected {expected}); it may run an older version"
+            )),
+            (Some(expected), Some(name)) if expected != name => {
+                Err(format!("{server} belongs to cluster {name}, expected cluster {expected}"))
             }
             _ => {
-                self.cluster = mine;
+                self.cluster = expected;
                 Ok(())
             }
         }
     }
 
     fn connect(&self) -> io::Result<BufReader<Stream>> {
-        let server = self.servers.get(self.place).ok_or(io::ErrorKind::NotFound)?;
-        let mut stream = Stream::connect(server, PATIENCE, self.wrapper.as_ref())?;
-        stream.say(CLIENT)?;
+        let server = self.servers.get(self.server_index).ok_or(io::ErrorKind::NotFound)?;
+        let mut stream = Stream::connect(server, ATTEMPT_TIMEOUT, self.wrapper.as_ref())?;
+        stream.write_line(CLIENT_HANDSHAKE)?;
         Ok(BufReader::new(stream))
     }
 }
 
-/// What has come instead of a reply: before the server could take the request, or after.
-enum Lost {
-    /// It is of another cluster, or is not understood.
-    Stranger(String),
-    Before,
-    After,
+/// The reason why an attempt got no reply.
+enum AttemptError {
+    /// The server belongs to another cluster or sent invalid data.
+    Incompatible(String),
+    /// The connection failed before the request was sent.
+    NotSent,
+    /// The connection failed after the request may have been sent.
+    NoReply,
 }
 
 fn exchange(
     mut connection: BufReader<Stream>,
     line: &str,
-    patience: Duration,
+    timeout: Duration,
 ) -> io::Result<(Reply, BufReader<Stream>)> {
-    connection.get_ref().wait_for(patience)?;
-    connection.get_mut().say(line)?;
-    let reply = read_line(&mut connection, LONGEST_REPLY)?.ok_or(io::ErrorKind::UnexpectedEof)?;
+    connection.get_ref().set_read_timeout(timeout)?;
+    connection.get_mut().write_line(line)?;
+    let reply = read_line(&mut connection, MAX_REPLY_BYTES)?.ok_or(io::ErrorKind::UnexpectedEof)?;
     Ok((reply.parse()?, connection))
 }
 
-/// A command is one line that servers read whole.
-fn check(line: &str) -> Result<(), String> {
+/// Checks that a request is a single line within the servers' size limit.
+fn validate_line(line: &str) -> Result<(), String> {
     if line.contains(['\n', '\r', '\0']) {
         return Err("a key or value cannot contain a line break or NUL".into());
     }
-    let most = LONGEST_LINE - 1;
-    if line.len() > most {
-        return Err(format!("command too large: {} bytes (limit {most})", line.len()));
+    let max = MAX_LINE_BYTES - 1;
+    if line.len() > max {
+        return Err(format!("command too large: {} bytes (limit {max})", line.len()));
     }
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! What can happen to a server, besides a timer's firing.
+//! Events that other threads send to a server's event loop.
 
 use super::failure::Failure;
 use super::reply::Reply;
@@ -7,39 +7,40 @@ use crate::store::StorageError;
 use raftglass_raft::{Durable, Term};
 use std::sync::mpsc::SyncSender;
 
-/// Something that has happened.
+/// An input to the event loop, other than a timer.
 pub(super) enum Event {
-    /// A peer has sent something.
+    /// A packet from a peer.
     Packet(Packet),
-    /// A client wants this command done, and waits.
-    Command(Vec<u8>, Asker),
-    /// A client wants to read, and waits.
-    Read(Asker),
-    /// Somebody asks how the server is.
-    Status(Asker),
-    /// A newcomer asks for the term; a newcomer has none.
-    Term(SyncSender<Option<Term>>),
-    /// Whether this server begins, and behind which term with a replaced disk.
-    Begins(Result<Option<Term>, Failure>),
-    /// The disk holds this now.
+    /// A client's command to propose.
+    Command(Vec<u8>, PendingRequest),
+    /// A client's read-only query.
+    Read(PendingRequest),
+    /// A client's request for the server's status.
+    Status(PendingRequest),
+    /// A newcomer's request for the current term. The reply is `None` if this server is a newcomer too.
+    TermRequest(SyncSender<Option<Term>>),
+    /// The result of this server's admission check. Contains the term until which it must abstain if its disk
+    /// was replaced.
+    Admission(Result<Option<Term>, Failure>),
+    /// A write has completed, resulting in this durable state.
     Durable(Durable),
-    /// The disk has not done what it should.
+    /// A write has failed.
     DiskFailed(StorageError),
-    /// The process wants this server to end.
+    /// A request from a `Stopper` to stop the server.
     Stop,
 }
 
-/// Who waits for a reply. One that is dropped without it finds its connection closed, and does not know whether its command
-/// will be done.
-pub(super) struct Asker {
-    /// What it has said.
+/// A client request that awaits its reply. Dropping it without a reply closes the connection, and the outcome
+/// is then unknown to the client.
+pub(super) struct PendingRequest {
+    /// The request line as received.
     pub(super) line: String,
-    pub(super) connection: SyncSender<Reply>,
+    pub(super) reply_sender: SyncSender<Reply>,
 }
 
-impl Asker {
-    /// One that has gone needs no reply.
-    pub(super) fn tell(&self, reply: Reply) {
-        let _ = self.connection.try_send(reply);
+impl PendingRequest {
+    /// Sends the reply, unless the client's connection is already closed.
+    pub(super) fn send_reply(&self, reply: Reply) {
+        let _ = self.reply_sender.try_send(reply);
     }
 }

@@ -1,4 +1,4 @@
-//! Why a server does not start, or ends.
+//! The error that stops a server or prevents it from starting.
 
 use crate::store::{Corruption, FoundContent, OpenError, StorageError};
 use raftglass_raft::{Index, ServerId};
@@ -6,39 +6,44 @@ use std::fmt;
 use std::io;
 use std::path::PathBuf;
 
-/// Why a server does not start, or ends.
+/// The reason why a server failed to start or has stopped.
 #[non_exhaustive]
 pub enum Failure {
-    /// Nobody can reach it at this address.
+    /// The server cannot listen on this address.
     Listen(String, io::Error),
-    /// Its directory cannot be used.
+    /// The data directory cannot be opened.
     Directory(OpenError),
-    /// This directory has to hold a disk, and does not.
+    /// This data directory holds no state, although [`existing`](super::Settings::existing) is set or its
+    /// files show earlier use.
     NoDisk(PathBuf),
-    /// This directory holds no disk, but that server has worked with this one before.
+    /// This data directory holds no state, but the given peer has worked with this server before, so the
+    /// state was lost.
     Lost(PathBuf, ServerId),
-    /// This directory begins a new log, but the service has [applied](super::Settings::applied) another up to this index.
+    /// This data directory would start a new log, but the service has already
+    /// [applied](super::Settings::applied) another log up to this index.
     NoLog(PathBuf, Index),
-    /// What is in this file has not been left there by a write, or it is gone.
+    /// This file is corrupt or missing.
     Corrupt(PathBuf, Corruption),
-    /// This file is a copy of this other server's.
+    /// This log file belongs to another server, whose ID is given.
     Foreign(PathBuf, ServerId),
-    /// This file does not say that the directory is this server's.
+    /// This `member` file is missing or invalid, or does not match the server's ID, members or cluster. The
+    /// string gives the details.
     Member(PathBuf, String),
-    /// The disk in this directory has not done what it should.
+    /// A write to this data directory failed.
     Disk(PathBuf, StorageError),
-    /// The service cannot go on.
+    /// The service reported a fatal error, or panicked while [persisting its own
+    /// state](super::Settings::applied).
     Service(String),
-    /// A thread cannot be started.
+    /// A thread could not be spawned.
     Thread(io::Error),
-    /// All of its threads have ended.
+    /// The event queue was disconnected because all other threads of the server have exited.
     Alone,
-    /// It was [asked to stop](super::Stopper::stop).
+    /// The server was stopped with [`Stopper::stop`](super::Stopper::stop).
     Stopped,
 }
 
-/// What can be done about a disk that is refused; the last step follows.
-const REMEDY: &str = "A server that has lost its data can undo acknowledged writes. Restore the latest \
+/// Advice for an operator whose data directory was rejected. The caller appends the last step.
+const RECOVERY_ADVICE: &str = "A server that has lost its data can undo acknowledged writes. Restore the latest \
     version of the file: an older copy is not safe, nor is another server's. If that is impossible, start the server with the setting \
     `replace` while all other servers are running, but first";
 
@@ -70,18 +75,24 @@ impl fmt::Display for Failure {
                 data.display()
             ),
             Failure::Corrupt(file, corruption) => {
-                let gone = corruption.line.is_none() && corruption.found == FoundContent::Nothing;
-                let why =
-                    if gone { "is missing or empty".to_owned() } else { format!("is corrupt: {corruption}") };
+                let is_missing = corruption.line.is_none() && corruption.found == FoundContent::Nothing;
+                let reason = if is_missing {
+                    "is missing or empty".to_owned()
+                } else {
+                    format!("is corrupt: {corruption}")
+                };
                 let (file, folder) = (file.display(), file.parent().unwrap_or(file).display());
-                write!(f, "cannot start: {file} {why}. {REMEDY} remove all files in {folder}.")
+                write!(f, "cannot start: {file} {reason}. {RECOVERY_ADVICE} remove all files in {folder}.")
             }
             Failure::Foreign(file, owner) => {
                 let (file, folder) = (file.display(), file.parent().unwrap_or(file).display());
-                write!(f, "cannot start: {file} belongs to {owner}. {REMEDY} remove all files in {folder}.")
+                write!(
+                    f,
+                    "cannot start: {file} belongs to {owner}. {RECOVERY_ADVICE} remove all files in {folder}."
+                )
             }
-            Failure::Member(file, why) => {
-                write!(f, "cannot start: {} does not match this server: {why}", file.display())
+            Failure::Member(file, reason) => {
+                write!(f, "cannot start: {} does not match this server: {reason}", file.display())
             }
             Failure::Disk(data, error) => {
                 write!(f, "stopped: cannot write to {}: {error}", data.display())?;
@@ -100,7 +111,7 @@ impl fmt::Display for Failure {
     }
 }
 
-/// The same sentence: it is what a `main` prints that ends with it.
+/// Same as `Display`, so that a `main` that returns this error prints a readable message.
 impl fmt::Debug for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
@@ -125,16 +136,16 @@ mod tests {
     use std::error::Error as _;
 
     #[test]
-    fn a_main_that_ends_with_it_says_what_to_do() {
-        let gone = Failure::NoDisk("S1".into());
-        let ended: Result<(), Box<dyn std::error::Error>> = Err(gone.into());
-        assert!(format!("{ended:?}").contains("Is it mounted?"));
+    fn debug_output_includes_advice() {
+        let failure = Failure::NoDisk("S1".into());
+        let result: Result<(), Box<dyn std::error::Error>> = Err(failure.into());
+        assert!(format!("{result:?}").contains("Is it mounted?"));
     }
 
     #[test]
-    fn a_program_finds_the_error_of_the_system() {
-        let taken = Failure::Listen(":1".into(), io::ErrorKind::AddrInUse.into());
-        let source = taken.source().and_then(|error| error.downcast_ref::<io::Error>());
+    fn source_is_the_io_error() {
+        let in_use = Failure::Listen(":1".into(), io::ErrorKind::AddrInUse.into());
+        let source = in_use.source().and_then(|error| error.downcast_ref::<io::Error>());
         assert_eq!(source.map(io::Error::kind), Some(io::ErrorKind::AddrInUse));
     }
 }

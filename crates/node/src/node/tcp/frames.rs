@@ -1,28 +1,29 @@
-//! What is said on a connection. Whoever connects says in a line who he is; a peer then sends frames, a client sends a line
-//! and gets a line, again and again.
+//! Framing of the TCP protocol. Every connection starts with a handshake line. A peer then sends
+//! length-prefixed frames, while a client alternates between sending a request line and receiving a reply
+//! line.
 
 use crate::node::Packet;
 use std::io::{self, BufRead, ErrorKind, Read};
 
-/// A client's first line.
-pub(super) const CLIENT: &str = "raftglass client";
+/// The handshake line of a client.
+pub(super) const CLIENT_HANDSHAKE: &str = "raftglass client";
 
-/// The most bytes of a line. A command's line must fit a frame with all that stands around it.
-pub(super) const LONGEST_LINE: usize = 16 * 1024;
+/// Maximum size of a request line in bytes. A command of this size must fit in a frame, including overhead.
+pub(super) const MAX_LINE_BYTES: usize = 16 * 1024;
 
-/// The most bytes of a message.
-pub const LONGEST_FRAME: usize = 256 * 1024;
+/// Maximum size of a frame's payload in bytes.
+pub const MAX_FRAME_BYTES: usize = 256 * 1024;
 
-/// What a client asks on each connection before anything else: what the cluster is called. No service's line has a zero byte, so
-/// earlier versions answer that this is none.
-pub(super) const CLUSTER: &str = "\0cluster";
+/// The request for the cluster's name, which a client sends first on each connection. No service request
+/// contains a NUL byte, so earlier versions reject this one.
+pub(super) const CLUSTER_REQUEST: &str = "\0cluster";
 
-/// What a client asks with to hear how a server is.
-pub(super) const STATUS: &str = "status";
+/// The request for a server's status.
+pub(super) const STATUS_REQUEST: &str = "status";
 
-/// Adds a packet with its length before it, four bytes, the highest first. A length of 0 only says that the
-/// sender is there.
-pub fn add_frame(packet: Option<&Packet>, bytes: &mut Vec<u8>) {
+/// Appends a frame to `bytes`: a four-byte big-endian length followed by the packet. `None` produces an empty
+/// keep-alive frame.
+pub fn append_frame(packet: Option<&Packet>, bytes: &mut Vec<u8>) {
     let start = bytes.len();
     bytes.extend([0; 4]);
     if let Some(packet) = packet {
@@ -32,40 +33,40 @@ pub fn add_frame(packet: Option<&Packet>, bytes: &mut Vec<u8>) {
     bytes[start..start + 4].copy_from_slice(&length.to_be_bytes());
 }
 
-/// Reads a frame; `None` for one that carries nothing.
+/// Reads a frame and decodes its packet. Returns `None` for a keep-alive frame.
 ///
 /// # Errors
-/// What the connection says, and [`ErrorKind::InvalidData`] for bytes that are no message.
-pub fn read_frame(from: &mut impl Read) -> io::Result<Option<Packet>> {
+/// Returns any I/O error, or [`ErrorKind::InvalidData`] if the frame is too large or is not a valid packet.
+pub fn read_frame(reader: &mut impl Read) -> io::Result<Option<Packet>> {
     let mut length = [0; 4];
-    from.read_exact(&mut length)?;
+    reader.read_exact(&mut length)?;
     let length = u32::from_be_bytes(length) as usize;
     if length == 0 {
         return Ok(None);
     }
-    if length > LONGEST_FRAME {
-        return Err(invalid(format!("frame too large: {length} bytes")));
+    if length > MAX_FRAME_BYTES {
+        return Err(invalid_data(format!("frame too large: {length} bytes")));
     }
     let mut bytes = vec![0; length];
-    from.read_exact(&mut bytes)?;
-    Packet::decode(&bytes).map(Some).map_err(|error| invalid(error.to_string()))
+    reader.read_exact(&mut bytes)?;
+    Packet::decode(&bytes).map(Some).map_err(|error| invalid_data(error.to_string()))
 }
 
-/// Reads a line without its end; `None` at the end of the connection.
+/// Reads a line of at most `max_bytes` and strips the newline. Returns `None` at the end of the stream.
 ///
 /// # Errors
-/// What the connection says, and [`ErrorKind::InvalidData`] for a line that is too long, unfinished or not text.
-pub fn read_line(from: &mut impl BufRead, longest: usize) -> io::Result<Option<String>> {
+/// Returns any I/O error, or [`ErrorKind::InvalidData`] if the line is too long, incomplete or not UTF-8.
+pub fn read_line(reader: &mut impl BufRead, max_bytes: usize) -> io::Result<Option<String>> {
     let mut line = Vec::new();
-    from.take(longest as u64).read_until(b'\n', &mut line)?;
+    reader.take(max_bytes as u64).read_until(b'\n', &mut line)?;
     match line.pop() {
         None => Ok(None),
-        Some(b'\n') => String::from_utf8(line).map(Some).map_err(|_| invalid("line is not valid UTF-8")),
-        Some(_) => Err(invalid("line is too long or incomplete")),
+        Some(b'\n') => String::from_utf8(line).map(Some).map_err(|_| invalid_data("line is not valid UTF-8")),
+        Some(_) => Err(invalid_data("line is too long or incomplete")),
     }
 }
 
-/// Something that nobody of this cluster says.
-pub(super) fn invalid(what: impl Into<String>) -> io::Error {
-    io::Error::new(ErrorKind::InvalidData, what.into())
+/// Creates an `InvalidData` error for a protocol violation.
+pub(super) fn invalid_data(message: impl Into<String>) -> io::Error {
+    io::Error::new(ErrorKind::InvalidData, message.into())
 }

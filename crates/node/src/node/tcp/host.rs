@@ -1,11 +1,11 @@
-//! What the node has of this machine: connections, a disk, the time.
+//! The `Transport`, `Disk` and `Clock` implementations of the TCP server.
 
 use super::disk::Disk;
-use super::frames::LONGEST_FRAME;
-use super::link::Link;
+use super::frames::MAX_FRAME_BYTES;
+use super::node_event::{NodeEvent, Watcher};
+use super::peer_link::Link;
 use super::settings::Settings;
-use super::time::{now, random_number, within};
-use super::watch::{NodeEvent, Watcher};
+use super::time::{now, random_duration, random_number};
 use crate::node::{self, Clock, Packet, Transport, Written};
 use crate::store::StorageError;
 use raftglass_raft::{Message, ServerId, Timer, Write};
@@ -23,7 +23,8 @@ pub(super) struct Host {
 
 impl Host {
     pub(super) fn new(settings: &Settings, links: BTreeMap<ServerId, Link>, disk: Disk) -> Host {
-        let (election_timeout, heartbeat) = (settings.election_timeout.clone(), settings.pulse());
+        let (election_timeout, heartbeat) =
+            (settings.election_timeout.clone(), settings.heartbeat_interval());
         Host { links, disk, election_timeout, heartbeat, watcher: settings.watcher.clone() }
     }
 }
@@ -35,15 +36,15 @@ impl Transport for Host {
         }
     }
 
-    fn reply(&mut self, reply: Message, request: &Message, came: Duration) {
-        if let Some(Watcher(see)) = &self.watcher {
-            see(NodeEvent::Answered { request, came, reply: &reply });
+    fn reply(&mut self, reply: Message, request: &Message, received_at: Duration) {
+        if let Some(Watcher(callback)) = &self.watcher {
+            callback(NodeEvent::Answered { request, came: received_at, reply: &reply });
         }
         self.send(Packet::Raft(reply));
     }
 
     fn largest_command(&self) -> usize {
-        LONGEST_FRAME - 1024
+        MAX_FRAME_BYTES - 1024
     }
 }
 
@@ -62,7 +63,7 @@ impl Clock for Host {
     fn timeout(&mut self, timer: Timer) -> Duration {
         match timer {
             Timer::Heartbeat => self.heartbeat,
-            Timer::Election => within(&self.election_timeout),
+            Timer::Election => random_duration(&self.election_timeout),
         }
     }
 

@@ -1,37 +1,40 @@
-//! Who a server is: which one, of which members, in which cluster. Two that disagree do not talk: a vote or an entry that
-//! one has acknowledged to a stranger would count for its own cluster.
+//! A server's identity (ID, members and cluster name) and the handshake that verifies it. Servers that
+//! disagree reject each other: otherwise a vote or acknowledgement could count toward the wrong cluster's
+//! majority.
 
-use super::reply::server;
+use super::reply::parse_server_id;
 use super::time::random_number;
 use raftglass_raft::{ServerId, ServerSet};
 use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// The start of a peer's first line.
-pub const PEER: &str = "raftglass peer ";
+/// Prefix of a peer's handshake line.
+pub const PEER_PREFIX: &str = "raftglass peer ";
 
-/// The version of what servers say to each other. A later one is named at the end of a greeting; this one is not, as servers of earlier
-/// releases would not understand that.
+/// Version of the peer protocol. Later versions are appended to the handshake. Version 1 is omitted, because
+/// earlier releases could not parse it.
 const VERSION: u32 = 1;
 
-/// What stands before a later version.
-const LATER: &str = " version ";
+/// Text that precedes the version number in a handshake.
+const VERSION_PREFIX: &str = " version ";
 
-/// What the one that lets a peer in says.
+/// The reply that accepts a peer's handshake.
 pub(super) const WELCOME: &str = "welcome";
 
-/// The most bytes of a first line, with 63 members.
-pub(super) const LONGEST_GREETING: usize = 512;
+/// Maximum size of a handshake line in bytes, enough for 63 members.
+pub(super) const MAX_HANDSHAKE_BYTES: usize = 512;
 
-/// How the command begins that gives a cluster its name. No client's line can: it has no zeros.
-const NAMING: &[u8] = b"\0raftglass cluster ";
+/// Prefix of the command that names a cluster. Clients cannot forge it, because their lines cannot contain
+/// NUL bytes.
+const NAME_COMMAND_PREFIX: &[u8] = b"\0raftglass cluster ";
 
-/// A cluster's name: drawn by its first leader, and given by an entry of the log, so that there is one.
+/// A cluster's name: a random nonzero number chosen by its first leader. It is committed through the log, so
+/// all servers agree on it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct ClusterName(u64);
 
 impl ClusterName {
-    pub(super) fn draw() -> ClusterName {
+    pub(super) fn random() -> ClusterName {
         ClusterName(random_number().max(1))
     }
 
@@ -41,14 +44,14 @@ impl ClusterName {
         (name.to_string() == text).then_some(name)
     }
 
-    /// The command that gives the name.
+    /// Returns the command that assigns this name to the cluster.
     pub(super) fn command(self) -> Vec<u8> {
-        [NAMING, self.to_string().as_bytes()].concat()
+        [NAME_COMMAND_PREFIX, self.to_string().as_bytes()].concat()
     }
 
-    /// The name that a command gives.
-    pub(super) fn of_command(command: &[u8]) -> Option<ClusterName> {
-        ClusterName::parse(str::from_utf8(command.strip_prefix(NAMING)?).ok()?)
+    /// Returns the name that `command` assigns, or `None` for any other command.
+    pub(super) fn from_command(command: &[u8]) -> Option<ClusterName> {
+        ClusterName::parse(str::from_utf8(command.strip_prefix(NAME_COMMAND_PREFIX)?).ok()?)
     }
 }
 
@@ -58,20 +61,20 @@ impl fmt::Display for ClusterName {
     }
 }
 
-/// A server's own identity, which its threads share.
+/// A server's ID, members and cluster name, shared between its threads.
 pub(super) struct Identity {
     pub(super) id: ServerId,
     members: ServerSet,
-    /// 0 while the cluster has none.
+    /// The committed cluster name, or 0 if it is not known yet.
     name: AtomicU64,
-    /// What a peer has called the cluster while this server did not know better.
-    heard: AtomicU64,
+    /// The first cluster name received in a peer's handshake, or 0. Used until `name` is known.
+    provisional_name: AtomicU64,
 }
 
 impl Identity {
     pub(super) fn new(id: ServerId, members: ServerSet, name: Option<ClusterName>) -> Identity {
         let name = AtomicU64::new(name.map_or(0, |name| name.0));
-        Identity { id, members, name, heard: AtomicU64::new(0) }
+        Identity { id, members, name, provisional_name: AtomicU64::new(0) }
     }
 
     pub(super) fn name(&self) -> Option<ClusterName> {
@@ -82,44 +85,53 @@ impl Identity {
         self.name.store(name.0, Ordering::Relaxed);
     }
 
-    /// What it calls the cluster: by what it was told, until it knows.
-    pub(super) fn believed(&self) -> Option<ClusterName> {
-        let heard = || Some(self.heard.load(Ordering::Relaxed)).filter(|name| *name > 0).map(ClusterName);
-        self.name().or_else(heard)
+    /// Returns the committed cluster name or, if that is not known yet, the name learned from a peer.
+    pub(super) fn effective_name(&self) -> Option<ClusterName> {
+        let provisional_name =
+            || Some(self.provisional_name.load(Ordering::Relaxed)).filter(|name| *name > 0).map(ClusterName);
+        self.name().or_else(provisional_name)
     }
 
-    /// What this server says first to a peer.
-    pub(super) fn greeting(&self, to: ServerId) -> Greeting {
-        Greeting { from: self.id, to, members: self.members, cluster: self.believed(), version: VERSION }
+    /// Returns the handshake to send to the peer `to`.
+    pub(super) fn handshake(&self, to: ServerId) -> Handshake {
+        Handshake {
+            from: self.id,
+            to,
+            members: self.members,
+            cluster: self.effective_name(),
+            version: VERSION,
+        }
     }
 
-    /// Whether it was meant, by a server of its own cluster.
+    /// Checks that a handshake is addressed to this server and comes from a peer with the same protocol
+    /// version, members and cluster. Remembers the first cluster name received.
     ///
     /// # Errors
-    /// What both shall know.
-    pub(super) fn check(&self, greeting: &Greeting) -> Result<(), String> {
-        let (me, peer, theirs) = (self.id, greeting.from, greeting.version);
+    /// Returns a description of the mismatch, for both servers to log.
+    pub(super) fn check(&self, handshake: &Handshake) -> Result<(), String> {
+        let (me, peer, theirs) = (self.id, handshake.from, handshake.version);
         if theirs != VERSION {
             return Err(format!(
                 "{peer} speaks version {theirs} with other servers, and {me} version {VERSION}: run the same release on all servers"
             ));
         }
-        let mine = self.greeting(greeting.from);
-        let same_name = mine.cluster.zip(greeting.cluster).is_none_or(|(mine, theirs)| mine == theirs);
-        let is_peer = self.members.contains(greeting.from) && greeting.from != self.id;
-        if greeting.to != self.id || greeting.members != self.members || !same_name || !is_peer {
-            return Err(format!("{greeting} has reached {}", Described(&mine)));
+        let mine = self.handshake(handshake.from);
+        let same_name = mine.cluster.zip(handshake.cluster).is_none_or(|(mine, theirs)| mine == theirs);
+        let is_peer = self.members.contains(handshake.from) && handshake.from != self.id;
+        if handshake.to != self.id || handshake.members != self.members || !same_name || !is_peer {
+            return Err(format!("{handshake} has reached {}", DisplaySender(&mine)));
         }
-        if let Some(name) = greeting.cluster {
-            let _ = self.heard.compare_exchange(0, name.0, Ordering::Relaxed, Ordering::Relaxed);
+        if let Some(name) = handshake.cluster {
+            let _ = self.provisional_name.compare_exchange(0, name.0, Ordering::Relaxed, Ordering::Relaxed);
         }
         Ok(())
     }
 }
 
-/// What a peer says first.
+/// The first message on a connection between servers: sender, receiver, members, cluster name and protocol
+/// version.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Greeting {
+pub struct Handshake {
     pub(super) from: ServerId,
     to: ServerId,
     members: ServerSet,
@@ -127,47 +139,54 @@ pub struct Greeting {
     version: u32,
 }
 
-impl Greeting {
-    /// The line that says it.
+impl Handshake {
+    /// Returns the complete handshake line, including the prefix and the newline.
     pub fn line(&self) -> String {
-        format!("{PEER}{}\n", self.text())
+        format!("{PEER_PREFIX}{}\n", self.text())
     }
 
-    /// What [`parse`](Greeting::parse) reads.
+    /// Returns the handshake without its prefix, in the form that [`parse`](Handshake::parse) accepts.
     pub(super) fn text(&self) -> String {
-        let later = if self.version > VERSION { format!("{LATER}{}", self.version) } else { String::new() };
-        format!("{} to {} {}{later}", self.from, self.to, Cluster(self))
+        let version_suffix =
+            if self.version > VERSION { format!("{VERSION_PREFIX}{}", self.version) } else { String::new() };
+        format!("{} to {} {}{version_suffix}", self.from, self.to, DisplayCluster(self))
     }
 
-    /// Reads what follows on [`PEER`].
-    pub fn parse(text: &str) -> Option<Greeting> {
+    /// Parses the text that follows [`PEER_PREFIX`]. Returns `None` if it is malformed.
+    pub fn parse(text: &str) -> Option<Handshake> {
         let (from, rest) = text.split_once(" to ")?;
         let (to, rest) = rest.split_once(" of ")?;
-        let (rest, version) = match rest.split_once(LATER) {
+        let (rest, version) = match rest.split_once(VERSION_PREFIX) {
             Some((rest, version)) => (rest, version.parse().ok().filter(|version| *version > VERSION)?),
             None => (rest, VERSION),
         };
         let (members, cluster) = rest.split_once(" in ")?;
-        let members: Option<ServerSet> = members.split(' ').map(server).collect();
+        let members: Option<ServerSet> = members.split(' ').map(parse_server_id).collect();
         let cluster = match cluster.strip_prefix("cluster ") {
             Some(name) => Some(ClusterName::parse(name)?),
             None if cluster == "a new cluster" => None,
             None => return None,
         };
-        Some(Greeting { from: server(from)?, to: server(to)?, members: members?, cluster, version })
+        Some(Handshake {
+            from: parse_server_id(from)?,
+            to: parse_server_id(to)?,
+            members: members?,
+            cluster,
+            version,
+        })
     }
 }
 
-impl fmt::Display for Greeting {
+impl fmt::Display for Handshake {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a message for {} from {}", self.to, Described(self))
+        write!(f, "a message for {} from {}", self.to, DisplaySender(self))
     }
 }
 
-/// `of S1 S2 S3 in cluster 0a1b…`
-struct Cluster<'a>(&'a Greeting);
+/// Displays a handshake's members and cluster: `of S1 S2 S3 in cluster 0a1b…`.
+struct DisplayCluster<'a>(&'a Handshake);
 
-impl fmt::Display for Cluster<'_> {
+impl fmt::Display for DisplayCluster<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("of")?;
         self.0.members.iter().try_for_each(|member| write!(f, " {member}"))?;
@@ -178,12 +197,12 @@ impl fmt::Display for Cluster<'_> {
     }
 }
 
-/// `S1 of S1 S2 S3 in cluster 0a1b…`
-struct Described<'a>(&'a Greeting);
+/// Displays a handshake's sender, members and cluster: `S1 of S1 S2 S3 in cluster 0a1b…`.
+struct DisplaySender<'a>(&'a Handshake);
 
-impl fmt::Display for Described<'_> {
+impl fmt::Display for DisplaySender<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.0.from, Cluster(self.0))
+        write!(f, "{} {}", self.0.from, DisplayCluster(self.0))
     }
 }
 
@@ -204,55 +223,59 @@ mod tests {
     }
 
     #[test]
-    fn a_greeting_reads_back() {
+    fn handshake_round_trips() {
         for members in [1, 3, 63] {
             for name in [0, 1, u64::MAX] {
-                let greeting = identity(1, members, name).greeting(id(2));
-                let line = greeting.line();
-                assert!(line.len() <= LONGEST_GREETING);
-                let text = line.strip_prefix(PEER).and_then(|line| line.strip_suffix('\n')).unwrap();
-                assert_eq!(Greeting::parse(text), Some(greeting));
+                let handshake = identity(1, members, name).handshake(id(2));
+                let line = handshake.line();
+                assert!(line.len() <= MAX_HANDSHAKE_BYTES);
+                let text = line.strip_prefix(PEER_PREFIX).and_then(|line| line.strip_suffix('\n')).unwrap();
+                assert_eq!(Handshake::parse(text), Some(handshake));
             }
         }
-        assert_eq!(Greeting::parse("S1"), None, "as servers of the first releases say");
+        assert_eq!(Handshake::parse("S1"), None, "the handshake of the first releases");
     }
 
     #[test]
-    fn only_a_server_of_the_same_cluster_is_heard() {
+    fn accepts_only_peers_of_the_same_cluster() {
         let me = identity(2, 3, 7);
-        assert_eq!(me.check(&identity(1, 3, 7).greeting(id(2))), Ok(()));
-        assert_eq!(me.check(&identity(1, 3, 0).greeting(id(2))), Ok(()), "one that has just been made");
+        assert_eq!(me.check(&identity(1, 3, 7).handshake(id(2))), Ok(()));
+        assert_eq!(
+            me.check(&identity(1, 3, 0).handshake(id(2))),
+            Ok(()),
+            "a new server without a cluster name"
+        );
         for (from, to) in [((1, 3, 8), 2), ((1, 5, 7), 2), ((1, 3, 7), 3), ((2, 3, 7), 2)] {
-            let greeting = identity(from.0, from.1, from.2).greeting(id(to));
-            let refusal = me.check(&greeting).unwrap_err();
-            assert!(refusal.ends_with("has reached S2 of S1 S2 S3 in cluster 0000000000000007"), "{refusal}");
+            let handshake = identity(from.0, from.1, from.2).handshake(id(to));
+            let error = me.check(&handshake).unwrap_err();
+            assert!(error.ends_with("has reached S2 of S1 S2 S3 in cluster 0000000000000007"), "{error}");
         }
     }
 
     #[test]
-    fn a_later_version_is_named() {
-        let now = identity(1, 3, 7).greeting(id(2));
-        assert!(!now.line().contains("version"), "earlier releases understand it");
-        let later = Greeting { version: 2, ..now };
-        let parsed = Greeting::parse(&later.text());
+    fn rejects_a_later_protocol_version() {
+        let current = identity(1, 3, 7).handshake(id(2));
+        assert!(!current.line().contains("version"), "earlier releases understand it");
+        let later = Handshake { version: 2, ..current };
+        let parsed = Handshake::parse(&later.text());
         assert_eq!(parsed.as_ref(), Some(&later));
-        let refusal = identity(2, 3, 7).check(&later).unwrap_err();
-        assert!(refusal.starts_with("S1 speaks version 2 with other servers, and S2 version 1"), "{refusal}");
+        let error = identity(2, 3, 7).check(&later).unwrap_err();
+        assert!(error.starts_with("S1 speaks version 2 with other servers, and S2 version 1"), "{error}");
     }
 
     #[test]
-    fn a_new_server_believes_the_first_that_names_its_cluster() {
+    fn new_server_adopts_the_first_cluster_name_received() {
         let new = identity(2, 3, 0);
-        assert_eq!(new.check(&identity(1, 3, 7).greeting(id(2))), Ok(()));
-        assert!(new.check(&identity(3, 3, 8).greeting(id(2))).is_err());
-        assert_eq!(new.greeting(id(1)).cluster, Some(ClusterName(7)));
+        assert_eq!(new.check(&identity(1, 3, 7).handshake(id(2))), Ok(()));
+        assert!(new.check(&identity(3, 3, 8).handshake(id(2))).is_err());
+        assert_eq!(new.handshake(id(1)).cluster, Some(ClusterName(7)));
         assert_eq!(new.name(), None);
     }
 
     #[test]
-    fn a_name_is_given_by_a_command_that_no_client_can_send() {
-        let name = ClusterName::draw();
-        assert_eq!(ClusterName::of_command(&name.command()), Some(name));
-        assert_eq!(ClusterName::of_command(b"raftglass cluster 0000000000000007"), None);
+    fn name_command_requires_a_nul_byte() {
+        let name = ClusterName::random();
+        assert_eq!(ClusterName::from_command(&name.command()), Some(name));
+        assert_eq!(ClusterName::from_command(b"raftglass cluster 0000000000000007"), None);
     }
 }

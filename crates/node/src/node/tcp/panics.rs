@@ -1,21 +1,21 @@
-//! A service that panics: at a request, which is refused then, and not at the next one.
+//! Catches panics in the service, so that a panic fails only the request that caused it.
 
-use crate::node::sessions::said;
+use crate::node::sessions::panic_message;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// What a service has panicked with.
+/// The message of a panic in the service.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Panicked(String);
 
-/// What the client is told.
+/// Formats the error message for the client.
 impl fmt::Display for Panicked {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the service panicked at this request: {}", self.0)
     }
 }
 
-/// Does something of the service's. Where it panics, its state is as it was at that moment.
-pub(super) fn caught<T>(service: impl FnOnce() -> T) -> Result<T, Panicked> {
-    catch_unwind(AssertUnwindSafe(service)).map_err(|panic| Panicked(said(&*panic)))
+/// Calls `service` and catches any panic. The service's state stays as the panic left it.
+pub(super) fn catch_panic<T>(service: impl FnOnce() -> T) -> Result<T, Panicked> {
+    catch_unwind(AssertUnwindSafe(service)).map_err(|panic| Panicked(panic_message(&*panic)))
 }

@@ -1,28 +1,29 @@
-//! What a client is told: a line.
+//! Reply lines of the client protocol.
 
-use super::frames::invalid;
-use super::text::one_line;
+use super::escape::one_line;
+use super::frames::invalid_data;
 use raftglass_raft::ServerId;
 use std::fmt;
 use std::io;
 use std::str::FromStr;
 
-/// What a client is told.
+/// A server's reply to a client request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reply {
-    /// What it wanted is done, and this is the answer.
+    /// The request succeeded with this answer.
     Done(String),
-    /// It is not done, and will not be on this request; that server may lead.
+    /// This attempt was not executed and will not be. The client should retry at the given leader, if one is
+    /// known.
     Redirect(Option<ServerId>),
-    /// It is not done, and will not be on this request; there is too much to do.
+    /// This attempt was not executed and will not be, because too many commands are uncommitted.
     Busy,
-    /// It is not done: the server has as many clients as it takes, which is so many.
+    /// The request was not executed because the server has reached its client limit, which is given.
     Full(usize),
-    /// It is nothing that can be done.
+    /// The request was invalid or made the service panic. Contains the error message.
     Bad(String),
 }
 
-/// A reply is one line, whatever a service has said: a second one would answer the next request.
+/// Formats the reply as exactly one line. A second line would be mistaken for the reply to the next request.
 impl fmt::Display for Reply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -31,7 +32,7 @@ impl fmt::Display for Reply {
             Reply::Redirect(None) => write!(f, "redirect"),
             Reply::Busy => write!(f, "busy"),
             Reply::Full(clients) => write!(f, "busy {clients}"),
-            Reply::Bad(why) => write!(f, "bad {}", one_line(why)),
+            Reply::Bad(reason) => write!(f, "bad {}", one_line(reason)),
         }
     }
 }
@@ -43,15 +44,15 @@ impl FromStr for Reply {
         let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
         match word {
             "done" => Ok(Reply::Done(one_line(rest).into())),
-            "redirect" => Ok(Reply::Redirect(server(rest))),
+            "redirect" => Ok(Reply::Redirect(parse_server_id(rest))),
             "busy" => Ok(rest.parse().map_or(Reply::Busy, Reply::Full)),
             "bad" => Ok(Reply::Bad(one_line(rest).into())),
-            _ => Err(invalid(format!("unknown reply `{word}`"))),
+            _ => Err(invalid_data(format!("unknown reply `{word}`"))),
         }
     }
 }
 
-/// A server by its name, `S1`.
-pub(super) fn server(name: &str) -> Option<ServerId> {
+/// Parses a server ID such as `S1`.
+pub(super) fn parse_server_id(name: &str) -> Option<ServerId> {
     ServerId::new(name.strip_prefix('S')?.parse().ok()?)
 }

@@ -1,19 +1,19 @@
-//! A server from its start on: its directory, its address, its threads.
+//! Server startup: recovers the data directory, binds the address and spawns the threads.
 
+use super::admission;
 use super::disk::Disk;
-use super::door::{Acceptor, Listening};
 use super::event::Event;
+use super::event_loop::EventLoop;
 use super::failure::Failure;
 use super::host::Host;
 use super::identity::Identity;
-use super::journal::{Level, RecentLines};
-use super::link::{LastContact, Link};
-use super::member::{self, Member};
-use super::named::NamedService;
-use super::newcomer;
+use super::listener::{Acceptor, ListenerHandle};
+use super::member_file::{self, Member};
+use super::peer_link::{LastContact, Link};
 use super::reply::Reply;
-use super::running::Running;
+use super::server_log::{Level, RecentLines};
 use super::service::TextService;
+use super::service_adapter::ServiceAdapter;
 use super::settings::Settings;
 use super::stopper::Stopper;
 use crate::node::Node;
@@ -29,10 +29,10 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread;
 
-/// The most events that wait for the server.
-const QUEUE: usize = 1024;
+/// Capacity of the event loop's queue.
+const EVENT_QUEUE_CAPACITY: usize = 1024;
 
-/// A server: a service, replicated, that listens.
+/// A TCP server that runs one replica of a service.
 ///
 /// ```no_run
 /// # mod raftglass { pub use raftglass_node::node; pub use raftglass_raft as raft; }
@@ -63,11 +63,11 @@ pub struct Server<S: TextService> {
     durable: Durable,
     member: Arc<Member>,
     identity: Arc<Identity>,
-    /// When each peer was heard last.
-    heard: BTreeMap<ServerId, Arc<LastContact>>,
+    /// Time of the last contact with each peer.
+    last_contact: BTreeMap<ServerId, Arc<LastContact>>,
     events: SyncSender<Event>,
-    happened: Receiver<Event>,
-    listening: Listening,
+    event_receiver: Receiver<Event>,
+    listener_handle: ListenerHandle,
 }
 
 impl<S: TextService> fmt::Debug for Server<S> {
@@ -77,81 +77,96 @@ impl<S: TextService> fmt::Debug for Server<S> {
 }
 
 impl<S: TextService + 'static> Server<S> {
-    /// Makes a server of what its disk holds, with a service that has applied nothing, and opens its address last: who can reach
-    /// it finds it running as soon as it [runs](Server::run).
+    /// Recovers the server's state from its data directory, then starts listening. Requests are served once
+    /// [`run`](Server::run) is called. `service` must have applied nothing yet, unless [`Settings::applied`]
+    /// is set.
     ///
     /// # Errors
-    /// [`Failure`].
+    /// Returns a [`Failure`] if the data directory cannot be used, the address cannot be bound, or a thread
+    /// cannot be spawned.
     pub fn start(mut settings: Settings, service: S) -> Result<Server<S>, Failure> {
-        // Who has one list for all servers may give each of them the whole.
+        // Allow the same address list, including this server, to be passed to every server.
         settings.peers.remove(&settings.id);
         let (file, durable, member) = recover(&settings)?;
-        let listening = |error| Failure::Listen(settings.listen.clone(), error);
-        let listener = TcpListener::bind(&settings.listen).map_err(listening)?;
-        let (events, happened) = sync_channel(QUEUE);
-        let name = member.standing().cluster;
+        let listen_error = |error| Failure::Listen(settings.listen.clone(), error);
+        let listener = TcpListener::bind(&settings.listen).map_err(listen_error)?;
+        let (events, event_receiver) = sync_channel(EVENT_QUEUE_CAPACITY);
+        let name = member.state().cluster;
         let (member, identity) =
             (Arc::new(member), Arc::new(Identity::new(settings.id, settings.members(), name)));
-        let heard: BTreeMap<_, Arc<LastContact>> =
+        let last_contact: BTreeMap<_, Arc<LastContact>> =
             settings.peers.keys().map(|peer| (*peer, Arc::default())).collect();
-        let door = Acceptor {
-            me: identity.clone(),
+        let acceptor = Acceptor {
+            identity: identity.clone(),
             member: member.clone(),
             events: events.clone(),
-            heard: heard.clone(),
+            last_contact: last_contact.clone(),
             clients: AtomicUsize::new(0),
-            most_clients: settings.clients,
+            max_clients: settings.clients,
             journal: settings.journal.clone(),
             wrapper: settings.wrapper.clone(),
-            refused: RecentLines::default(),
+            recent_errors: RecentLines::default(),
             service: PhantomData::<fn() -> S>,
         };
-        let listening = door.open(listener).map_err(Failure::Thread)?;
-        Ok(Server { settings, service, file, durable, member, identity, heard, events, happened, listening })
+        let listener_handle = acceptor.start(listener).map_err(Failure::Thread)?;
+        Ok(Server {
+            settings,
+            service,
+            file,
+            durable,
+            member,
+            identity,
+            last_contact,
+            events,
+            event_receiver,
+            listener_handle,
+        })
     }
 
-    /// Where it listens.
+    /// Returns the address on which the server listens.
     #[must_use]
     pub fn address(&self) -> SocketAddr {
-        self.listening.address
+        self.listener_handle.address
     }
 
-    /// What stops it from another thread.
+    /// Returns a handle that stops the server from another thread.
     #[must_use]
     pub fn stopper(&self) -> Stopper {
         Stopper(self.events.clone())
     }
 
-    /// Runs until something fails or it is [stopped](Server::stopper). Its directory and its address are free then.
+    /// Runs the server until it fails or is [stopped](Server::stopper), and returns the reason. The data
+    /// directory and the address are released on return.
     pub fn run(mut self) -> Failure {
-        match self.begin().and_then(|()| self.into_running()) {
-            Ok(running) => running.run(),
+        match self.join_cluster().and_then(|()| self.into_event_loop()) {
+            Ok(event_loop) => event_loop.run(),
             Err(failure) => failure,
         }
     }
 
-    /// Waits until the others have let this server in, if its disk is new.
-    fn begin(&mut self) -> Result<(), Failure> {
-        if self.member.standing().is_new {
-            let term = self.ask_others()?;
+    /// Waits for admission by the peers if the data directory is new. For a replaced disk, also persists the
+    /// term in which the server resumes.
+    fn join_cluster(&mut self) -> Result<(), Failure> {
+        if self.member.state().is_new {
+            let term = self.await_admission()?;
             let applied = self.settings.applied.unwrap_or_default();
-            // The service would skip as many entries of the new log.
+            // The service would skip the first `applied` entries of the new log.
             if term.is_none() && applied > Index::ZERO {
                 return Err(Failure::NoLog(self.settings.data.clone(), applied));
             }
             self.member
-                .let_in(term, self.identity.believed())
+                .admit(term, self.identity.effective_name())
                 .map_err(|error| self.member.failure(&error))?;
-            let what = if term.is_some() {
+            let status = if term.is_some() {
                 "replaces the lost data"
             } else {
                 "has no Raft state; starting as a new server"
             };
             let (id, data) = (self.settings.id, self.settings.data.display());
-            self.settings.journal.log(Level::Info, id, format_args!("{data} {what}"));
+            self.settings.journal.log(Level::Info, id, format_args!("{data} {status}"));
         }
-        let behind = self.member.standing().abstains;
-        if let Some(term) = behind.filter(|term| self.durable.term() < *term) {
+        let abstain_until = self.member.state().abstain_until;
+        if let Some(term) = abstain_until.filter(|term| self.durable.term() < *term) {
             let write = Write {
                 term,
                 vote: None,
@@ -164,25 +179,26 @@ impl<S: TextService + 'static> Server<S> {
         Ok(())
     }
 
-    /// Behind which term this server begins with a replaced disk.
-    fn ask_others(&self) -> Result<Option<Term>, Failure> {
-        let waits = Arc::new(());
-        let (me, settings) = (self.identity.clone(), self.settings.clone());
-        let (events, waiting) = (self.events.clone(), Arc::downgrade(&waits));
+    /// Runs the admission check in a thread, and answers requests as a newcomer meanwhile. Returns the term
+    /// until which the server must abstain if its disk was replaced.
+    fn await_admission(&self) -> Result<Option<Term>, Failure> {
+        let waiter = Arc::new(());
+        let (identity, settings) = (self.identity.clone(), self.settings.clone());
+        let (events, weak_waiter) = (self.events.clone(), Arc::downgrade(&waiter));
         let ask = move || {
-            if let Some(begins) = newcomer::ask(&me, &settings, &waiting) {
-                let _ = events.send(Event::Begins(begins));
+            if let Some(result) = admission::await_admission(&identity, &settings, &weak_waiter) {
+                let _ = events.send(Event::Admission(result));
             }
         };
-        thread::Builder::new().name("newcomer".into()).spawn(ask).map_err(Failure::Thread)?;
-        for event in &self.happened {
+        thread::Builder::new().name("admission".into()).spawn(ask).map_err(Failure::Thread)?;
+        for event in &self.event_receiver {
             match event {
-                Event::Begins(begins) => return begins,
-                Event::Term(newcomer) => _ = newcomer.try_send(None),
+                Event::Admission(result) => return result,
+                Event::TermRequest(newcomer) => _ = newcomer.try_send(None),
                 Event::Status(client) => {
-                    client.tell(Reply::Done(format!("{} newcomer term 0 applied 0", self.settings.id)));
+                    client.send_reply(Reply::Done(format!("{} newcomer term 0 applied 0", self.settings.id)));
                 }
-                Event::Command(_, client) | Event::Read(client) => client.tell(Reply::Redirect(None)),
+                Event::Command(_, client) | Event::Read(client) => client.send_reply(Reply::Redirect(None)),
                 Event::Stop => return Err(Failure::Stopped),
                 Event::Packet(_) | Event::Durable(_) | Event::DiskFailed(_) => {}
             }
@@ -190,40 +206,64 @@ impl<S: TextService + 'static> Server<S> {
         Err(Failure::Alone)
     }
 
-    /// Starts the threads that write and send.
-    fn into_running(self) -> Result<Running<S>, Failure> {
-        let Server { settings, service, file, durable, member, identity, heard, events, happened, listening } =
-            self;
+    /// Starts the disk thread and the peer threads, and creates the event loop.
+    fn into_event_loop(self) -> Result<EventLoop<S>, Failure> {
+        let Server {
+            settings,
+            service,
+            file,
+            durable,
+            member,
+            identity,
+            last_contact,
+            events,
+            event_receiver,
+            listener_handle,
+        } = self;
         let disk = Disk::start(file, durable.clone(), events).map_err(Failure::Thread)?;
         let links = settings.peers.iter().map(|(peer, address)| {
-            let (me, heard, journal) = (identity.clone(), heard[peer].clone(), settings.journal.clone());
-            Ok((*peer, Link::start(me, *peer, address.clone(), heard, journal, settings.wrapper.clone())?))
+            let (identity, last_contact, journal) =
+                (identity.clone(), last_contact[peer].clone(), settings.journal.clone());
+            Ok((
+                *peer,
+                Link::start(
+                    identity,
+                    *peer,
+                    address.clone(),
+                    last_contact,
+                    journal,
+                    settings.wrapper.clone(),
+                )?,
+            ))
         });
         let links = links.collect::<io::Result<_>>().map_err(Failure::Thread)?;
         let host = Host::new(&settings, links, disk);
         let (members, options) = (settings.members(), Options::for_service());
-        let service = NamedService::new(service, settings.watcher.clone(), settings.applied.is_some());
+        let service = ServiceAdapter::new(service, settings.watcher.clone(), settings.applied.is_some());
         let mut node = Node::start(settings.id, members, options, durable, host, service);
         node.resume(settings.applied.unwrap_or_default());
-        // Of two servers, the other has all that is committed.
-        if let Some(term) = member.standing().abstains.filter(|_| settings.peers.len() > 1) {
+        // In a cluster of two, abstaining is unnecessary: the other server has all committed entries.
+        if let Some(term) = member.state().abstain_until.filter(|_| settings.peers.len() > 1) {
             node.abstain(term);
         }
-        Ok(Running::new(node, happened, listening, settings, identity, member))
+        Ok(EventLoop::new(node, event_receiver, listener_handle, settings, identity, member))
     }
 }
 
-/// What the disk holds. A new one gets a first state before the server does anything: it is never taken for new again.
+/// Opens and validates the data directory, and recovers its state. A new directory gets an initial write
+/// first, so that it is never treated as new again.
 fn recover(settings: &Settings) -> Result<(LogFile, Durable, Member), Failure> {
     let Settings { id, data, .. } = settings;
     if settings.existing && !data.is_dir() {
         return Err(Failure::NoDisk(data.clone()));
     }
-    // Before anything else is there, a start makes the lock.
-    let is_left = data.join(member::FILE).exists() && !data.join("lock").exists();
+    // A start creates `lock` before any other file, so a member file without it is left over from a deleted
+    // disk.
+    let is_leftover = data.join(member_file::FILE_NAME).exists() && !data.join("lock").exists();
     let mut file = LogFile::open(data).map_err(Failure::Directory)?;
-    let ours = |file: &str| file.strip_suffix(".new").unwrap_or(file) == member::FILE;
-    let foreign: Vec<&str> = file.foreign().iter().map(String::as_str).filter(|file| !ours(file)).collect();
+    let is_member_file = |file: &str| file.strip_suffix(".new").unwrap_or(file) == member_file::FILE_NAME;
+    let foreign: Vec<&str> =
+        file.foreign().iter().map(String::as_str).filter(|file| !is_member_file(file)).collect();
     if !foreign.is_empty() {
         let line = format!("unknown files in {}: {}", data.display(), foreign.join(", "));
         settings.journal.log(Level::Warn, *id, line);
@@ -231,11 +271,11 @@ fn recover(settings: &Settings) -> Result<(LogFile, Durable, Member), Failure> {
     let durable =
         file.recover().map_err(|corruption| Failure::Corrupt(file.path_of(&corruption.cell), corruption))?;
     let new = file.is_new();
-    if new && (settings.existing || is_left) {
-        let _ = is_left.then(|| std::fs::remove_file(data.join("lock")));
+    if new && (settings.existing || is_leftover) {
+        let _ = is_leftover.then(|| std::fs::remove_file(data.join("lock")));
         return Err(Failure::NoDisk(data.clone()));
     }
-    // What has neither voted nor stored anything may still become another's.
+    // A directory without a vote or an entry may still be claimed by another server.
     let unused = durable.term() == Term::ZERO && durable.log().last_index() == Index::ZERO;
     let member = Member::open(settings, new, unused)?;
     if let Some(owner) = file.owner().filter(|owner| owner != id && !unused) {

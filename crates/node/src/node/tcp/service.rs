@@ -1,52 +1,54 @@
-//! What clients say to a service, and what they are told.
+//! The line-based interface between clients and a service.
 
-use super::text;
+use super::escape;
 use crate::node::{Outcome, REGISTER, Replicated, RequestTag, Service, StateMachine};
 
-/// A service whose clients say what they want in a line of text, and are told a line: where an answer has line ends, `\n` stands for
-/// them.
+/// A [`Service`] whose requests and replies are lines of text. A newline in an answer is sent as `\n`.
 ///
-/// Every [`StateMachine`] that answers with text is one, behind a [`Replicated`].
+/// [`Replicated`] implements this trait for every [`StateMachine`] whose answer is a `String`.
 pub trait TextService: Service {
-    /// What a client wants.
+    /// Parses a client's request line into a command or a read.
     ///
     /// # Errors
-    /// Why it can be nothing.
+    /// Returns the message for the client if the line is invalid.
     fn asked(line: &str) -> Result<ClientRequest, String>;
 
-    /// The line that tells a client of a command that was done; `None` if it was not, and is to be asked for again.
+    /// Formats the answer to an applied command as a reply line. Returns `None` if the command was not
+    /// executed and the client should retry.
     fn told(answer: Self::Answer) -> Option<String>;
 
-    /// Answers a line that only [reads](ClientRequest::Read). The server is silent meanwhile. A panic is told to the client alone.
+    /// Answers a request line that was parsed as a [read](ClientRequest::Read). This call blocks the event
+    /// loop. A panic is reported to the client and does not stop the server.
     fn read(&self, line: &str) -> String;
 
-    /// What there is to say of the service's state: the same on all servers that have applied the same. It must take no longer
-    /// than a command.
+    /// Returns a summary of the service's state for the server's status line. It should be equal on all
+    /// servers that have applied the same entries, and must take no longer than a command. Default: empty.
     fn status(&self) -> String {
         String::new()
     }
 
-    /// Why the server cannot go on with this service; it ends then.
+    /// Returns an error message if the service has failed. The server checks this after each turn, and stops
+    /// if it is `Some`.
     fn failure(&self) -> Option<String> {
         None
     }
 }
 
-/// What a line asks for.
+/// A parsed client request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientRequest {
-    /// That this command is replicated, and done.
+    /// A command to replicate and apply.
     Command(Vec<u8>),
-    /// To look at the service's state, which any server can answer for.
+    /// A read-only query, which any server can answer.
     Read,
 }
 
-/// How a line begins that only reads.
-pub(super) const READ: &str = "read ";
+/// Prefix of a request line that contains a read-only query.
+pub(super) const READ_PREFIX: &str = "read ";
 
 impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
     fn asked(line: &str) -> Result<ClientRequest, String> {
-        if line.starts_with(READ) {
+        if line.starts_with(READ_PREFIX) {
             return Ok(ClientRequest::Read);
         }
         if line.as_bytes() == REGISTER {
@@ -54,7 +56,7 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
         }
         match RequestTag::split(line.as_bytes()) {
             Some((request, command)) => {
-                let command = text::plain(&String::from_utf8_lossy(command));
+                let command = escape::decode(&String::from_utf8_lossy(command));
                 M::check(command.as_bytes())?;
                 Ok(ClientRequest::Command(request.tag(command.as_bytes())))
             }
@@ -67,7 +69,7 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
 
     fn told(answer: Outcome<String>) -> Option<String> {
         match answer {
-            Outcome::Done(answer) => Some(format!("done {}", text::line(&answer))),
+            Outcome::Done(answer) => Some(format!("done {}", escape::encode(&answer))),
             Outcome::Registered(client) => Some(format!("client {client}")),
             Outcome::Stale(stale) => Some(stale.to_string()),
             Outcome::Unknown => Some("unknown client".into()),
@@ -76,10 +78,10 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
     }
 
     fn read(&self, line: &str) -> String {
-        let question = text::plain(line.strip_prefix(READ).unwrap_or(line));
-        self.machine().read(question.as_bytes()).map_or_else(
+        let query = escape::decode(line.strip_prefix(READ_PREFIX).unwrap_or(line));
+        self.machine().read(query.as_bytes()).map_or_else(
             || "this service answers no questions".into(),
-            |answer| format!("done {}", text::line(&answer)),
+            |answer| format!("done {}", escape::encode(&answer)),
         )
     }
 }

@@ -1,9 +1,9 @@
-//! What a server has to be told.
+//! Configuration of a TCP server.
 
-use super::journal::Journal;
 use super::memory;
+use super::node_event::{NodeEvent, Watcher};
+use super::server_log::Journal;
 use super::stream::Wrapper;
-use super::watch::{NodeEvent, Watcher};
 use raftglass_raft::{Index, ServerId, ServerSet};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -11,52 +11,58 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-/// A server's place in its cluster, its disk, and its times.
+/// The configuration of a [`Server`](super::Server): cluster membership, data directory, timeouts and limits.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Settings {
-    /// Which server it is.
+    /// This server's ID.
     pub id: ServerId,
-    /// Its address for servers and clients: `HOST:PORT`; port 0 takes a free one.
+    /// Address on which to listen for peers and clients, as `HOST:PORT`. Port 0 selects a free port.
     pub listen: String,
-    /// The addresses of all others; its own may be among them.
+    /// Addresses of the other servers. An entry for this server is ignored.
     pub peers: BTreeMap<ServerId, String>,
-    /// A directory for this server alone. It is made if it does not exist.
+    /// The data directory, used only by this server. It is created if it does not exist.
     pub data: PathBuf,
-    /// Whether the directory has to hold a disk already. A server without one starts only if no other has worked with it before; with
-    /// this it need not ask them.
+    /// Whether the data directory must already hold the server's state. If `true`, a start with an empty
+    /// directory fails immediately. If `false`, the default, such a start succeeds only if no peer has worked
+    /// with this server before.
     pub existing: bool,
-    /// Whether this server's disk is lost for good, so that it may start with an empty directory though the others know it. It waits
-    /// until it has reached all of them, and votes again once it has what the cluster has acknowledged. A directory that holds a disk
-    /// is used as it is.
+    /// Whether this server's disk is permanently lost, which allows it to start with an empty data directory
+    /// although its peers have worked with it. The server waits until it has reached all peers, and votes
+    /// again once it has all committed entries. Has no effect if the directory holds state. Default: `false`.
     pub replace: bool,
-    /// For a service that keeps its state itself, in a database say: up to which index it had applied the log, 0 the first time. It is
-    /// given what comes after. All others are given every command again at each start.
+    /// The last applied log index of a service that persists its own state, for example in a database; 0 on
+    /// the first start. Only later entries are applied. With `None`, the default, every start replays the
+    /// whole log.
     ///
-    /// A panic of such a service may come from its database and not from the command, so it ends the server, which goes on from what is
-    /// stored when it is started again. The client asks another server. A command that always panics thus ends all servers: such a
-    /// service must reply with an error instead.
+    /// If this is set, a panic in the service stops the server, because the cause may be the database rather
+    /// than the command. The client retries at another server, and a restart continues from the stored state.
+    /// A command that always panics would thus stop all servers, so such a service must reply with an error
+    /// instead.
     pub applied: Option<Index>,
-    /// The election timeout is drawn from this range (§5.2), 500 to 1000 ms. All that a vote needs has to fit into it: a round of
-    /// messages, and a flush on two disks, one after the other.
+    /// Range from which each election timeout is chosen at random (§5.2). It must allow for a vote: one round
+    /// trip and two consecutive disk flushes. Default: 500 to 1000 ms.
     pub election_timeout: RangeInclusive<Duration>,
-    /// The time between heartbeats: 100 ms, or half of the shortest election timeout if that is not longer.
+    /// The heartbeat interval. If it is not below the minimum election timeout, half of that timeout is used
+    /// instead. Default: 100 ms.
     pub heartbeat: Duration,
-    /// How many clients it serves at a time, 448: each has a thread and a file descriptor. When most of these places are taken, a
-    /// client that pauses loses its own, and connects again for its next command. One that finds none is told how many there are.
+    /// Maximum number of client connections, each of which uses a thread and a file descriptor. Near the
+    /// limit, idle clients are disconnected, and reconnect for their next request. Clients beyond the limit
+    /// get a busy reply that states the limit. Default: 448.
     pub clients: usize,
-    /// How many bytes of memory it may take: as many as the machine or its container has, if the system says so. Its journal says when
-    /// a start with its log would take half of that.
+    /// Memory available to the server, in bytes. The server logs a warning when loading its log would need
+    /// more than half of this. Default: the memory of the machine or container on Linux, otherwise `None`.
     pub memory: Option<u64>,
-    /// What is put around its connections, such as TLS; nothing.
+    /// Wraps each connection, for example in TLS. Default: none.
     pub wrapper: Option<Wrapper>,
-    /// Where it says what happens; the process's standard error.
+    /// Destination of the server log, the server's diagnostic messages. Default: standard error.
     pub journal: Journal,
     pub(super) watcher: Option<Watcher>,
 }
 
 impl Settings {
-    /// A server of this cluster.
+    /// Creates settings with the given ID, listen address, peer addresses and data directory, and defaults
+    /// for the other fields.
     pub fn new(
         id: ServerId,
         listen: impl Into<String>,
@@ -81,19 +87,21 @@ impl Settings {
         }
     }
 
-    /// Shows all that the server does to this function, which must not wait.
-    pub fn watch(&mut self, see: impl Fn(NodeEvent<'_>) + Send + Sync + 'static) {
-        self.watcher = Some(Watcher(Arc::new(see)));
+    /// Sets a callback that receives each [`NodeEvent`] of the server, for example to record a trace. The
+    /// callback must not block.
+    pub fn watch(&mut self, callback: impl Fn(NodeEvent<'_>) + Send + Sync + 'static) {
+        self.watcher = Some(Watcher(Arc::new(callback)));
     }
 
-    /// The time between heartbeats that is kept: with a longer one than the election timeout, followers would replace every leader.
-    pub(super) fn pulse(&self) -> Duration {
+    /// Returns the effective heartbeat interval: at least 1 ms, and otherwise below the minimum election
+    /// timeout, so that followers do not depose a healthy leader.
+    pub(super) fn heartbeat_interval(&self) -> Duration {
         let shortest = *self.election_timeout.start();
-        let pulse = if self.heartbeat < shortest { self.heartbeat } else { shortest / 2 };
-        pulse.max(Duration::from_millis(1))
+        let interval = if self.heartbeat < shortest { self.heartbeat } else { shortest / 2 };
+        interval.max(Duration::from_millis(1))
     }
 
-    /// All servers of the cluster.
+    /// Returns the IDs of all servers in the cluster, including this one.
     #[must_use]
     pub fn members(&self) -> ServerSet {
         self.peers.keys().copied().chain([self.id]).collect()
@@ -105,13 +113,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_leader_is_heard_within_any_election_timeout() {
+    fn heartbeat_interval_is_below_the_election_timeout() {
         let mut settings = Settings::new(ServerId::new(1).unwrap(), "127.0.0.1:0", [], "S1");
         let milliseconds = Duration::from_millis;
-        assert_eq!(settings.pulse(), milliseconds(100));
-        for (shortest, pulse) in [(150, 100), (100, 50), (50, 25), (0, 1)] {
+        assert_eq!(settings.heartbeat_interval(), milliseconds(100));
+        for (shortest, interval) in [(150, 100), (100, 50), (50, 25), (0, 1)] {
             settings.election_timeout = milliseconds(shortest)..=milliseconds(300);
-            assert_eq!(settings.pulse(), milliseconds(pulse));
+            assert_eq!(settings.heartbeat_interval(), milliseconds(interval));
         }
     }
 }

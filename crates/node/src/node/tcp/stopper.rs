@@ -1,17 +1,18 @@
-//! Stopping a server within its process.
+//! A handle that stops a server without ending its process.
 
 use super::event::Event;
 use std::sync::mpsc::SyncSender;
 
-/// Stops a [`Server`](super::Server) that runs. It can be cloned and sent to other threads.
+/// A handle that stops a running [`Server`](super::Server). It can be cloned and sent to other threads.
 #[derive(Clone, Debug)]
 pub struct Stopper(pub(super) SyncSender<Event>);
 
 impl Stopper {
-    /// Has the server end. A leader hands over first, so that the cluster goes on without it, which takes an election timeout at most.
-    /// [`Server::run`](super::Server::run) returns [`Failure::Stopped`](super::Failure::Stopped) once directory and address are free.
+    /// Requests that the server stop. A leader first transfers its leadership so that the cluster stays
+    /// available, which takes at most one election timeout. [`Server::run`](super::Server::run) returns
+    /// [`Failure::Stopped`](super::Failure::Stopped) once the data directory and the address are released.
     pub fn stop(&self) {
-        // One that has ended already hears nothing.
+        // Sending fails only if the server has already stopped.
         let _ = self.0.send(Event::Stop);
     }
 }

@@ -1,4 +1,4 @@
-//! A connection. A program may put something around it that encrypts what is said.
+//! TCP connections with an optional wrapper, such as TLS.
 
 use std::fmt;
 use std::io::{self, ErrorKind, Read, Write};
@@ -6,7 +6,7 @@ use std::net::{TcpStream, ToSocketAddrs as _};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-/// What a [`Wrapper`] makes of a connection.
+/// A bidirectional byte stream, as returned by a [`Wrapper`].
 pub trait Duplex: Read + Write + Send {}
 
 impl<S: Read + Write + Send> Duplex for S {}
@@ -17,10 +17,11 @@ type Accept = dyn Fn(TcpStream) -> Wrapped + Send + Sync;
 
 type Connect = dyn Fn(TcpStream, &str) -> Wrapped + Send + Sync;
 
-/// Puts something around each connection between servers and with clients, such as TLS. All servers and clients of a cluster need the
-/// same.
+/// Wraps each peer and client connection, for example in TLS. All servers and clients of a cluster must use
+/// compatible wrappers.
 ///
-/// Timeouts are those of the [`TcpStream`]: what is around it has to hand its errors on, and to go on after them.
+/// Timeouts are set on the underlying [`TcpStream`]. The wrapping stream must propagate timeout errors and
+/// remain usable after them.
 ///
 /// ```no_run
 /// # mod raftglass { pub use raftglass_node::node; }
@@ -51,7 +52,8 @@ pub struct Wrapper {
 }
 
 impl Wrapper {
-    /// What is put around a connection that a server has accepted, and around one that was made to a server of this address.
+    /// Creates a wrapper from two functions. `accept` wraps an incoming connection. `connect` wraps an
+    /// outgoing connection, and also receives the server's address.
     pub fn new(
         accept: impl Fn(TcpStream) -> io::Result<Box<dyn Duplex>> + Send + Sync + 'static,
         connect: impl Fn(TcpStream, &str) -> io::Result<Box<dyn Duplex>> + Send + Sync + 'static,
@@ -66,52 +68,53 @@ impl fmt::Debug for Wrapper {
     }
 }
 
-/// A connection, wrapped or not.
+/// A TCP connection, optionally wrapped by a `Wrapper`.
 pub(super) struct Stream {
     tcp: TcpStream,
-    /// Never locked: that only says that a client which holds it may be shared.
+    /// The wrapping stream. The mutex is never locked: it only makes clients that hold a `Stream` `Sync`.
     wrapped: Option<Mutex<Box<dyn Duplex>>>,
 }
 
 impl Stream {
-    /// Connects to any address of a name: `localhost` may be `::1` first. It waits this long, then and for each word.
+    /// Connects to `server`, trying each of its addresses, since `localhost` may resolve to `::1` first.
+    /// `timeout` applies to each attempt and to later reads and writes.
     ///
     /// # Errors
-    /// Why the last address does not answer.
-    pub(super) fn connect(server: &str, patience: Duration, wrapper: Option<&Wrapper>) -> io::Result<Stream> {
-        let mut why = ErrorKind::NotFound.into();
+    /// Returns the error of the name resolution, of the last address tried, or of the wrapper.
+    pub(super) fn connect(server: &str, timeout: Duration, wrapper: Option<&Wrapper>) -> io::Result<Stream> {
+        let mut last_error = ErrorKind::NotFound.into();
         for address in server.to_socket_addrs()? {
-            match TcpStream::connect_timeout(&address, patience) {
+            match TcpStream::connect_timeout(&address, timeout) {
                 Ok(tcp) => {
                     let wrap = wrapper.map(|wrapper| |tcp| (wrapper.connect)(tcp, server));
-                    return Stream::new(tcp, patience, wrap);
+                    return Stream::new(tcp, timeout, wrap);
                 }
-                Err(error) => why = error,
+                Err(error) => last_error = error,
             }
         }
-        Err(why)
+        Err(last_error)
     }
 
-    /// A connection that somebody else has made.
+    /// Sets up an incoming connection with the given read and write timeout.
     ///
     /// # Errors
-    /// Those of the connection and of the wrapper.
+    /// Returns any error from the socket or the wrapper.
     pub(super) fn accepted(
         tcp: TcpStream,
-        patience: Duration,
+        timeout: Duration,
         wrapper: Option<&Wrapper>,
     ) -> io::Result<Stream> {
-        Stream::new(tcp, patience, wrapper.map(|wrapper| |tcp| (wrapper.accept)(tcp)))
+        Stream::new(tcp, timeout, wrapper.map(|wrapper| |tcp| (wrapper.accept)(tcp)))
     }
 
     fn new(
         tcp: TcpStream,
-        patience: Duration,
+        timeout: Duration,
         wrap: Option<impl FnOnce(TcpStream) -> Wrapped>,
     ) -> io::Result<Stream> {
         tcp.set_nodelay(true)?;
-        tcp.set_read_timeout(Some(patience))?;
-        tcp.set_write_timeout(Some(patience))?;
+        tcp.set_read_timeout(Some(timeout))?;
+        tcp.set_write_timeout(Some(timeout))?;
         let wrapped = wrap.map(|wrap| wrap(tcp.try_clone()?)).transpose()?;
         Ok(Stream { tcp, wrapped: wrapped.map(Mutex::new) })
     }
@@ -123,30 +126,30 @@ impl Stream {
         }
     }
 
-    /// How long to wait for what is said next.
+    /// Sets the read timeout, to at least 1 ms.
     ///
     /// # Errors
-    /// Those of the connection.
-    pub(super) fn wait_for(&self, patience: Duration) -> io::Result<()> {
-        // None at all would be for ever.
-        self.tcp.set_read_timeout(Some(patience.max(Duration::from_millis(1))))
+    /// Returns an error if the socket option cannot be set.
+    pub(super) fn set_read_timeout(&self, timeout: Duration) -> io::Result<()> {
+        // A socket does not accept a timeout of zero.
+        self.tcp.set_read_timeout(Some(timeout.max(Duration::from_millis(1))))
     }
 
-    /// Says a line.
+    /// Writes `line` and a newline, then flushes.
     ///
     /// # Errors
-    /// Those of the connection.
-    pub(super) fn say(&mut self, line: impl fmt::Display) -> io::Result<()> {
+    /// Returns any I/O error.
+    pub(super) fn write_line(&mut self, line: impl fmt::Display) -> io::Result<()> {
         self.write_all(format!("{line}\n").as_bytes())?;
         self.flush()
     }
 
-    /// Whether a connection is of no more use on which the other side has nothing to say now. When that has ended, what is written next
-    /// is taken all the same, and lost.
+    /// Returns whether an idle connection is unusable, because the other side has closed it or has sent
+    /// unexpected data. A write to a closed connection would appear to succeed and be lost.
     pub(super) fn is_closed(&self) -> bool {
-        let said = self.tcp.set_nonblocking(true).and_then(|()| self.tcp.peek(&mut [0]));
-        let is_silent = said.is_err_and(|error| error.kind() == ErrorKind::WouldBlock);
-        !is_silent || self.tcp.set_nonblocking(false).is_err()
+        let peeked = self.tcp.set_nonblocking(true).and_then(|()| self.tcp.peek(&mut [0]));
+        let is_idle = peeked.is_err_and(|error| error.kind() == ErrorKind::WouldBlock);
+        !is_idle || self.tcp.set_nonblocking(false).is_err()
     }
 }
 

@@ -1,41 +1,42 @@
-//! Real time, and chance.
+//! Real time and random numbers for the TCP host.
 
 use std::hash::{BuildHasher as _, RandomState};
 use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-/// This moment.
-#[expect(clippy::disallowed_methods, reason = "a real server lives in real time")]
-pub(super) fn moment() -> Instant {
+/// Returns the current `Instant`.
+#[expect(clippy::disallowed_methods, reason = "a real server needs the real clock")]
+pub(super) fn instant_now() -> Instant {
     Instant::now()
 }
 
-/// The moment that comes after this long; a user may have said "for ever".
-pub(super) fn after(patience: Duration) -> Instant {
-    const AGES: Duration = Duration::from_secs(100 * 365 * 86_400);
-    moment() + patience.min(AGES)
+/// Returns the instant at which `timeout` expires. The timeout is capped at 100 years, so that
+/// `Duration::MAX` does not overflow.
+pub(super) fn deadline_after(timeout: Duration) -> Instant {
+    const MAX_TIMEOUT: Duration = Duration::from_secs(100 * 365 * 86_400);
+    instant_now() + timeout.min(MAX_TIMEOUT)
 }
 
-/// The time since 1970 as the machine's clock had it when this was first asked for. From then on it only goes forward, however
-/// that clock is set.
+/// Returns the time since the Unix epoch. The system clock is read only on the first call; after that the
+/// value advances monotonically, even if the system clock is changed.
 #[must_use]
-#[expect(clippy::disallowed_methods, reason = "it puts what several servers write down in order")]
+#[expect(clippy::disallowed_methods, reason = "orders the traces of several servers")]
 pub fn now() -> Duration {
-    static BEGIN: OnceLock<(Instant, Duration)> = OnceLock::new();
-    let (began, since_1970) = BEGIN
+    static START: OnceLock<(Instant, Duration)> = OnceLock::new();
+    let (started, since_epoch) = START
         .get_or_init(|| (Instant::now(), SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default()));
-    *since_1970 + began.elapsed()
+    *since_epoch + started.elapsed()
 }
 
-/// A number that no other process draws, for all that anybody can tell.
+/// Returns a random number that, with high probability, no other process generates.
 #[must_use]
 pub fn random_number() -> u64 {
     RandomState::new().hash_one(std::process::id())
 }
 
-/// A duration of this range.
-pub(super) fn within(range: &RangeInclusive<Duration>) -> Duration {
+/// Returns a uniformly random duration in `range`.
+pub(super) fn random_duration(range: &RangeInclusive<Duration>) -> Duration {
     let span = range.end().saturating_sub(*range.start());
     *range.start() + span.mul_f64((random_number() >> 11) as f64 / (1_u64 << 53) as f64)
 }

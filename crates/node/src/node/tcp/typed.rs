@@ -1,4 +1,4 @@
-//! Commands, queries and replies of a service's own types. They travel, and are logged, as JSON.
+//! Typed commands, queries and replies, encoded as JSON on the network and in the log.
 
 use super::{AsyncClient, Client};
 use crate::node::{NoAnswer, StateMachine};
@@ -8,52 +8,55 @@ use serde::de::DeserializeOwned;
 use std::fmt;
 use std::marker::PhantomData;
 
-/// A [`StateMachine`] with its own types, and the same rules. [`Json`] makes a `StateMachine` of it, and [`TypedClient`] asks it:
-/// `examples/account.rs` has both.
+/// A [`StateMachine`] with typed commands, queries and replies, subject to the same rules. Wrap it in
+/// [`Json`] to obtain a `StateMachine`, and send requests with a [`TypedClient`]. See `examples/account.rs`.
 pub trait TypedStateMachine {
-    /// What changes the state. Every version of the service must parse all commands in the log: upgrade all servers before a client
-    /// sends a new variant, and remove none.
+    /// A command that changes the state. Every version of the service must be able to parse all commands in
+    /// the log: upgrade all servers before a client sends a new variant, and never remove a variant.
     type Command: Serialize + DeserializeOwned;
-    /// What only reads the state; `()` if there is one query, or none.
+    /// A read-only query. Use `()` if there is only one kind of query, or none.
     type Query: Serialize + DeserializeOwned;
     /// The reply to a command or a query.
     type Reply: Serialize + DeserializeOwned;
 
-    /// As [`StateMachine::run`].
+    /// Executes a committed command. See [`StateMachine::run`].
     fn run(&mut self, command: Self::Command) -> Self::Reply;
 
-    /// As [`StateMachine::run_at`].
+    /// Executes the committed command at log index `index`. See [`StateMachine::run_at`].
     fn run_at(&mut self, index: Index, command: Self::Command) -> Self::Reply {
         let _ = index;
         self.run(command)
     }
 
-    /// As [`StateMachine::recall`].
+    /// Returns the stored reply to a command that was executed before this start, if any. See
+    /// [`StateMachine::recall`].
     fn recall(&self, index: Index, command: Self::Command) -> Option<Self::Reply> {
         let _ = (index, command);
         None
     }
 
-    /// As [`StateMachine::check`], for a command that parses. All others are refused anyway.
+    /// Validates a command before it is proposed. Commands that do not parse are rejected without this call.
+    /// See [`StateMachine::check`].
     ///
     /// # Errors
-    /// What the client is told.
+    /// Returns the message for the client if the command is invalid.
     fn check(command: &Self::Command) -> Result<(), String> {
         let _ = command;
         Ok(())
     }
 
-    /// As [`StateMachine::read`].
+    /// Answers a read-only query, or returns `None` if queries are not supported. See [`StateMachine::read`].
     fn read(&self, query: Self::Query) -> Option<Self::Reply> {
         let _ = query;
         None
     }
 }
 
-/// The [`StateMachine`] of a [`TypedStateMachine`]: it refuses a command that does not parse before it is in the log.
+/// Adapts a [`TypedStateMachine`] to a [`StateMachine`] using JSON. A command that does not parse is rejected
+/// before it enters the log.
 ///
-/// A command that another version has logged, and that this one cannot parse, counts as a panic of `run`. So a service that keeps its
-/// state ends there, instead of storing a state that lacks the command.
+/// If the log contains a command from another version that this version cannot parse, `run` panics. A service
+/// that persists its own state therefore stops, instead of storing a state that lacks the command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Json<M>(pub M);
 
@@ -64,10 +67,11 @@ impl<M: TypedStateMachine> Json<M> {
 
     fn parse_logged(command: &[u8]) -> M::Command {
         Self::parse(command)
-            .unwrap_or_else(|why| panic!("cannot apply a command logged by another version: {why}"))
+            .unwrap_or_else(|error| panic!("cannot apply a command logged by another version: {error}"))
     }
 
-    /// The error is no JSON, so no client takes it for a reply.
+    /// Serializes a reply. On failure, returns an error message that is not valid JSON, so that no client
+    /// mistakes it for a reply.
     fn encode(reply: M::Reply) -> String {
         serde_json::to_string(&reply).unwrap_or_else(|error| format!("invalid reply: {error}"))
     }
@@ -100,58 +104,59 @@ impl<M: TypedStateMachine> StateMachine for Json<M> {
     }
 }
 
-/// A [`Client`] or an [`AsyncClient`] that asks with the types of the service `M`, and gets its type back.
+/// Wraps a [`Client`] or an [`AsyncClient`] to send the typed commands and queries of the service `M` and
+/// parse its replies.
 pub struct TypedClient<M, C = Client> {
     client: C,
     service: PhantomData<fn() -> M>,
 }
 
 impl<M, C> TypedClient<M, C> {
-    /// Asks through this client.
+    /// Creates a typed client that sends its requests through `client`.
     pub fn new(client: C) -> TypedClient<M, C> {
         TypedClient { client, service: PhantomData }
     }
 }
 
 impl<M: TypedStateMachine> TypedClient<M> {
-    /// As [`Client::ask`].
+    /// Submits a command and returns the reply. See [`Client::ask`].
     ///
     /// # Errors
-    /// [`TypedError`].
+    /// Returns a [`TypedError`] if the request fails, or if it or the reply cannot be converted.
     pub fn ask(&mut self, command: &M::Command) -> Result<M::Reply, TypedError> {
         decode(self.client.ask(&encode(command)?)?)
     }
 
-    /// As [`Client::read`].
+    /// Submits a read-only query and returns the reply. See [`Client::read`].
     ///
     /// # Errors
-    /// [`TypedError`].
+    /// Returns a [`TypedError`] if the request fails, or if it or the reply cannot be converted.
     pub fn read(&mut self, query: &M::Query) -> Result<M::Reply, TypedError> {
         decode(self.client.read(&encode(query)?)?)
     }
 }
 
 impl<M: TypedStateMachine> TypedClient<M, AsyncClient> {
-    /// As [`AsyncClient::ask`].
+    /// Submits a command and resolves to the reply. See [`AsyncClient::ask`].
     ///
     /// # Errors
-    /// [`TypedError`].
+    /// Returns a [`TypedError`] if the request fails, or if it or the reply cannot be converted.
     pub async fn ask(&self, command: &M::Command) -> Result<M::Reply, TypedError> {
         let reply = self.client.ask(&encode(command)?);
         decode(reply.await?)
     }
 
-    /// As [`AsyncClient::read`].
+    /// Submits a read-only query and resolves to the reply. See [`AsyncClient::read`].
     ///
     /// # Errors
-    /// [`TypedError`].
+    /// Returns a [`TypedError`] if the request fails, or if it or the reply cannot be converted.
     pub async fn read(&self, query: &M::Query) -> Result<M::Reply, TypedError> {
         let reply = self.client.read(&encode(query)?);
         decode(reply.await?)
     }
 }
 
-// Not derived: that would ask the same of `M`.
+// Not derived, because that would require `M: Clone`.
 impl<M, C: Clone> Clone for TypedClient<M, C> {
     fn clone(&self) -> TypedClient<M, C> {
         TypedClient::new(self.client.clone())
@@ -172,21 +177,22 @@ fn decode<R: DeserializeOwned>(reply: String) -> Result<R, TypedError> {
     serde_json::from_str(&reply).map_err(|error| TypedError::Reply(reply, error))
 }
 
-/// Why a [`TypedClient`] has no reply.
+/// An error returned by a [`TypedClient`].
 #[derive(Debug)]
 #[non_exhaustive]
 pub enum TypedError {
-    /// The request cannot be written as JSON, and was not sent.
+    /// The request could not be serialized as JSON, and was not sent.
     Request(serde_json::Error),
-    /// The cluster has refused the request, or has not replied.
+    /// The request was rejected or timed out.
     NoAnswer(NoAnswer),
-    /// The service has replied with this text, which is not of the reply's type. If the request was a command, it was executed.
+    /// The service replied with this text, which does not parse as the reply type. If the request was a
+    /// command, it was executed.
     Reply(String, serde_json::Error),
 }
 
 impl From<NoAnswer> for TypedError {
-    fn from(why: NoAnswer) -> TypedError {
-        TypedError::NoAnswer(why)
+    fn from(error: NoAnswer) -> TypedError {
+        TypedError::NoAnswer(error)
     }
 }
 
@@ -194,7 +200,7 @@ impl fmt::Display for TypedError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             TypedError::Request(error) => write!(f, "not sent: {error}"),
-            TypedError::NoAnswer(why) => why.fmt(f),
+            TypedError::NoAnswer(error) => error.fmt(f),
             TypedError::Reply(text, error) => write!(f, "cannot parse the reply `{text:.200}`: {error}"),
         }
     }
@@ -226,11 +232,11 @@ mod tests {
     #[derive(Serialize, Deserialize)]
     enum Command {
         Add(String),
-        /// JSON has only texts as keys.
+        /// Cannot be serialized, because JSON keys must be strings.
         Table(BTreeMap<(u8, u8), u8>),
     }
 
-    /// Each note with its index.
+    /// A test service that stores notes by log index.
     #[derive(Default)]
     struct Notes(BTreeMap<u64, String>);
 
@@ -240,7 +246,7 @@ mod tests {
         type Reply = Vec<String>;
 
         fn run(&mut self, _: Command) -> Vec<String> {
-            unreachable!("it is told the index")
+            unreachable!("`run_at` is called instead")
         }
 
         fn run_at(&mut self, index: Index, command: Command) -> Vec<String> {
@@ -267,7 +273,7 @@ mod tests {
         }
     }
 
-    /// What a client of another version believes.
+    /// The service's types as seen by a client of an incompatible version.
     struct Numbers;
 
     impl TypedStateMachine for Numbers {
@@ -280,7 +286,7 @@ mod tests {
         }
     }
 
-    /// Runs a server while `test` makes clients of it, and returns its log.
+    /// Starts a server, runs `test` with a client factory, and returns the contents of the server's log file.
     fn serve(name: &str, test: impl FnOnce(&dyn Fn() -> Client)) -> String {
         let data = env::temp_dir().join(format!("raftglass-typed-{name}-{}", process::id()));
         let mut settings = Settings::new(ServerId::new(1).unwrap(), "127.0.0.1:0", [], &data);
@@ -307,15 +313,18 @@ mod tests {
     }
 
     #[test]
-    fn clients_ask_with_the_types_of_the_service() {
+    fn typed_clients_send_commands_and_queries() {
         serve("types", |client| {
-            let odd = "a\n\"b\"\\n\0字";
+            let special_chars = "a\n\"b\"\\n\0字";
             let mut blocking = TypedClient::<Notes>::new(client());
-            assert_eq!(blocking.ask(&Command::Add(odd.into())).unwrap(), [odd]);
+            assert_eq!(blocking.ask(&Command::Add(special_chars.into())).unwrap(), [special_chars]);
             let shared = TypedClient::<Notes, _>::new(AsyncClient::new([client()]).unwrap());
-            assert_eq!(block_on(shared.clone().ask(&Command::Add("c".into()))).unwrap(), [odd, "c"]);
-            assert_eq!(block_on(shared.read(&1)).unwrap(), [odd]);
-            assert_eq!(blocking.read(&2).unwrap(), [odd, "c"]);
+            assert_eq!(
+                block_on(shared.clone().ask(&Command::Add("c".into()))).unwrap(),
+                [special_chars, "c"]
+            );
+            assert_eq!(block_on(shared.read(&1)).unwrap(), [special_chars]);
+            assert_eq!(blocking.read(&2).unwrap(), [special_chars, "c"]);
         });
     }
 
@@ -332,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_says_whether_the_command_was_executed() {
+    fn error_shows_whether_the_command_was_executed() {
         serve("errors", |client| {
             let mut other = TypedClient::<Numbers>::new(client());
             let unsent = other.ask(&Command::Table([((1, 2), 3)].into()));

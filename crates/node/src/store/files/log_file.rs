@@ -1,4 +1,4 @@
-//! A server's disk as one file, `log`, that is appended to.
+//! Stores a server's durable state in a single append-only file, `log`.
 //!
 //! ```text
 //! raftglass log 2 flushed 00000000000000000888 #b75df2c6
@@ -7,45 +7,49 @@
 //! term 1 vote S1 last 1@1 from 186 #a7639f71
 //! ```
 //!
-//! A write appends the entries that are new, then a line with term, vote, the last entry, and the place in the file where
-//! the write begins; and it flushes the file once. An entry replaces the one that had its index, and all that followed that
-//! one. Each line ends with a checksum of itself and of the line before.
+//! A write appends its new entries and then a state line with the term, the vote, the last entry and the
+//! offset at which the write begins. It then flushes the file once. An entry replaces any existing entry with
+//! the same index, and all entries after that one. Each line ends with a checksum over its text and the
+//! previous line's checksum.
 //!
-//! The first line says whose log it is, if [`LogFile::set_owner`] was told, and how many bytes are flushed for certain. It is
-//! written over after each flush, and reaches the disk with the next one. So a file that has lost finished writes is refused, as an
-//! interrupted copy is, and only a last write that was never finished is cut off when the file is opened again: nothing was sent yet
-//! that relied on it.
+//! The header line holds the owner, if set with [`LogFile::set_owner`], and the number of bytes known to be
+//! flushed. It is overwritten after each flush and becomes durable with the next one. A file that has lost
+//! completed writes, such as an interrupted copy, is therefore rejected. Only an incomplete last write is
+//! truncated on opening, which is safe because no message depended on it.
 //!
-//! Nothing that was not flushed is read again. After a failed flush Linux takes what it could not write for written, and says
-//! nothing the next time: so a write that has failed is cut off at once, and a file is read from the disk, not from memory.
+//! Data whose flush failed is never read back. After a failed flush, Linux marks the unwritten pages clean
+//! and reports no further error. So a failed write is truncated immediately, and the file is read from the
+//! disk rather than the page cache.
 //!
-//! Beside it lies a file `state`, for versions that know only that one: they refuse it, instead of starting with an empty disk.
+//! A marker file `state` lies next to `log`. Older versions that know only the cell format reject it, instead
+//! of starting with an empty disk.
 
-mod lines;
-mod torn;
+mod format;
+mod torn_write;
 
-use super::names::{File, cell_of, file_of, new_file_of};
+use super::file_names::{FileKind, classify, file_name_of, temp_name_of};
 use super::{Directory, FileStore, OpenError, OsDirectory, storage_error};
 use crate::store::corruption::{Corruption, Expected, FoundContent};
 use crate::store::key::{LOG, STATE};
 use crate::store::state::State;
 use crate::store::{StorageError, recover};
-use lines::{Content, End, corruption, first_line, lines, read};
+use format::{Content, End, corruption, encode_write, header_line, parse_file};
 use raftglass_raft::{Durable, DurableId, Index, ServerId, Write};
 use std::io;
 use std::mem;
 use std::path::{Path, PathBuf};
 
-/// What `state` says beside a log file.
-const ELSEWHERE: &str = "raftglass disk 2\nThis server's disk is the file `log`. A version that does not know it must not start here.\n";
+/// Contents of the marker file `state` next to a log file.
+const STATE_MARKER: &str = "raftglass disk 2\nThis server's disk is the file `log`. A version that does not know it must not start here.\n";
 
-/// Why nothing is written for a server that has forgotten what it had promised.
-const FORGETFUL: &str =
+/// Error message for a server whose state does not derive from the contents of its disk.
+const NOT_RECOVERED_MESSAGE: &str =
     "the server was not started from its stored state and would overwrite it: see `LogFile::recover`";
 
-/// The disk of a server in a directory of its own: one file, to which each write is appended with one flush.
+/// A server's durable state, stored in a single append-only file in its own directory. Each write costs one
+/// flush.
 ///
-/// A directory that holds the files of a [`FileStore`] is read, too; the first write moves it to the new format.
+/// It can also open a directory written by a [`FileStore`], which the first write migrates to the new format.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; pub use raftglass_node::store; }
@@ -68,20 +72,21 @@ const FORGETFUL: &str =
 #[derive(Debug)]
 pub struct LogFile<D = OsDirectory> {
     directory: D,
-    found: Result<Durable, Corruption>,
-    /// What it holds now.
-    held: Durable,
-    /// Whether there was a write since it was opened.
-    is_written: bool,
-    /// Where the next write goes; `None` if there is no log file yet.
+    /// The result of recovery when the file was opened.
+    recovered: Result<Durable, Corruption>,
+    /// The current durable state.
+    current: Durable,
+    /// Whether a write has completed since the file was opened.
+    has_written: bool,
+    /// End of the file, at which the next write is appended. `None` if there is no log file yet.
     end: Option<End>,
-    /// Whether the next write has to make a file of today's format first.
-    moves: bool,
-    /// Whether the first line says how much is flushed.
-    says_flushed: bool,
-    /// Whose log the file says that it is.
+    /// Whether the next write must first rewrite the file in the current format.
+    needs_rewrite: bool,
+    /// Whether the header records the flushed length.
+    has_flushed_length: bool,
+    /// The owner recorded in the header.
     owner: Option<ServerId>,
-    /// Whose log the next file is that is made.
+    /// The owner to record when the file is next rewritten.
     next_owner: Option<ServerId>,
     is_new: bool,
     foreign: Vec<String>,
@@ -89,89 +94,92 @@ pub struct LogFile<D = OsDirectory> {
 }
 
 impl LogFile {
-    /// Opens a directory, which is made if it is not there, and keeps all others out of it until it is dropped.
+    /// Opens the log file in the directory at `path`, creating the directory if necessary, and locks the
+    /// directory exclusively until the value is dropped.
     ///
     /// # Errors
-    /// [`OpenError`], which names the file.
+    /// Returns an [`OpenError`] if the directory is in use or a file cannot be accessed.
     pub fn open(path: &Path) -> Result<LogFile, OpenError> {
-        LogFile::on(OsDirectory::open(path)?).map_err(|error| error.within(path))
+        LogFile::with_directory(OsDirectory::open(path)?).map_err(|error| error.in_directory(path))
     }
 
-    /// The file that a [`Corruption`] is in.
+    /// Returns the path of the file that holds `cell`, as named in a [`Corruption`].
     #[must_use]
     pub fn path_of(&self, cell: &str) -> PathBuf {
-        self.directory.path().join(file_of(cell).as_deref().unwrap_or(LOG))
+        self.directory.path().join(file_name_of(cell).as_deref().unwrap_or(LOG))
     }
 }
 
 impl<D: Directory> LogFile<D> {
-    /// Reads what a directory holds, and cuts off what a crash has left of the last write. Nothing is changed if it is to be
-    /// refused.
+    /// Opens the log file in `directory` and truncates an incomplete last write left by a crash. A corrupt
+    /// file is left unchanged, and is reported by [`recover`](LogFile::recover).
     ///
     /// # Errors
-    /// [`OpenError::Failed`] with the name of the file that cannot be read or cut.
-    pub fn on(mut directory: D) -> Result<LogFile<D>, OpenError> {
+    /// Returns [`OpenError::Failed`] with the name of a file that cannot be read or truncated.
+    pub fn with_directory(mut directory: D) -> Result<LogFile<D>, OpenError> {
         let failed = |error| OpenError::failed(LOG, error);
         let names = directory.names().map_err(|error| OpenError::failed("", error))?;
-        if names.contains(&new_file_of(LOG)) {
-            directory.remove(&new_file_of(LOG)).map_err(failed)?;
+        if names.contains(&temp_name_of(LOG)) {
+            directory.remove(&temp_name_of(LOG)).map_err(failed)?;
         }
         if !names.iter().any(|name| name == LOG) {
-            return LogFile::on_older(directory);
+            return LogFile::open_cell_format(directory);
         }
         directory.settle(LOG).map_err(failed)?;
         let bytes = directory.read(LOG).map_err(failed)?;
-        let content = read_beside(&directory, &names, &bytes)?;
+        let content = read_and_cross_check(&directory, &names, &bytes)?;
         drop(bytes);
         let mut foreign = names;
         foreign.retain(|name| {
-            matches!(cell_of(name), File::Foreign) && *name != LOG && *name != new_file_of(LOG)
+            matches!(classify(name), FileKind::Foreign) && *name != LOG && *name != temp_name_of(LOG)
         });
         foreign.sort_unstable();
-        let mut file = LogFile::holding(directory, Ok(Durable::default()), foreign);
+        let mut file = LogFile::new(directory, Ok(Durable::default()), foreign);
         match content {
-            Ok(Content { durable, end, says_flushed, owner, .. }) => {
-                file.held = durable.clone();
-                file.found = Ok(durable);
+            Ok(Content { durable, end, has_flushed_length, owner, .. }) => {
+                file.current = durable.clone();
+                file.recovered = Ok(durable);
                 (file.owner, file.next_owner) = (owner, owner);
-                (file.end, file.says_flushed, file.moves) = (Some(end), says_flushed, !says_flushed);
-                file.directory.cut(LOG, end.place).map_err(failed)?;
+                (file.end, file.has_flushed_length, file.needs_rewrite) =
+                    (Some(end), has_flushed_length, !has_flushed_length);
+                file.directory.cut(LOG, end.offset).map_err(failed)?;
                 file.directory.flush_names().map_err(failed)?;
-                file.say_flushed(end);
-                file.finish().map_err(failed)?;
+                file.update_header(end);
+                file.finish_migration().map_err(failed)?;
             }
-            Err(corruption) => file.refuse(corruption),
+            Err(corruption) => file.mark_corrupt(corruption),
         }
         Ok(file)
     }
 
-    /// What a directory of the first format holds, with a file for each cell; or a new one.
-    fn on_older(directory: D) -> Result<LogFile<D>, OpenError> {
-        let files = FileStore::on(directory)?;
-        let found = recover(&files);
+    /// Opens a directory without a log file, which is either new or in the older format with one file per
+    /// cell.
+    fn open_cell_format(directory: D) -> Result<LogFile<D>, OpenError> {
+        let files = FileStore::with_directory(directory)?;
+        let recovered = recover(&files);
         let FileStore { directory, foreign, used, .. } = files;
         let names = directory.names().map_err(|error| OpenError::failed("", error))?;
-        let has_cells = names.iter().any(|name| matches!(cell_of(name), File::Cell(_)));
-        let is_lost = used && !has_cells || says_elsewhere(&directory);
-        let mut file = LogFile::holding(directory, found.clone(), foreign);
+        let has_cells = names.iter().any(|name| matches!(classify(name), FileKind::Cell(_)));
+        let is_lost = used && !has_cells || has_marker(&directory);
+        let mut file = LogFile::new(directory, recovered.clone(), foreign);
         file.is_new = !used && !has_cells;
-        match found {
-            _ if is_lost => file.refuse(corruption(None, FoundContent::Nothing, Expected::State)),
-            Err(corruption) => file.refuse(corruption),
+        match recovered {
+            _ if is_lost => file.mark_corrupt(corruption(None, FoundContent::Nothing, Expected::State)),
+            Err(corruption) => file.mark_corrupt(corruption),
             Ok(_) => {}
         }
         Ok(file)
     }
 
-    fn holding(directory: D, found: Result<Durable, Corruption>, foreign: Vec<String>) -> LogFile<D> {
+    fn new(directory: D, recovered: Result<Durable, Corruption>, foreign: Vec<String>) -> LogFile<D> {
         LogFile {
             directory,
-            held: found.clone().unwrap_or_default(),
-            is_written: false,
-            found,
+            current: recovered.clone().unwrap_or_default(),
+            has_written: false,
+            recovered,
             end: None,
-            moves: true,
-            says_flushed: false,
+            needs_rewrite: true,
+            has_flushed_length: false,
             owner: None,
             next_owner: None,
             is_new: false,
@@ -180,200 +188,223 @@ impl<D: Directory> LogFile<D> {
         }
     }
 
-    /// No write may follow on what is not understood.
-    fn refuse(&mut self, corruption: Corruption) {
+    /// Records the corruption and makes all later writes fail.
+    fn mark_corrupt(&mut self, corruption: Corruption) {
         self.failed = Some(StorageError::Failed(corruption.to_string()));
-        self.found = Err(corruption);
+        self.recovered = Err(corruption);
     }
 
-    /// What the disk held when it was opened: what a server can be made from.
+    /// Returns the durable state that the directory held when it was opened. Start the server from this
+    /// state.
     ///
     /// # Errors
-    /// [`Corruption`] if something is there that no write has left. Nothing is guessed and nothing is changed.
+    /// Returns a [`Corruption`] if the files are damaged or missing. No repair is attempted.
     pub fn recover(&self) -> Result<Durable, Corruption> {
-        self.found.clone()
+        self.recovered.clone()
     }
 
-    /// Whether there has never been a write.
+    /// Returns whether the directory has never been written to.
     #[must_use]
     pub fn is_new(&self) -> bool {
         self.is_new
     }
 
-    /// The server whose disk it is, if the file says so.
+    /// Returns the server that owns the file, if the header records one.
     #[must_use]
     pub fn owner(&self) -> Option<ServerId> {
         self.owner
     }
 
-    /// Has the file say whose disk it is, from the next write on, which makes the file anew: that of another server would make this one forget what it has
-    /// acknowledged, and looks like its own otherwise.
+    /// Sets the owner recorded in the header. If it changes, the next write rewrites the file.
+    ///
+    /// The owner allows a server to detect a copy of another server's log, which would otherwise look valid
+    /// but lack entries that it has acknowledged.
     pub fn set_owner(&mut self, owner: ServerId) {
-        self.moves |= self.owner != Some(owner);
+        self.needs_rewrite |= self.owner != Some(owner);
         self.next_owner = Some(owner);
     }
 
-    /// The files in the directory that do not belong to a disk, in order of their names: not read and not touched.
+    /// Returns the sorted names of unrelated files in the directory, which are never read or modified.
     #[must_use]
     pub fn foreign(&self) -> &[String] {
         &self.foreign
     }
 
-    /// Makes a write durable: with one flush, but for the very first one.
+    /// Appends a write and makes it durable. This takes one flush, unless the file must first be created or
+    /// rewritten.
     ///
     /// # Errors
-    /// [`StorageError`]; every later write then fails with it, too. What was written before stays, and is found when the disk is
-    /// opened again; this write is not.
+    /// Returns a [`StorageError`] if the write cannot follow from the stored state, or on an I/O error. After
+    /// an I/O error, all later writes fail too. Reopening recovers all earlier writes, but not the failed
+    /// one.
     pub fn write(&mut self, write: &Write) -> Result<(), StorageError> {
         if let Some(error) = &self.failed {
             return Err(error.clone());
         }
-        if !self.follows(write) {
-            return Err(StorageError::Failed(FORGETFUL.into()));
+        if !self.is_valid_successor(write) {
+            return Err(StorageError::Failed(NOT_RECOVERED_MESSAGE.into()));
         }
         self.is_new = false;
-        let done = self.move_to_log().and_then(|()| self.append(write));
-        done.map_err(|error| {
+        let result = self.rewrite_if_needed().and_then(|()| self.append(write));
+        result.map_err(|error| {
             let error = storage_error(LOG, &error);
             self.failed = Some(error.clone());
             error
         })?;
-        self.held.complete(write);
-        self.is_written = true;
+        self.current.complete(write);
+        self.has_written = true;
         Ok(())
     }
 
-    /// Whether a server that was started from what the disk holds can ask for this: it goes back behind no term, keeps its vote, and
-    /// removes entries only where others take their place (Figure 2, AppendEntries RPC, step 3).
-    fn follows(&self, write: &Write) -> bool {
-        let (held, log) = (&self.held, &write.log);
-        let keeps_vote = write.term > held.term() || held.vote().is_none() || write.vote == held.vote();
+    /// Returns whether a server started from the stored state could issue `write`: it must not decrease the
+    /// term or change a vote within a term, and may remove entries only by replacing them (Figure 2,
+    /// AppendEntries RPC, step 3).
+    fn is_valid_successor(&self, write: &Write) -> bool {
+        let (current, log) = (&self.current, &write.log);
+        let keeps_vote =
+            write.term > current.term() || current.vote().is_none() || write.vote == current.vote();
         let before = write.changed_from.previous();
-        let keeps_rest = held.log().term_at(before) == log.term_at(before);
-        // Two conflicts, of which the second brings back what the first has replaced, may be one write while the disk is slow.
-        let may_be_cut = self.is_written && write.term > held.term();
-        let is_cut = log.last_index() < held.log().last_index() && held.log().contains(log.last());
-        write.term >= held.term() && keeps_vote && keeps_rest && (may_be_cut || !is_cut)
+        let keeps_prefix = current.log().term_at(before) == log.term_at(before);
+        // With a slow disk, two conflicts may be merged into one write, the second restoring entries that the
+        // first replaced.
+        let may_truncate = self.has_written && write.term > current.term();
+        let truncates = log.last_index() < current.log().last_index() && current.log().contains(log.last());
+        write.term >= current.term() && keeps_vote && keeps_prefix && (may_truncate || !truncates)
     }
 
-    /// Whether this is what the disk holds: all that a server can be started from.
-    pub(crate) fn check_held(&self, durable: &Durable) -> Result<(), StorageError> {
-        let is_held = self.failed.is_none() && durable.id() == self.held.id();
-        if is_held {
+    /// Checks that `durable` is the stored state, the only state from which a server may start.
+    pub(crate) fn check_matches(&self, durable: &Durable) -> Result<(), StorageError> {
+        let is_match = self.failed.is_none() && durable.id() == self.current.id();
+        if is_match {
             Ok(())
         } else {
-            Err(self.failed.clone().unwrap_or(StorageError::Failed(FORGETFUL.into())))
+            Err(self.failed.clone().unwrap_or(StorageError::Failed(NOT_RECOVERED_MESSAGE.into())))
         }
     }
 
     fn append(&mut self, write: &Write) -> io::Result<()> {
         let end = self.end.ok_or(io::ErrorKind::NotFound)?;
-        let (lines, new_end) = lines(write, write.changed_from, end);
+        let (lines, new_end) = encode_write(write, write.changed_from, end);
         if let Err(error) = self.directory.append(LOG, lines.as_bytes()) {
-            // A later start would find it there, and could not tell that the disk does not have it.
-            let _ = self.directory.cut(LOG, end.place);
+            // Truncate the failed write. A later start could read it from the page cache and assume that it
+            // is durable.
+            let _ = self.directory.cut(LOG, end.offset);
             return Err(error);
         }
         self.end = Some(new_end);
-        self.say_flushed(new_end);
+        self.update_header(new_end);
         Ok(())
     }
 
-    /// Writes the first line over. If that fails, the one that is there is as true, and protects less.
-    fn say_flushed(&mut self, end: End) {
-        if self.says_flushed {
-            let _ = self.directory.overwrite(LOG, first_line(self.owner, end.place).as_bytes());
+    /// Updates the flushed length in the header. Errors are ignored: the old header stays valid and merely
+    /// covers less.
+    fn update_header(&mut self, end: End) {
+        if self.has_flushed_length {
+            let _ = self.directory.overwrite(LOG, header_line(self.owner, end.offset).as_bytes());
         }
     }
 
-    /// Makes a file of today's format of what the disk holds, before the next write. A log file of an earlier release
-    /// goes on as it is for now if there is no room for a second.
-    fn move_to_log(&mut self) -> io::Result<()> {
-        if !mem::take(&mut self.moves) {
+    /// Rewrites the file in the current format if that is pending. If the disk is too full for a second copy,
+    /// an existing log file stays in use as it is.
+    fn rewrite_if_needed(&mut self) -> io::Result<()> {
+        if !mem::take(&mut self.needs_rewrite) {
             return Ok(());
         }
         match self.create() {
             Ok(end) => {
-                (self.end, self.says_flushed, self.owner) = (Some(end), true, self.next_owner);
+                (self.end, self.has_flushed_length, self.owner) = (Some(end), true, self.next_owner);
             }
             Err(error) if self.end.is_some() && storage_error(LOG, &error) == StorageError::Full => {
-                self.directory.remove(&new_file_of(LOG))?;
+                self.directory.remove(&temp_name_of(LOG))?;
             }
             Err(error) => return Err(error),
         }
         Ok(())
     }
 
-    /// Makes the file with all that the disk holds. It takes its place when it is whole.
+    /// Writes the current state to a temporary file and atomically renames it to `log`.
     fn create(&mut self) -> io::Result<End> {
-        let held = &self.held;
-        let write =
-            Write { term: held.term(), vote: held.vote(), log: held.log().clone(), changed_from: Index(1) };
-        let first = |flushed| first_line(self.next_owner, flushed);
-        let (lines, end) = lines(&write, Index(1), End::of_first_line(first(0).len()));
-        let new = new_file_of(LOG);
-        let text = format!("{}{lines}", first(end.place));
+        let current = &self.current;
+        let write = Write {
+            term: current.term(),
+            vote: current.vote(),
+            log: current.log().clone(),
+            changed_from: Index(1),
+        };
+        let header = |flushed| header_line(self.next_owner, flushed);
+        let (lines, end) = encode_write(&write, Index(1), End::after_header(header(0).len()));
+        let new = temp_name_of(LOG);
+        let text = format!("{}{lines}", header(end.offset));
         let written = self.directory.write(&new, text.as_bytes())?;
         self.directory.flush(written)?;
         self.directory.rename(&new, LOG)?;
         self.directory.flush_names()?;
-        self.finish()?;
+        self.finish_migration()?;
         Ok(end)
     }
 
-    /// Marks the directory as one that has held a disk, and replaces the files of the first format by one that says where the
-    /// disk is. Nothing is reported before all of that is flushed, so that no version goes on with older files.
-    fn finish(&mut self) -> io::Result<()> {
+    /// Marks the directory as used, and replaces any files of the cell format with the marker file. All of
+    /// this is flushed before returning, so that no version can continue from the outdated files.
+    fn finish_migration(&mut self) -> io::Result<()> {
         if !self.directory.used()? {
             self.directory.mark_used(true)?;
         }
-        let mut older = self.directory.names()?;
-        older.retain(|name| name != STATE && matches!(cell_of(name), File::Cell(_) | File::Unfinished));
-        let says_elsewhere = says_elsewhere(&self.directory);
-        if !says_elsewhere {
-            let new = new_file_of(STATE);
-            let written = self.directory.write(&new, ELSEWHERE.as_bytes())?;
+        let mut old_files = self.directory.names()?;
+        old_files.retain(|name| {
+            name != STATE && matches!(classify(name), FileKind::Cell(_) | FileKind::Temporary)
+        });
+        let has_marker = has_marker(&self.directory);
+        if !has_marker {
+            let new = temp_name_of(STATE);
+            let written = self.directory.write(&new, STATE_MARKER.as_bytes())?;
             self.directory.flush(written)?;
             self.directory.rename(&new, STATE)?;
-            older.retain(|name| *name != new);
+            old_files.retain(|name| *name != new);
         }
-        older.iter().try_for_each(|name| self.directory.remove(name))?;
-        if says_elsewhere && older.is_empty() { Ok(()) } else { self.directory.flush_names() }
+        old_files.iter().try_for_each(|name| self.directory.remove(name))?;
+        if has_marker && old_files.is_empty() { Ok(()) } else { self.directory.flush_names() }
     }
 }
 
-/// Whether the file `state` is the one that lies beside a log file.
-fn says_elsewhere(directory: &impl Directory) -> bool {
-    directory.read(STATE).is_ok_and(|text| text == ELSEWHERE.as_bytes())
+/// Returns whether the file `state` is the marker that accompanies a log file.
+fn has_marker(directory: &impl Directory) -> bool {
+    directory.read(STATE).is_ok_and(|text| text == STATE_MARKER.as_bytes())
 }
 
-/// Reads a log file. A file `state` beside it may be left from the first format; if a server has gone on with that since, it
-/// has two pasts.
-fn read_beside(
+/// Parses a log file and checks it against a `state` file left over from the cell format. If an older version
+/// has since continued from that file, the two histories have diverged and the log is rejected.
+fn read_and_cross_check(
     directory: &impl Directory,
     names: &[String],
     bytes: &[u8],
 ) -> Result<Result<Content, Corruption>, OpenError> {
-    if !names.iter().any(|name| name == STATE) || says_elsewhere(directory) {
-        return Ok(read(bytes, None));
+    if !names.iter().any(|name| name == STATE) || has_marker(directory) {
+        return Ok(parse_file(bytes, None));
     }
     let text = directory.read(STATE).map_err(|error| OpenError::failed(STATE, error))?;
     let text = String::from_utf8_lossy(&text);
-    // It was emptied, or changed by an editor: no server has gone on with it.
-    let said =
-        text.trim_matches(|letter: char| letter == '\0' || letter == '\u{feff}' || letter.is_whitespace());
-    if said.is_empty() || said.lines().next() == ELSEWHERE.lines().next() {
-        return Ok(read(bytes, None));
+    // An emptied or hand-edited marker does not mean that an older version has run.
+    let trimmed = text.trim_matches(|c: char| c == '\0' || c == '\u{feff}' || c.is_whitespace());
+    if trimmed.is_empty() || trimmed.lines().next() == STATE_MARKER.lines().next() {
+        return Ok(parse_file(bytes, None));
     }
     Ok(State::parse(&text).and_then(|State { term, vote, last, .. }| {
-        let content = read(bytes, Some(DurableId { term, vote, last }))?;
-        let of_log = content.durable.log().last();
-        let two_pasts = || Corruption {
+        let content = parse_file(bytes, Some(DurableId { term, vote, last }))?;
+        let log_last = content.durable.log().last();
+        let diverged = || Corruption {
             cell: STATE.into(),
             line: None,
             found: FoundContent::Last(last),
-            expected: Expected::LastEntry(of_log),
+            expected: Expected::LastEntry(log_last),
         };
-        if content.covers { Ok(content) } else { Err(two_pasts()) }
+        if content.covers_other { Ok(content) } else { Err(diverged()) }
     }))
+}
+
+// Names from earlier releases.
+impl<D: Directory> LogFile<D> {
+    #[doc(hidden)]
+    pub fn on(directory: D) -> Result<LogFile<D>, OpenError> {
+        Self::with_directory(directory)
+    }
 }

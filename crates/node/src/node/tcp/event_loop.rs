@@ -1,0 +1,297 @@
+//! The TCP server's event loop, which feeds events to the node and delivers its replies.
+
+use super::event::{Event, PendingRequest};
+use super::failure::Failure;
+use super::host::Host;
+use super::identity::{ClusterName, Identity};
+use super::listener::ListenerHandle;
+use super::member_file::{self, Member, MemberFile};
+use super::memory;
+use super::node_event::{NodeEvent, Watcher};
+use super::panics::catch_panic;
+use super::reply::Reply;
+use super::server_log::Level;
+use super::service::TextService;
+use super::service_adapter::{Applied, ServiceAdapter};
+use super::settings::Settings;
+use super::time::now;
+use crate::node::{self, Node};
+use raftglass_raft::{Role, ServerId, ServerSet, Term};
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
+use std::time::Duration;
+
+/// Maximum number of events handled before a turn. They are batched into one write.
+const MAX_EVENTS_PER_TURN: usize = 128;
+
+/// Maximum time to wait for an event.
+const MAX_SLEEP: Duration = Duration::from_secs(1);
+
+/// Time budget for answering queries in one turn, well below any heartbeat interval.
+const READ_TIME_BUDGET: Duration = Duration::from_millis(10);
+
+/// The event loop of an admitted server.
+pub(super) struct EventLoop<S: TextService> {
+    // Dropped first, to unblock threads that are waiting for space in the queue.
+    events: Receiver<Event>,
+    node: Node<Host, ServiceAdapter<S>, PendingRequest>,
+    _listener: ListenerHandle,
+    settings: Settings,
+    identity: Arc<Identity>,
+    member: Arc<Member>,
+    /// Confirmed reads that are ready to be answered.
+    ready_reads: VecDeque<PendingRequest>,
+    /// The last term in which this server proposed a cluster name.
+    name_proposed_in: Term,
+    /// Followers that have lost entries which they had acknowledged to this leader.
+    regressed_followers: ServerSet,
+    /// Deadline for stopping, set when a leader is asked to stop.
+    stop_deadline: Option<Duration>,
+    /// Whether the warning about the log's size has been logged.
+    warned_about_memory: bool,
+}
+
+impl<S: TextService> EventLoop<S> {
+    pub(super) fn new(
+        node: Node<Host, ServiceAdapter<S>, PendingRequest>,
+        events: Receiver<Event>,
+        _listener: ListenerHandle,
+        settings: Settings,
+        identity: Arc<Identity>,
+        member: Arc<Member>,
+    ) -> EventLoop<S> {
+        let (ready_reads, name_proposed_in, regressed_followers) =
+            (VecDeque::new(), Term::ZERO, ServerSet::EMPTY);
+        let (stop_deadline, warned_about_memory) = (None, false);
+        EventLoop {
+            events,
+            node,
+            _listener,
+            settings,
+            identity,
+            member,
+            ready_reads,
+            name_proposed_in,
+            regressed_followers,
+            stop_deadline,
+            warned_about_memory,
+        }
+    }
+
+    /// Runs until the server fails or is stopped, and returns the reason.
+    pub(super) fn run(mut self) -> Failure {
+        loop {
+            if let Err(failure) = self.turn().and_then(|()| self.wait_for_events()) {
+                return failure;
+            }
+        }
+    }
+
+    /// Waits for an event or the next timer, then handles up to `MAX_EVENTS_PER_TURN` events.
+    fn wait_for_events(&mut self) -> Result<(), Failure> {
+        let max_sleep = if self.ready_reads.is_empty() { MAX_SLEEP } else { Duration::ZERO };
+        let sleep = self.node.sleep_duration().unwrap_or(max_sleep).min(max_sleep);
+        let mut next = match self.events.recv_timeout(sleep) {
+            Ok(event) => Some(event),
+            Err(RecvTimeoutError::Timeout) => None,
+            Err(RecvTimeoutError::Disconnected) => return Err(Failure::Alone),
+        };
+        let mut handled = 0;
+        while let Some(event) = next {
+            self.handle_event(event)?;
+            handled += 1;
+            next = if handled < MAX_EVENTS_PER_TURN { self.events.try_recv().ok() } else { None };
+        }
+        Ok(())
+    }
+
+    fn turn(&mut self) -> Result<(), Failure> {
+        let replies = self.node.turn().map_err(|error| Failure::Disk(self.settings.data.clone(), error))?;
+        for (client, reply) in replies {
+            self.reply(client, reply);
+        }
+        let ServiceAdapter { service, fatal_panic, .. } = self.node.service();
+        if let Some(failure) = fatal_panic.clone().or_else(|| service.failure()) {
+            return Err(Failure::Service(failure));
+        }
+        self.answer_reads();
+        if let Some(leadership) = self.node.new_leadership() {
+            let (me, term) = (self.settings.id, leadership.term);
+            if let Some(Watcher(callback)) = &self.settings.watcher {
+                callback(NodeEvent::Leadership(leadership));
+            }
+            match leadership.leader {
+                Some(leader) if leader == me => {
+                    self.log(Level::Info, format_args!("became leader in term {term}"))
+                }
+                Some(leader) => self.log(Level::Info, format_args!("{leader} is leader in term {term}")),
+                None => self.log(Level::Info, format_args!("no leader in term {term}")),
+            }
+        }
+        self.detect_lost_disks();
+        self.check_log_size();
+        if !self.node.abstains() && self.member.state().abstain_until.is_some() {
+            self.update_member_file(|state| state.abstain_until = None)?;
+            self.log(Level::Info, "caught up after replacement; voting again");
+        }
+        if self.stop_deadline.is_some_and(|deadline| now() > deadline || self.is_led_by_another()) {
+            return Err(Failure::Stopped);
+        }
+        self.ensure_cluster_name()
+    }
+
+    /// Handles a stop request. A leader first starts a leadership transfer to its most up-to-date follower;
+    /// any other server stops immediately.
+    fn stop(&mut self) -> Result<(), Failure> {
+        let Role::Leader(leader) = self.node.raft().role() else { return Err(Failure::Stopped) };
+        let match_index = |peer: &ServerId| leader.progress(*peer).map(|progress| progress.match_index());
+        let Some(next) = self.settings.peers.keys().copied().max_by_key(match_index) else {
+            return Err(Failure::Stopped);
+        };
+        // Ignore the error: a transfer that is already in progress is sufficient.
+        let _ = self.node.transfer_leadership(next);
+        self.stop_deadline = Some(now() + *self.settings.election_timeout.end());
+        Ok(())
+    }
+
+    fn is_led_by_another(&self) -> bool {
+        self.node.raft().leader().is_some_and(|leader| leader != self.settings.id)
+    }
+
+    /// Logs an error for each follower that needs entries which it had already acknowledged. Such a follower
+    /// was restarted with a different disk, and the cluster recovers only if the other servers still have
+    /// those entries.
+    fn detect_lost_disks(&mut self) {
+        let Role::Leader(leader) = self.node.raft().role() else { return };
+        let has_lost = |peer: &ServerId| {
+            leader.progress(*peer).is_some_and(|progress| progress.next_index() <= progress.match_index())
+        };
+        let regressed_followers: ServerSet = self.settings.peers.keys().copied().filter(has_lost).collect();
+        for peer in regressed_followers.iter().filter(|peer| !self.regressed_followers.contains(*peer)) {
+            self.log(Level::Error, format_args!(
+                "{peer} has lost entries that it had acknowledged: was its directory emptied, or replaced by an older copy? Keep all \
+                 other servers running until its `status` shows the same `applied` as theirs"
+            ));
+        }
+        self.regressed_followers = regressed_followers;
+    }
+
+    /// Logs a warning, once, when loading the log would need more than half of the available memory.
+    fn check_log_size(&mut self) {
+        let (log, memory) = (self.node.service().log_bytes, self.settings.memory);
+        if let Some(memory) = memory.filter(|memory| !self.warned_about_memory && log > memory / 2) {
+            self.warned_about_memory = true;
+            self.log(Level::Warn, format_args!(
+                "loading the log at startup needs {}, more than half of the memory ({}). The log is never compacted: move to a new log soon",
+                memory::format_megabytes(log),
+                memory::format_megabytes(memory)
+            ));
+        }
+    }
+
+    fn update_member_file(&self, change: impl FnOnce(&mut MemberFile)) -> Result<(), Failure> {
+        self.member.update(change).map_err(|error| self.member.failure(&error))
+    }
+
+    fn log(&self, level: Level, line: impl std::fmt::Display) {
+        self.settings.journal.log(level, self.settings.id, line);
+    }
+
+    fn handle_event(&mut self, event: Event) -> Result<(), Failure> {
+        match event {
+            Event::Packet(packet) => self.node.receive(packet),
+            Event::Command(command, client) => match self.node.check(&command) {
+                Ok(()) => _ = self.node.propose(command, client),
+                Err(too_large) => client.send_reply(Reply::Bad(too_large.to_string())),
+            },
+            Event::Read(client) => self.node.read(client),
+            Event::Status(client) => client.send_reply(Reply::Done(self.status())),
+            Event::TermRequest(newcomer) => _ = newcomer.try_send(Some(self.node.raft().term())),
+            Event::Admission(_) => {}
+            Event::Durable(durable) => self.node.written(durable),
+            Event::DiskFailed(error) => return Err(Failure::Disk(self.settings.data.clone(), error)),
+            Event::Stop => return self.stop(),
+        }
+        Ok(())
+    }
+
+    /// Sends the node's reply to a client, or queues a confirmed read to be answered later.
+    fn reply(&mut self, client: PendingRequest, reply: node::Reply<Applied<S::Answer>>) {
+        let reply = match reply {
+            node::Reply::Read => return self.ready_reads.push_back(client),
+            // Dropping the request closes its connection, so the client retries at another server.
+            node::Reply::Done(Applied::Interrupted) => return,
+            node::Reply::Done(Applied::Answer(answer)) => match catch_panic(|| S::told(answer)) {
+                Ok(answer) => answer.map_or(Reply::Redirect(None), Reply::Done),
+                Err(panic) => Reply::Bad(panic.to_string()),
+            },
+            node::Reply::Done(Applied::Name) => Reply::Redirect(None),
+            node::Reply::Done(Applied::Panicked(panic)) => Reply::Bad(panic.to_string()),
+            node::Reply::Redirect(leader) => Reply::Redirect(leader),
+            node::Reply::Busy => Reply::Busy,
+        };
+        client.send_reply(reply);
+    }
+
+    /// Answers confirmed reads within `READ_TIME_BUDGET`, so that a leader's heartbeats are not delayed.
+    fn answer_reads(&mut self) {
+        let started = now();
+        while let Some(reader) = self.ready_reads.pop_front() {
+            let answer = catch_panic(|| self.node.service().service.read(&reader.line));
+            reader.send_reply(answer.map_or_else(|panic| Reply::Bad(panic.to_string()), Reply::Done));
+            if now() > started + READ_TIME_BUDGET {
+                return;
+            }
+        }
+    }
+
+    /// Persists the cluster's name once the log has assigned one. A leader that has applied all entries of
+    /// earlier terms without finding a name proposes one. This happens in a new cluster, and after an upgrade
+    /// from a version without cluster names.
+    fn ensure_cluster_name(&mut self) -> Result<(), Failure> {
+        let raft = self.node.raft();
+        let (known, term) = (self.identity.name(), raft.term());
+        let is_leader = matches!(raft.role(), Role::Leader(_));
+        let has_applied_own = raft.log().term_at(raft.last_applied()) == Some(term);
+        match self.node.service().name {
+            Some(name) if known == Some(name) => {}
+            Some(name) if known.is_none() => {
+                self.update_member_file(|state| state.cluster = Some(name))?;
+                self.identity.set_name(name);
+            }
+            Some(name) => {
+                let stored_name = known.map_or_else(String::new, |known| known.to_string());
+                let reason = format!(
+                    "it belongs to cluster {stored_name}, but the log to cluster {name}. One of the two files is from another server: \
+                     restore the original"
+                );
+                return Err(Failure::Member(self.settings.data.join(member_file::FILE_NAME), reason));
+            }
+            None if is_leader && has_applied_own && self.name_proposed_in != term => {
+                self.name_proposed_in = term;
+                let no_client = PendingRequest { line: String::new(), reply_sender: sync_channel(1).0 };
+                self.node.propose(known.unwrap_or_else(ClusterName::random).command(), no_client);
+            }
+            None => {}
+        }
+        Ok(())
+    }
+
+    /// Returns the status line: `S1 leader term 4 applied 17`, followed by the service's status and the
+    /// memory needed to load the log.
+    fn status(&self) -> String {
+        let raft = self.node.raft();
+        let role = match raft.role() {
+            Role::Follower(_) => "follower",
+            Role::Candidate(_) => "candidate",
+            Role::Leader(_) => "leader",
+        };
+        let (id, term, applied) = (raft.id(), raft.term(), raft.last_applied());
+        let service = catch_panic(|| self.node.service().service.status());
+        let service = service.unwrap_or_else(|panic| panic.to_string());
+        let log = memory::format_megabytes(self.node.service().log_bytes);
+        let words = [&format!("{id} {role} term {term} applied {applied}"), &*service, &format!("log {log}")];
+        words.into_iter().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" ")
+    }
+}

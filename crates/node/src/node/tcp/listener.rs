@@ -1,0 +1,309 @@
+//! Accepts connections from peers and clients, with limits and timeouts. A connection that violates the
+//! protocol is closed.
+
+use super::admission::{self, MembershipReply, NEWCOMER_PREFIX};
+use super::event::{Event, PendingRequest};
+use super::frames::{
+    CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_frame, read_line,
+};
+use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, PEER_PREFIX, WELCOME};
+use super::member_file::Member;
+use super::panics::catch_panic;
+use super::peer_link::LastContact;
+use super::reply::Reply;
+use super::server_log::{self, Journal, Level};
+use super::service::{ClientRequest, TextService};
+use super::stream::{Stream, Wrapper};
+use raftglass_raft::ServerId;
+use std::collections::BTreeMap;
+use std::io::{self, BufRead as _, BufReader, ErrorKind};
+use std::marker::PhantomData;
+use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, TcpStream};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::mpsc::{SyncSender, sync_channel};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+
+/// Number of connections allowed beyond the client limit, so that peers can still connect.
+const RESERVED_CONNECTIONS: usize = 64;
+
+/// Time allowed for a handshake, between two frames of a peer, and for a client to finish a line.
+const READ_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Multiple of `READ_TIMEOUT` for which a client may be idle while the server is well below its client limit.
+const IDLE_TIMEOUT_FACTOR: u32 = 60;
+
+/// Time a client may be idle between requests while the server is near its client limit.
+const BUSY_IDLE_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// Time to wait for the reply to a request before closing the client's connection. The node's own request
+/// timeout is a little shorter.
+const REPLY_TIMEOUT: Duration = Duration::from_secs(40);
+
+/// Accepts connections, and holds the state that their threads share.
+pub(super) struct Acceptor<S> {
+    pub(super) identity: Arc<Identity>,
+    pub(super) member: Arc<Member>,
+    pub(super) events: SyncSender<Event>,
+    /// Time of the last contact with each peer.
+    pub(super) last_contact: BTreeMap<ServerId, Arc<LastContact>>,
+    /// Current number of client connections.
+    pub(super) clients: AtomicUsize,
+    /// Maximum number of client connections.
+    pub(super) max_clients: usize,
+    pub(super) journal: Journal,
+    pub(super) wrapper: Option<Wrapper>,
+    /// Recently logged connection errors, used to suppress duplicates.
+    pub(super) recent_errors: server_log::RecentLines,
+    pub(super) service: PhantomData<fn() -> S>,
+}
+
+impl<S: TextService + 'static> Acceptor<S> {
+    /// Starts the thread that accepts connections. The thread stops when the returned handle is dropped.
+    pub(super) fn start(self, listener: TcpListener) -> io::Result<ListenerHandle> {
+        let (address, shutdown) = (listener.local_addr()?, Arc::new(AtomicBool::new(false)));
+        let (acceptor, thread_shutdown) = (Arc::new(self), shutdown.clone());
+        let thread = thread::Builder::new().name("listener".into()).spawn(move || {
+            loop {
+                let accepted = listener.accept();
+                if thread_shutdown.load(Ordering::Relaxed) {
+                    return;
+                }
+                let accepted = accepted.and_then(|(stream, _)| Acceptor::accept(&acceptor, stream));
+                if let Err(error) = accepted {
+                    acceptor.warn_once(&format!("cannot accept a connection: {error}"));
+                    thread::park_timeout(Duration::from_millis(100));
+                }
+            }
+        })?;
+        Ok(ListenerHandle { address, shutdown, thread: Some(thread) })
+    }
+
+    /// Logs a warning, unless the same line was logged since the last successful peer handshake.
+    fn warn_once(&self, line: &str) {
+        if self.recent_errors.is_new(line) {
+            self.journal.log(Level::Warn, self.identity.id, line);
+        }
+    }
+
+    /// Spawns a thread to serve a new connection, or returns an error if there are too many connections.
+    fn accept(acceptor: &Arc<Acceptor<S>>, stream: TcpStream) -> io::Result<()> {
+        // Each connection holds one reference, and the listener thread holds another.
+        if Arc::strong_count(acceptor) > acceptor.max_clients.saturating_add(RESERVED_CONNECTIONS) {
+            return Err(io::Error::other("too many connections"));
+        }
+        let acceptor = acceptor.clone();
+        thread::Builder::new().name("connection".into()).spawn(move || {
+            let from =
+                stream.peer_addr().map_or_else(|_| String::new(), |from| format!(" from {}", from.ip()));
+            if let Err(error) = acceptor.serve(stream)
+                && error.kind() == ErrorKind::InvalidData
+            {
+                acceptor.warn_once(&format!("closed a connection{from}: {error}"));
+            }
+        })?;
+        Ok(())
+    }
+
+    fn serve(&self, stream: TcpStream) -> io::Result<()> {
+        let mut stream = BufReader::new(Stream::accepted(stream, READ_TIMEOUT, self.wrapper.as_ref())?);
+        let Some(handshake) = read_line(&mut stream, MAX_HANDSHAKE_BYTES)? else { return Ok(()) };
+        if let Some(peer) = handshake.strip_prefix(PEER_PREFIX) {
+            return self.serve_peer(peer, stream);
+        }
+        if let Some(newcomer) = handshake.strip_prefix(NEWCOMER_PREFIX) {
+            return self.serve_newcomer(newcomer, stream.get_mut());
+        }
+        if handshake != CLIENT_HANDSHAKE {
+            return Err(invalid_data("invalid handshake"));
+        }
+        let (_slot, others) = ClientSlot::acquire(&self.clients);
+        if others < self.max_clients {
+            return self.serve_client(stream);
+        }
+        // Read the request first: closing a socket with unread data would also discard the reply.
+        stream.get_ref().set_read_timeout(BUSY_IDLE_TIMEOUT)?;
+        read_line(&mut stream, MAX_LINE_BYTES)?;
+        stream.get_mut().write_line(Reply::Full(self.max_clients))
+    }
+
+    /// Parses and validates a server's handshake. On failure, sends the reason to the other side and returns
+    /// an error.
+    fn check_handshake(&self, handshake: &str, stream: &mut Stream) -> io::Result<Handshake> {
+        let checked = match Handshake::parse(handshake) {
+            Some(handshake) => self.identity.check(&handshake).map(|()| handshake),
+            None => Err(format!(
+                "`{PEER_PREFIX}{handshake}` is no greeting of this version: run the same on all servers"
+            )),
+        };
+        checked.or_else(|reason| {
+            stream.write_line(&reason)?;
+            Err(invalid_data(reason))
+        })
+    }
+
+    /// Replies to a newcomer with this server's term and the peers that it has met, from which the newcomer
+    /// determines whether it has run before.
+    fn serve_newcomer(&self, handshake: &str, stream: &mut Stream) -> io::Result<()> {
+        let handshake = self.check_handshake(handshake, stream)?;
+        let (term_sender, term) = sync_channel(1);
+        self.send_event(Event::TermRequest(term_sender))?;
+        let term = term.recv_timeout(READ_TIMEOUT).map_err(|_| ErrorKind::TimedOut)?;
+        let membership = term.map_or(MembershipReply::Newcomer, |term| MembershipReply::Member {
+            term,
+            met: self.member.met(),
+        });
+        stream.write_line(admission::format_reply(membership, &self.identity.handshake(handshake.from)))
+    }
+
+    /// Completes a peer's handshake and forwards its packets to the event loop.
+    fn serve_peer(&self, handshake: &str, mut stream: BufReader<Stream>) -> io::Result<()> {
+        let handshake = self.check_handshake(handshake, stream.get_mut())?;
+        let peer = handshake.from;
+        let last_contact =
+            self.last_contact.get(&peer).ok_or_else(|| invalid_data(format!("{peer} is not a peer")))?;
+        let record_error = |error| invalid_data(format!("cannot record {peer} in the member file: {error}"));
+        self.member.record_met(peer).map_err(record_error)?;
+        stream.get_mut().write_line(WELCOME)?;
+        self.recent_errors.clear();
+        last_contact.record_handshake();
+        loop {
+            let frame = read_frame(&mut stream)?;
+            last_contact.record_frame();
+            // This server may have learned its cluster's name since the handshake.
+            self.identity.check(&handshake).map_err(invalid_data)?;
+            let Some(packet) = frame else { continue };
+            let (from, to) = (packet.from(), packet.to());
+            if from != peer || to != self.identity.id {
+                return Err(invalid_data(format!("{peer} sent a message from {from} to {to}")));
+            }
+            // A new server ignores all packets until its peers have admitted it.
+            if self.member.state().is_new {
+                continue;
+            }
+            self.send_event(Event::Packet(packet))?;
+        }
+    }
+
+    /// Serves a client's requests, one at a time.
+    fn serve_client(&self, mut stream: BufReader<Stream>) -> io::Result<()> {
+        let mut has_asked = false;
+        while self.wait_for_request(&mut stream, has_asked)?
+            && let Some(line) = read_line(&mut stream, MAX_LINE_BYTES)?
+        {
+            has_asked = line != CLUSTER_REQUEST;
+            let (reply_sender, reply_receiver) = sync_channel(1);
+            let request = PendingRequest { line, reply_sender };
+            let event = match self.parse_request(request) {
+                Ok(event) => event,
+                Err(reply) => {
+                    stream.get_mut().write_line(reply)?;
+                    continue;
+                }
+            };
+            self.send_event(event)?;
+            // The outcome of the command is unknown. Closing the connection signals that to the client.
+            let Ok(reply) = reply_receiver.recv_timeout(REPLY_TIMEOUT) else { return Ok(()) };
+            stream.get_mut().write_line(reply)?;
+        }
+        Ok(())
+    }
+
+    /// Converts a client's request line into an event, or returns `Err` with a reply to send immediately.
+    fn parse_request(&self, request: PendingRequest) -> Result<Event, Reply> {
+        if request.line == STATUS_REQUEST {
+            return Ok(Event::Status(request));
+        }
+        if request.line == CLUSTER_REQUEST {
+            return Err(self
+                .identity
+                .name()
+                .map_or(Reply::Redirect(None), |name| Reply::Done(name.to_string())));
+        }
+        if request.line.contains('\0') {
+            return Err(Reply::Bad("a line cannot contain a zero byte".into()));
+        }
+        match catch_panic(|| S::asked(&request.line)) {
+            Ok(Ok(ClientRequest::Command(command))) => Ok(Event::Command(command, request)),
+            Ok(Ok(ClientRequest::Read)) => Ok(Event::Read(request)),
+            Ok(Err(reason)) => Err(Reply::Bad(reason)),
+            Err(panic) => Err(Reply::Bad(panic.to_string())),
+        }
+    }
+
+    /// Waits for a client's next request. Returns `false` if the client closes the connection or is idle for
+    /// too long.
+    fn wait_for_request(&self, stream: &mut BufReader<Stream>, has_asked: bool) -> io::Result<bool> {
+        let is_near_limit = || self.clients.load(Ordering::Relaxed) > self.max_clients / 7 * 6;
+        let use_short_timeout = has_asked && is_near_limit();
+        stream.get_ref().set_read_timeout(if use_short_timeout {
+            BUSY_IDLE_TIMEOUT
+        } else {
+            READ_TIMEOUT
+        })?;
+        for _ in 0..IDLE_TIMEOUT_FACTOR {
+            match stream.fill_buf() {
+                // `Interrupted` occurs when the process was suspended and resumed.
+                Err(error)
+                    if matches!(
+                        error.kind(),
+                        ErrorKind::WouldBlock | ErrorKind::TimedOut | ErrorKind::Interrupted
+                    ) => {}
+                result => return result.map(|bytes| !bytes.is_empty()),
+            }
+            if is_near_limit() {
+                break;
+            }
+        }
+        Ok(false)
+    }
+
+    /// Sends an event to the event loop. Blocks while the queue is full, which applies backpressure to peers
+    /// and clients.
+    fn send_event(&self, event: Event) -> io::Result<()> {
+        self.events.send(event).map_err(|_| ErrorKind::BrokenPipe.into())
+    }
+}
+
+/// Handle to the listener thread. Dropping it stops the thread and releases the address.
+pub(super) struct ListenerHandle {
+    pub(super) address: SocketAddr,
+    shutdown: Arc<AtomicBool>,
+    thread: Option<JoinHandle<()>>,
+}
+
+impl Drop for ListenerHandle {
+    fn drop(&mut self) {
+        self.shutdown.store(true, Ordering::Relaxed);
+        let mut address = self.address;
+        if address.ip().is_unspecified() {
+            address.set_ip(if address.is_ipv4() {
+                Ipv4Addr::LOCALHOST.into()
+            } else {
+                Ipv6Addr::LOCALHOST.into()
+            });
+        }
+        // Wake the thread, which is blocked in `accept`.
+        if TcpStream::connect_timeout(&address, READ_TIMEOUT).is_ok() {
+            let _ = self.thread.take().map(JoinHandle::join);
+        }
+    }
+}
+
+/// A guard that counts one client connection until it is dropped.
+struct ClientSlot<'a>(&'a AtomicUsize);
+
+impl ClientSlot<'_> {
+    /// Increments the client count. Returns the guard and the previous count.
+    fn acquire(clients: &AtomicUsize) -> (ClientSlot<'_>, usize) {
+        let others = clients.fetch_add(1, Ordering::Relaxed);
+        (ClientSlot(clients), others)
+    }
+}
+
+impl Drop for ClientSlot<'_> {
+    fn drop(&mut self) {
+        self.0.fetch_sub(1, Ordering::Relaxed);
+    }
+}

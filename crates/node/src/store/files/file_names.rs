@@ -1,0 +1,65 @@
+//! Maps between cell keys and file names.
+
+use super::super::key::STATE;
+use std::sync::Arc;
+
+/// Name of the file that a process locks while it uses the directory.
+pub(super) const LOCK: &str = "lock";
+
+/// Prefix of a block's file name, followed by the index of its first entry.
+const BLOCK_FILE_PREFIX: &str = "log-";
+
+/// Prefix of a block's cell key, followed by the index of its first entry.
+const BLOCK_KEY_PREFIX: &str = "log/";
+
+/// Suffix of a temporary file, which is renamed into place once it is complete.
+const TEMP_SUFFIX: &str = ".new";
+
+/// The kind of a file in a data directory.
+pub(super) enum FileKind {
+    /// A cell with this key. Recovery checks whether the cell is valid.
+    Cell(Arc<str>),
+    /// A temporary file left by an interrupted write, which was never committed.
+    Temporary,
+    /// The lock file.
+    Lock,
+    /// An unrelated file.
+    Foreign,
+}
+
+/// Classifies a file by its name.
+pub(super) fn classify(file: &str) -> FileKind {
+    match (key_of(file), file.strip_suffix(TEMP_SUFFIX).and_then(key_of)) {
+        (Some(key), _) => FileKind::Cell(key),
+        (None, Some(_)) => FileKind::Temporary,
+        (None, None) if file == LOCK => FileKind::Lock,
+        (None, None) => FileKind::Foreign,
+    }
+}
+
+/// Returns the file name for a cell, or `None` if `key` is not a valid cell key.
+pub(super) fn file_name_of(key: &str) -> Option<String> {
+    if key == STATE {
+        return Some(STATE.into());
+    }
+    key.strip_prefix(BLOCK_KEY_PREFIX)
+        .filter(|start| is_number(start))
+        .map(|start| format!("{BLOCK_FILE_PREFIX}{start}"))
+}
+
+/// Returns the name of the temporary file to which `file` is written first.
+pub(super) fn temp_name_of(file: &str) -> String {
+    format!("{file}{TEMP_SUFFIX}")
+}
+
+fn key_of(file: &str) -> Option<Arc<str>> {
+    if file == STATE {
+        return Some(STATE.into());
+    }
+    let start = file.strip_prefix(BLOCK_FILE_PREFIX).filter(|start| is_number(start))?;
+    Some(format!("{BLOCK_KEY_PREFIX}{start}").into())
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}

@@ -1,0 +1,46 @@
+//! Distinguishes a torn write after a power loss from corruption. A disk writes each sector atomically, so a
+//! torn last write either lacks its end or has whole sectors of zeros. etcd uses the same test.
+
+use super::format::{parse_row, parse_state};
+use crate::store::log_line::Checksum;
+use std::ops::Range;
+
+/// Size in bytes of the unit that a disk writes atomically.
+const SECTOR_BYTES: usize = 512;
+
+/// Returns whether the write that begins at offset `start`, and whose lines are valid up to `offset`, was
+/// torn by a crash:
+///
+/// ```text
+/// 7 1 set x 5 #0a1b2c3d      start: a complete line
+/// 8 1 set y 0000000000000    offset: a sector that was never written
+/// 000000000000000 #11223344  the rest of that line
+/// ```
+///
+/// No other write may follow, because it could only have begun after this one was flushed.
+pub(super) fn is_torn_write(bytes: &[u8], start: usize, offset: usize, previous: Checksum) -> bool {
+    let (write, rest) = (bytes.get(start..).unwrap_or_default(), bytes.get(offset..).unwrap_or_default());
+    (is_truncated(rest, previous) || has_zeroed_sector(write, start))
+        && !has_later_write(rest, start + 1..bytes.len())
+}
+
+/// Returns whether the last line is incomplete, as opposed to complete with a corrupted newline.
+fn is_truncated(rest: &[u8], previous: Checksum) -> bool {
+    let Some((last, line)) = rest.split_last() else { return false };
+    let is_complete = || str::from_utf8(line).is_ok_and(|line| parse_row(line, previous).is_some());
+    *last != b'\n' && !is_complete()
+}
+
+fn has_zeroed_sector(write: &[u8], start: usize) -> bool {
+    let is_zero = |sector: &[u8]| sector.iter().all(|byte| *byte == 0);
+    let (first, others) = write.split_at(write.len().min(SECTOR_BYTES - start % SECTOR_BYTES));
+    is_zero(first) || others.chunks(SECTOR_BYTES).any(is_zero)
+}
+
+/// Returns whether `rest` contains the state line of a write that begins within `offsets`. The offset
+/// distinguishes it from a client's command that looks like a state line.
+fn has_later_write(rest: &[u8], offsets: Range<usize>) -> bool {
+    let lines = rest.split(|byte| matches!(byte, 0 | b'\n')).filter_map(|line| str::from_utf8(line).ok());
+    let mut ends = lines.filter_map(|line| parse_state(Checksum::split(line)?.0));
+    ends.any(|(_, begin)| offsets.contains(&begin))
+}

@@ -1,0 +1,215 @@
+//! The `Directory` implementation for the real file system.
+
+use super::file_names::LOCK;
+use super::{Directory, OpenError};
+use std::fs::{self, File, TryLockError};
+use std::io::{self, ErrorKind, Seek as _, SeekFrom, Write as _};
+use std::path::{self, Path, PathBuf};
+
+/// Contents of the file `lock` once the directory has held a disk. Only its being non-empty matters.
+const USED_MARKER: &str =
+    "This directory has held a disk. If its other files are gone, its server does not start.\n";
+
+/// A [`Directory`] on the real file system, locked exclusively until it is dropped or the process exits.
+///
+/// The operating system's file locks are taken on the directory itself and on its file `lock`. That file is
+/// never removed, and is empty until the directory has held a disk.
+#[derive(Debug)]
+pub struct OsDirectory {
+    path: PathBuf,
+    lock: File,
+    /// Handle to the directory itself, which stays valid if the directory is moved. `None` on systems that
+    /// cannot open directories.
+    handle: Option<File>,
+    /// Name and handle of the most recently used append file.
+    open_file: Option<(String, File)>,
+}
+
+impl OsDirectory {
+    /// Opens and locks the directory at `path`, creating it and its parents if necessary.
+    ///
+    /// # Errors
+    /// Returns [`OpenError::InUse`] if it is already locked, or [`OpenError::Failed`] if it or its lock file
+    /// cannot be created.
+    pub fn open(path: &Path) -> Result<OsDirectory, OpenError> {
+        create_dir_durably(path).map_err(|error| OpenError::failed(path, error))?;
+        // An absolute path stays valid if the working directory changes.
+        let path = path::absolute(path).map_err(|error| OpenError::failed(path, error))?;
+        let handle = if cfg!(unix) { File::open(&path).ok() } else { None };
+        // Lock the file as well: some network file systems cannot lock directories, and older versions lock
+        // only the file.
+        if handle.as_ref().is_some_and(|handle| matches!(handle.try_lock(), Err(TryLockError::WouldBlock))) {
+            return Err(OpenError::InUse(path));
+        }
+        let file = path.join(LOCK);
+        let lock = File::options().create(true).truncate(false).write(true).open(&file);
+        let lock = lock.map_err(|error| OpenError::failed(&file, error))?;
+        match lock.try_lock() {
+            Ok(()) => Ok(OsDirectory { path, lock, handle, open_file: None }),
+            Err(TryLockError::WouldBlock) => Err(OpenError::InUse(path)),
+            Err(TryLockError::Error(error)) => Err(OpenError::failed(&file, error)),
+        }
+    }
+
+    /// Returns the absolute path that the directory had when it was opened.
+    #[must_use]
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Returns a handle to the file `name`. The handle is kept between writes, so it stays valid if the
+    /// directory is moved.
+    fn file_handle(&mut self, name: &str) -> io::Result<&mut File> {
+        if self.open_file.as_ref().is_none_or(|(open, _)| open != name) {
+            let file = File::options().read(true).write(true).open(self.path.join(name))?;
+            self.open_file = Some((name.into(), file));
+        }
+        let (_, file) = self.open_file.as_mut().ok_or(ErrorKind::NotFound)?;
+        // Data written to an unlinked file would be lost when the process exits.
+        if is_removed(file)? {
+            return Err(io::Error::new(ErrorKind::NotFound, "file was removed or replaced while in use"));
+        }
+        Ok(file)
+    }
+}
+
+impl Directory for OsDirectory {
+    type Written = File;
+
+    fn names(&self) -> io::Result<Vec<String>> {
+        let entries = fs::read_dir(&self.path)?;
+        entries.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
+    }
+
+    fn read(&self, name: &str) -> io::Result<Vec<u8>> {
+        fs::read(self.path.join(name))
+    }
+
+    fn write(&mut self, name: &str, bytes: &[u8]) -> io::Result<File> {
+        let mut file = File::create(self.path.join(name))?;
+        file.write_all(bytes)?;
+        Ok(file)
+    }
+
+    fn flush(&mut self, written: File) -> io::Result<()> {
+        written.sync_all()
+    }
+
+    fn rename(&mut self, from: &str, to: &str) -> io::Result<()> {
+        self.open_file = None;
+        fs::rename(self.path.join(from), self.path.join(to))
+    }
+
+    fn remove(&mut self, name: &str) -> io::Result<()> {
+        fs::remove_file(self.path.join(name))
+    }
+
+    fn flush_names(&mut self) -> io::Result<()> {
+        self.handle.as_ref().map_or(Ok(()), sync_directory)
+    }
+
+    fn append(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
+        let file = self.file_handle(name)?;
+        let end = file.seek(SeekFrom::End(0))?;
+        file.write_all(bytes).and_then(|()| file.sync_data()).inspect_err(|_| {
+            // Do not flush the truncation: further I/O on a full disk may fail permanently. The next start
+            // flushes it.
+            let _ = file.set_len(end);
+        })
+    }
+
+    fn cut(&mut self, name: &str, length: u64) -> io::Result<()> {
+        let file = self.file_handle(name)?;
+        if file.metadata()?.len() <= length {
+            return Ok(());
+        }
+        file.set_len(length)?;
+        file.sync_all()
+    }
+
+    fn overwrite(&mut self, name: &str, bytes: &[u8]) -> io::Result<()> {
+        let file = self.file_handle(name)?;
+        file.rewind()?;
+        file.write_all(bytes)
+    }
+
+    fn settle(&mut self, name: &str) -> io::Result<()> {
+        let file = self.file_handle(name)?;
+        file.sync_all()?;
+        drop_page_cache(file)
+    }
+
+    fn used(&self) -> io::Result<bool> {
+        Ok(self.lock.metadata()?.len() > 0)
+    }
+
+    fn mark_used(&mut self, used: bool) -> io::Result<()> {
+        self.lock.set_len(0)?;
+        self.lock.rewind()?;
+        if used {
+            self.lock.write_all(USED_MARKER.as_bytes())?;
+        }
+        self.lock.sync_all()
+    }
+}
+
+/// Creates a directory and its parents durably. Otherwise a power loss could remove it, and the server would
+/// appear new.
+fn create_dir_durably(path: &Path) -> io::Result<()> {
+    let parent = match path.parent() {
+        Some(parent) if parent != Path::new("") => parent,
+        _ => Path::new("."),
+    };
+    if path.is_dir() {
+        // Another process may have just created it. Ignore errors, because the parent may not be accessible
+        // to this user.
+        let _ = File::open(parent).and_then(|parent| sync_directory(&parent));
+        return Ok(());
+    }
+    create_dir_durably(parent)?;
+    match fs::create_dir(path) {
+        Err(error) if error.kind() == ErrorKind::AlreadyExists && !path.is_dir() => Err(io::Error::new(
+            ErrorKind::NotADirectory,
+            "expected a directory, found a file or a broken link",
+        )),
+        Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
+        _ if cfg!(unix) => sync_directory(&File::open(parent)?),
+        // Other systems cannot open a directory as a file. Their file system journal keeps renames in order.
+        _ => Ok(()),
+    }
+}
+
+fn sync_directory(handle: &File) -> io::Result<()> {
+    handle.sync_all().map_err(|error| match error.kind() {
+        ErrorKind::InvalidInput => io::Error::new(
+            ErrorKind::Unsupported,
+            "this file system cannot flush a directory (common for network and shared folders): a power failure could \
+             lose written data. Use a local disk",
+        ),
+        _ => error,
+    })
+}
+
+#[cfg(unix)]
+fn is_removed(file: &File) -> io::Result<bool> {
+    Ok(std::os::unix::fs::MetadataExt::nlink(&file.metadata()?) == 0)
+}
+
+/// Other systems do not allow an open file to be removed.
+#[cfg(not(unix))]
+fn is_removed(_: &File) -> io::Result<bool> {
+    Ok(false)
+}
+
+/// Evicts a file from the page cache. After a failed flush, Linux keeps the unwritten pages and marks them
+/// clean (fsync(2)).
+#[cfg(target_os = "linux")]
+fn drop_page_cache(file: &File) -> io::Result<()> {
+    use rustix::fs::{Advice, fadvise};
+    Ok(fadvise(file, 0, None, Advice::DontNeed)?)
+}
+
+#[cfg(not(target_os = "linux"))]
+fn drop_page_cache(_: &File) -> io::Result<()> {
+    Ok(())
+}

@@ -1,0 +1,81 @@
+//! The text line of a log entry, and line checksums.
+
+use super::escape::{parse_payload, write_payload};
+use raftglass_raft::{Entry, EntryId, Index, Term};
+use std::fmt::{self, Write as _};
+use xxhash_rust::xxh64::xxh64;
+
+/// A line checksum: the low 32 bits of xxh64, written as `#` and eight hexadecimal digits.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Checksum(pub u32);
+
+impl Checksum {
+    /// The initial value of a checksum chain.
+    pub(super) const START: Checksum = Checksum(0);
+
+    /// Length of a formatted checksum in bytes.
+    const LENGTH: usize = 9;
+
+    /// Returns the checksum of `text`, seeded with this checksum.
+    pub(super) fn chain(self, text: &str) -> Checksum {
+        // All bits of xxh64 are equally well mixed, so truncating is safe.
+        Checksum(xxh64(text.as_bytes(), u64::from(self.0)) as u32)
+    }
+
+    /// Splits a line into its text and its checksum.
+    pub(super) fn split(line: &str) -> Option<(&str, Checksum)> {
+        let (text, sum) = line.split_at_checked(line.len().checked_sub(Checksum::LENGTH)?)?;
+        let digits = sum.strip_prefix('#')?;
+        let is_canonical = digits.bytes().all(|digit| matches!(digit, b'0'..=b'9' | b'a'..=b'f'));
+        let sum = u32::from_str_radix(digits, 16).ok().filter(|_| is_canonical)?;
+        Some((text.strip_suffix(' ')?, Checksum(sum)))
+    }
+}
+
+impl fmt::Display for Checksum {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "#{:08x}", self.0)
+    }
+}
+
+/// Formats an entry's line, chained to the checksum `previous`. Returns the line and its checksum.
+pub(super) fn entry_line(index: Index, entry: &Entry, previous: Checksum) -> (String, Checksum) {
+    let mut line = format!("{index} {} ", entry.term);
+    write_payload(&entry.payload, &mut line);
+    let sum = previous.chain(&line);
+    // Writing to a string does not fail.
+    let _ = write!(line, " {sum}");
+    (line, sum)
+}
+
+/// A parsed entry line, whose checksum has not been verified yet.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct LogLine<'a> {
+    pub(super) id: EntryId,
+    /// The escaped payload.
+    payload: &'a str,
+    /// The text that the checksum covers.
+    pub(super) text: &'a str,
+    pub(super) sum: Checksum,
+}
+
+impl<'a> LogLine<'a> {
+    pub(super) fn parse(line: &'a str) -> Option<LogLine<'a>> {
+        let (text, sum) = Checksum::split(line)?;
+        let (index, rest) = text.split_once(' ')?;
+        let (term, payload) = rest.split_once(' ')?;
+        let id =
+            EntryId { index: Index(parse_canonical_u64(index)?), term: Term(parse_canonical_u64(term)?) };
+        Some(LogLine { id, payload, text, sum })
+    }
+
+    pub(super) fn entry(&self) -> Option<Entry> {
+        Some(Entry { term: self.id.term, payload: parse_payload(self.payload)? })
+    }
+}
+
+/// Parses a number in canonical form, without a sign or leading zeros.
+pub(super) fn parse_canonical_u64(text: &str) -> Option<u64> {
+    let is_canonical = text == "0" || !text.starts_with(['0', '+']);
+    text.parse().ok().filter(|_| is_canonical)
+}

@@ -1,0 +1,237 @@
+//! Tests of `FileStore` and `LogFile` on the real file system: recovery, corruption, unrelated files and
+//! locking.
+
+use super::write_generator::History;
+use raftglass_node::store::{
+    self, Corruption, Expected, FileStore, FoundContent, LogFile, OpenError, Storage,
+};
+use raftglass_raft::{Durable, Index, Log, Term, Write};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// A temporary directory path for one test. The directory is removed if the test passes.
+struct TestDir(PathBuf);
+
+impl TestDir {
+    fn new(test: &str) -> TestDir {
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("store-{test}"));
+        let _ = fs::remove_dir_all(&path);
+        TestDir(path)
+    }
+
+    fn file(&self, name: &str) -> PathBuf {
+        self.0.join(name)
+    }
+
+    fn filled(test: &str, history: &History) -> TestDir {
+        let dir = TestDir::new(test);
+        let mut store = FileStore::open(&dir.0).unwrap();
+        for (key, text) in history.cells.iter() {
+            store.set(key, text).unwrap();
+        }
+        dir
+    }
+
+    fn recover(&self) -> Result<Durable, Corruption> {
+        store::recover(&FileStore::open(&self.0).unwrap())
+    }
+}
+
+impl Drop for TestDir {
+    fn drop(&mut self) {
+        if !std::thread::panicking() {
+            let _ = fs::remove_dir_all(&self.0);
+        }
+    }
+}
+
+#[test]
+fn recovers_the_written_state() {
+    let mut history = History::with_entries(5, 150);
+    let dir = TestDir::filled("back", &history);
+    for _ in 0..20 {
+        let write = history.next_write();
+        let mut store = FileStore::open(&dir.0).unwrap();
+        let changes = store::changes(&store, &write);
+        store::apply(&mut store, &changes).unwrap();
+        drop(store);
+        history.complete(&write);
+        assert_eq!(dir.recover().as_ref(), Ok(&history.disk));
+        let mut files: Vec<String> = fs::read_dir(&dir.0)
+            .unwrap()
+            .map(|entry| entry.unwrap().file_name().into_string().unwrap().replace("log-", "log/"))
+            .filter(|name| name != "lock")
+            .collect();
+        let mut cells: Vec<&str> = history.cells.iter().map(|(key, _)| key).collect();
+        files.sort();
+        cells.sort();
+        assert_eq!(files, cells, "a file for each cell and no other");
+    }
+}
+
+#[test]
+fn creates_missing_parent_directories() {
+    let dir = TestDir::new("new");
+    let inner = dir.file("a/b");
+    assert_eq!(store::recover(&FileStore::open(&inner).unwrap()), Ok(Durable::default()));
+    assert!(inner.is_dir());
+}
+
+#[test]
+fn reports_the_file_with_flipped_bits_or_truncation() {
+    let history = History::with_entries(9, 70);
+    let dir = TestDir::filled("flipped", &history);
+    let mut refused = 0;
+    for name in ["state", "log-1"] {
+        let path = dir.file(name);
+        let bytes = fs::read(&path).unwrap();
+        let flipped = (0..bytes.len()).step_by(7).map(|at| {
+            let mut bytes = bytes.clone();
+            bytes[at] ^= 1 << (at % 8);
+            bytes
+        });
+        let cut = (0..bytes.len()).step_by(50).map(|length| bytes[..length].to_vec());
+        for damaged in flipped.chain(cut) {
+            fs::write(&path, &damaged).unwrap();
+            match dir.recover() {
+                Ok(found) => assert_eq!(found, history.disk),
+                Err(corruption) => {
+                    let store = FileStore::open(&dir.0).unwrap();
+                    let named = store.path_of(&corruption.cell);
+                    // The break in the chain may be detected only in the next cell.
+                    assert!(named == path || (name == "log-1" && named == dir.file("state")), "{named:?}");
+                    refused += 1;
+                }
+            }
+            assert_eq!(fs::read(&path).unwrap(), damaged, "nothing is changed");
+        }
+        fs::write(&path, &bytes).unwrap();
+    }
+    assert!(refused > 100, "only {refused}");
+    fs::remove_file(dir.file("log-1")).unwrap();
+    assert_eq!(&*dir.recover().unwrap_err().cell, "log/1");
+}
+
+#[test]
+fn blocks_without_state_are_not_a_new_disk() {
+    let dir = TestDir::filled("stateless", &History::with_entries(9, 70));
+    fs::remove_file(dir.file("state")).unwrap();
+    assert_eq!(&*dir.recover().unwrap_err().cell, "state");
+}
+
+/// With up to 64 entries, `state` is the only cell.
+#[test]
+fn a_disk_whose_only_file_is_gone_is_not_a_new_disk() {
+    let dir = TestDir::filled("gone", &History::with_entries(9, 30));
+    fs::remove_file(dir.file("state")).unwrap();
+    for _ in 0..2 {
+        let Corruption { cell, line, found, expected } = dir.recover().unwrap_err();
+        assert_eq!((&*cell, line, found, expected), ("state", None, FoundContent::Nothing, Expected::State));
+    }
+    fs::write(dir.file("state"), "").unwrap();
+    assert_eq!(dir.recover().unwrap_err().found, FoundContent::Nothing, "there, and empty");
+    let mut store = FileStore::open(&dir.0).unwrap();
+    let wipe = store::wipe(&store);
+    store::apply(&mut store, &wipe).unwrap();
+    drop(store);
+    assert_eq!(dir.recover(), Ok(Durable::default()), "wiped on purpose");
+}
+
+/// Older versions did not mark their directories.
+#[test]
+fn an_unmarked_disk_is_marked_when_it_is_opened() {
+    let history = History::with_entries(9, 30);
+    let dir = TestDir::filled("unmarked", &history);
+    fs::write(dir.file("lock"), "").unwrap();
+    assert_eq!(dir.recover().as_ref(), Ok(&history.disk));
+    fs::remove_file(dir.file("state")).unwrap();
+    assert!(dir.recover().is_err());
+}
+
+#[test]
+fn unrelated_files_are_listed_and_untouched() {
+    let history = History::with_entries(2, 30);
+    let dir = TestDir::filled("foreign", &history);
+    let names = ["README", "log-", "log-x", "state~", "states.new"];
+    for name in names {
+        fs::write(dir.file(name), name).unwrap();
+    }
+    fs::create_dir(dir.file("lost+found")).unwrap();
+    let store = FileStore::open(&dir.0).unwrap();
+    assert_eq!(store.foreign(), ["README", "log-", "log-x", "lost+found", "states.new", "state~"]);
+    assert_eq!(store::recover(&store).as_ref(), Ok(&history.disk));
+    assert!(names.iter().all(|name| fs::read(dir.file(name)).unwrap() == name.as_bytes()));
+}
+
+#[test]
+fn rejects_a_block_file_with_an_invalid_index() {
+    for name in ["log-2", "log-0", "log-001", "log-641"] {
+        let dir = TestDir::filled("looks", &History::with_entries(2, 30));
+        fs::write(dir.file(name), "1 1 no-op").unwrap();
+        assert_eq!(*dir.recover().unwrap_err().cell, *name.replace('-', "/"));
+    }
+}
+
+#[test]
+fn removes_leftover_temporary_files() {
+    let history = History::with_entries(2, 30);
+    let dir = TestDir::filled("leftover", &history);
+    for name in ["state.new", "log-65.new"] {
+        fs::write(dir.file(name), "raftgla").unwrap();
+    }
+    assert_eq!(dir.recover().as_ref(), Ok(&history.disk));
+    assert!(!dir.file("state.new").exists() && !dir.file("log-65.new").exists());
+}
+
+#[test]
+fn directory_is_locked_exclusively() {
+    let dir = TestDir::new("lock");
+    let first = FileStore::open(&dir.0).unwrap();
+    let second = FileStore::open(&dir.0);
+    assert!(matches!(&second, Err(OpenError::InUse(path)) if *path == dir.0), "{second:?}");
+    drop(first);
+    FileStore::open(&dir.0).unwrap();
+}
+
+/// Deleting the lock file must not allow a second server to open the directory.
+#[cfg(unix)]
+#[test]
+fn directory_stays_locked_after_the_lock_file_is_removed() {
+    let dir = TestDir::new("unlocked");
+    let first = LogFile::open(&dir.0).unwrap();
+    fs::remove_file(dir.file("lock")).unwrap();
+    assert!(matches!(LogFile::open(&dir.0), Err(OpenError::InUse(_))));
+    drop(first);
+    LogFile::open(&dir.0).unwrap();
+}
+
+fn vote(term: u64) -> Write {
+    Write { term: Term(term), vote: None, log: Log::default(), changed_from: Index(1) }
+}
+
+#[cfg(unix)]
+#[test]
+fn log_file_survives_a_directory_move_but_fails_once_removed() {
+    let (dir, moved) = (TestDir::new("before"), TestDir::new("after"));
+    let mut file = LogFile::open(&dir.0).unwrap();
+    file.write(&vote(1)).unwrap();
+    fs::rename(&dir.0, &moved.0).unwrap();
+    file.write(&vote(2)).unwrap();
+    drop(file);
+    let mut file = LogFile::open(&moved.0).unwrap();
+    assert_eq!(file.recover().unwrap().term(), Term(2));
+    fs::rename(moved.file("log"), moved.file("kept")).unwrap();
+    fs::remove_file(moved.file("kept")).unwrap();
+    assert!(file.write(&vote(3)).is_err(), "a write to an unlinked file would be lost");
+}
+
+#[test]
+fn a_directory_that_cannot_be_read_is_an_error_that_names_the_file() {
+    let dir = TestDir::new("unreadable");
+    fs::create_dir_all(dir.file("state")).unwrap();
+    let error = FileStore::open(&dir.0).unwrap_err();
+    assert!(error.to_string().starts_with(&*dir.file("state").to_string_lossy()), "{error}");
+    fs::write(dir.file("file"), "").unwrap();
+    let error = FileStore::open(&dir.file("file/data")).unwrap_err();
+    assert!(error.to_string().contains("file"), "{error}");
+}
