@@ -8,7 +8,7 @@ use raftglass_embed::view::Window;
 use raftglass_run::share::LONGEST_FILE;
 use raftglass_sim::{Micros, Setup};
 use raftglass_text::Language;
-use raftglass_trace::LARGEST;
+use raftglass_trace::MAX_TRACE_BYTES;
 use wasm_bindgen::prelude::*;
 
 /// No single call lets more time pass: an hour. So none takes for ever.
@@ -77,7 +77,7 @@ pub(super) fn trace(value: &JsValue) -> Result<Vec<u8>, JsValue> {
         _ => return Err(wrong_type("trace must be a string or a Uint8Array")),
     };
     // Before it is copied: each character has a byte at least.
-    if length as usize > LARGEST {
+    if length as usize > MAX_TRACE_BYTES {
         return Err(out_of_range(&too_large()));
     }
     let bytes = value.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);

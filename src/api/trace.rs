@@ -187,7 +187,7 @@ impl TestView {
 impl FaultView {
     fn of(trace: &Trace, number: usize, event: &Event, fault: &Fault) -> FaultView {
         let Sentence { sentence, section } = words::fault(trace, fault);
-        FaultView { event: number, line: event.line, kind: fault.shown().name(), section, text: sentence }
+        FaultView { event: number, line: event.line, kind: fault.place().name(), section, text: sentence }
     }
 }
 

@@ -7,7 +7,7 @@ use super::trace::trace;
 use raftglass_exam::{self as exam, Exam};
 use raftglass_practice::{Kind, Level, Seed, Traced};
 use raftglass_text::{cli as words, exams as labels, rules, solving, traces};
-use raftglass_trace::{LARGEST, Unreadable};
+use raftglass_trace::{MAX_TRACE_BYTES, Unreadable};
 
 /// So many questions are asked about a trace, if nobody says how many.
 const ABOUT_TRACE: usize = 5;
@@ -162,7 +162,7 @@ fn write(file: &str, text: &str, host: &mut dyn Host) -> Outcome {
 
 /// Questions about a trace, and their key.
 fn ask_about(file: &str, exam: &Exam, output: &str, host: &mut dyn Host) -> Outcome {
-    let bytes = host.read_up_to(file, LARGEST);
+    let bytes = host.read_up_to(file, MAX_TRACE_BYTES);
     let bytes = bytes.map_err(|why| unread(&why, traces::unreadable(Unreadable::TooLarge)));
     let trace = match bytes.and_then(|bytes| trace(&bytes)) {
         Ok(trace) => trace,

@@ -5,7 +5,7 @@ use super::outcome::Outcome;
 use super::site;
 use js_sys::{Array, Uint8Array};
 use raftglass_text::{self as text, Language};
-use raftglass_trace::LARGEST;
+use raftglass_trace::MAX_TRACE_BYTES;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
@@ -112,7 +112,7 @@ pub fn run_command(arguments: Vec<String>, locale: &str, host: &NodeHost) -> u8 
 #[wasm_bindgen(js_name = longestFile)]
 #[must_use]
 pub fn longest_file() -> usize {
-    LONGEST_SCRIPT.max(LARGEST)
+    LONGEST_SCRIPT.max(MAX_TRACE_BYTES)
 }
 
 /// [`site::ports`].

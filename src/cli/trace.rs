@@ -6,14 +6,16 @@ use super::outcome::Outcome;
 use super::site::TRACE;
 use raftglass_text::cli::NO_PAGE;
 use raftglass_text::{Sentence, traces as words};
-use raftglass_trace::{Fault, File, Hang, Judgement, LARGEST, Test, Trace, Unreadable, old_vote, quoted};
+use raftglass_trace::{
+    Fault, File, Hang, Judgement, MAX_TRACE_BYTES, Test, Trace, Unreadable, old_vote, quoted,
+};
 
 /// Judges each trace, and shows it if that is wanted. The outcome is the worst of theirs.
 pub(super) fn check(check: &Check, host: &mut dyn Host) -> Outcome {
     let mut shown = Vec::new();
     let outcomes = check.files.iter().map(|file| {
         let name = if file == "-" { "<stdin>" } else { file };
-        let bytes = host.read_up_to(file, LARGEST);
+        let bytes = host.read_up_to(file, MAX_TRACE_BYTES);
         if check.open {
             shown = bytes.clone().unwrap_or_default();
         }
@@ -115,7 +117,7 @@ fn line_of(test: &Test, event: usize) -> usize {
 
 fn as_json(trace: &Trace, test: &Test, judgement: &Judgement) -> String {
     let fault = |(event, fault): (usize, &Fault)| {
-        let (line, kind, told) = (line_of(test, event), fault.shown().name(), words::fault(trace, fault));
+        let (line, kind, told) = (line_of(test, event), fault.place().name(), words::fault(trace, fault));
         let (section, text) = (quoted(told.section), quoted(&told.sentence));
         format!("{{\"line\":{line},\"kind\":\"{kind}\",\"section\":{section},\"text\":{text}}}")
     };

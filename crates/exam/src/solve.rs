@@ -90,7 +90,7 @@ fn one(object: &Json<'_>) -> Result<Solved, String> {
         let is_other = match answer.right {
             // “No” is no server.
             RightAnswer::Servers(_) => truth == Some(true),
-            RightAnswer::Entries(_) => truth.is_some() || stated.and_then(Json::count).is_some(),
+            RightAnswer::Entries(_) => truth.is_some() || stated.and_then(Json::as_u64).is_some(),
             RightAnswer::Number(_) => truth.is_some(),
             _ => false,
         };
@@ -166,8 +166,8 @@ fn stated_text(stated: &Json<'_>) -> String {
     match stated {
         Json::Bool(truth) => yes(truth),
         _ => stated
-            .text()
-            .map_or_else(|| stated.count().map(|number| number.to_string()), |text| Some(text.to_owned()))
+            .as_str()
+            .map_or_else(|| stated.as_u64().map(|number| number.to_string()), |text| Some(text.to_owned()))
             .unwrap_or_default(),
     }
 }
@@ -232,22 +232,22 @@ fn entries_agree(text: &str, entries: &[EntryId]) -> Option<bool> {
 
 /// One of this program's own questions, whose story can be told again from its name. `None` if it was changed.
 fn remade(object: &Json<'_>) -> Option<Answer> {
-    let text = |name: &str| object.get(name).and_then(Json::text);
+    let text = |name: &str| object.get(name).and_then(Json::as_str);
     let kind = Kind::named(text("kind")?)?;
     if !matches!(kind, Kind::Story | Kind::Rule | Kind::Lost | Kind::Applied) {
         return None;
     }
-    let level = Level::numbered(u8::try_from(object.get("level")?.count()?).ok()?)?;
-    let question = Name { kind, level, seed: Seed::new(object.get("seed")?.count()?)? }.question();
+    let level = Level::numbered(u8::try_from(object.get("level")?.as_u64()?).ok()?)?;
+    let question = Name { kind, level, seed: Seed::new(object.get("seed")?.as_u64()?)? }.question();
     let written = json(&question);
     let (made, _) = Json::read(&written)?;
     let story = |question: &Json<'_>| -> Vec<String> {
         let all = question.get("story").map(Json::items).unwrap_or_default();
-        all.iter().filter_map(|event| event.text().map(str::to_owned)).collect()
+        all.iter().filter_map(|event| event.as_str().map(str::to_owned)).collect()
     };
     let options = |question: &Json<'_>| -> Vec<String> {
         let all = question.get("options").map(Json::items).unwrap_or_default();
-        all.iter().filter_map(|option| option.get("text")?.text().map(str::to_owned)).collect()
+        all.iter().filter_map(|option| option.get("text")?.as_str().map(str::to_owned)).collect()
     };
     let is_same = made.get("question") == object.get("question")
         && story(&made) == story(object)

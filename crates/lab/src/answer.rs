@@ -94,7 +94,7 @@ impl<'a> Answer<'a> {
                     answer.apply = items("apply", value)?.iter().map(applied).collect::<Result<_, _>>()?
                 }
                 "timer" => answer.timer = Some(timer(value)?),
-                "term" => answer.term = Some(Term(value.count().ok_or(Mistake::Not("term", Kind::Number))?)),
+                "term" => answer.term = Some(Term(value.as_u64().ok_or(Mistake::Not("term", Kind::Number))?)),
                 "leader" => answer.leader = Some(yes("leader", value)?),
                 "index" => answer.index = Some(index(value)?),
                 "disk" => answer.disk = Some(yes("disk", value)?),
@@ -117,9 +117,9 @@ fn messages(value: &Json<'_>) -> Result<Vec<(u64, String)>, Mistake> {
         {
             return Err(Mistake::UnknownField(other.name.clone().into_owned()));
         }
-        let to = part("to")?.value.count().ok_or(Mistake::Not("to", Kind::Number))?;
+        let to = part("to")?.value.as_u64().ok_or(Mistake::Not("to", Kind::Number))?;
         let (rpc, args) = (part("rpc")?, part("args")?);
-        rpc.value.text().ok_or(Mistake::Not("rpc", Kind::Text))?;
+        rpc.value.as_str().ok_or(Mistake::Not("rpc", Kind::Text))?;
         fields("args", &args.value)?;
         Ok((to, format!("\"rpc\":{},\"args\":{}", rpc.raw, args.raw)))
     };
@@ -146,7 +146,7 @@ fn timer(value: &Json<'_>) -> Result<Option<Micros>, Mistake> {
 }
 
 fn index(value: &Json<'_>) -> Result<Index, Mistake> {
-    value.count().filter(|index| *index > 0).map(Index).ok_or(Mistake::Not("index", Kind::Index))
+    value.as_u64().filter(|index| *index > 0).map(Index).ok_or(Mistake::Not("index", Kind::Index))
 }
 
 fn yes(name: &'static str, value: &Json<'_>) -> Result<bool, Mistake> {

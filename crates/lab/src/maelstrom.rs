@@ -171,7 +171,7 @@ impl Maelstrom {
             let Some((message, length)) = Json::read(rest) else {
                 return self.fail(NodeFailure::NoMessage(node, line.to_owned()));
             };
-            let (to, body) = (message.get("dest").and_then(Json::text), message.field("body"));
+            let (to, body) = (message.get("dest").and_then(Json::as_str), message.field("body"));
             let (Some(to), Some(body)) = (to, body) else {
                 return self.fail(NodeFailure::NoMessage(node, line.to_owned()));
             };

@@ -18,8 +18,8 @@ use super::units::grouped;
 use crate::Label;
 use raftglass_raft::{Body, Index, Message, ServerId, ServerSet, Term};
 use raftglass_trace::{
-    Call, Event, EventKind, Fault, LARGEST, MOST_LINES, Notes, OldVote, Outcome, Request, Source, Trace,
-    Unreadable,
+    Call, Event, EventKind, Fault, MAX_TRACE_BYTES, MAX_TRACE_LINES, Notes, OldVote, Outcome, Request,
+    Source, Trace, Unreadable,
 };
 
 pub fn nothing_wrong(events: usize, unsure: usize) -> String {
@@ -63,11 +63,11 @@ pub fn unreadable(why: Unreadable) -> String {
         Unreadable::TooLarge => {
             t!(
                 "the trace exceeds the limit of {megabytes} MB; run fewer tests at once (go test -run Figure8)",
-                megabytes = LARGEST >> 20
+                megabytes = MAX_TRACE_BYTES >> 20
             )
         }
         Unreadable::TooManyLines => {
-            t!("the trace exceeds the limit of {lines} lines", lines = grouped(MOST_LINES as u64))
+            t!("the trace exceeds the limit of {lines} lines", lines = grouped(MAX_TRACE_LINES as u64))
         }
         Unreadable::NoTrace => {
             t!(

@@ -1,31 +1,32 @@
-//! The clock of a program: its unit where it does not count from 1970, and the order of what happened in one of its ticks.
+//! Parses timestamps, infers the unit and resolution of a trace's clock, and orders lines within one tick.
 
 use super::json::Field;
 use super::json::Json;
 
-/// Servers that talk to each other write no more lines in a second, and no fewer.
-const LINES_A_SECOND: std::ops::Range<f64> = 0.2..20_000.0;
-/// A clock with ticks of so many microseconds does not tell what came first.
-const COARSE: u64 = 1_000;
-/// A handler writes its line when it ends, perhaps after so many that ended later.
-const LATE_LINES: u64 = 8;
+/// Assumed range of calls per second in a cluster, used to infer the unit of relative timestamps.
+const PLAUSIBLE_CALLS_PER_SECOND: std::ops::Range<f64> = 0.2..20_000.0;
+/// Tick length, in microseconds, from which a clock is too coarse to order events.
+const COARSE_TICK: u64 = 1_000;
+/// Number of lines by which a handler's line may come late, since it is written after the handler ends. Lines
+/// within a tick are 1 µs apart, so this is also a time.
+const MAX_LINE_DELAY: u64 = 8;
 
-/// When a call was sent, and when its handler began and ended.
+/// Send time of a call, and start and end time of its handler, in microseconds.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct When {
+pub(super) struct CallTimes {
     pub(super) sent: u64,
-    pub(super) begins: u64,
-    pub(super) ends: u64,
+    pub(super) start: u64,
+    pub(super) end: u64,
 }
 
-/// Tells the microseconds of each line.
+/// Converts the timestamps of a trace to microseconds.
 #[derive(Debug)]
 pub(super) struct Clock {
-    /// Microseconds in one unit of times that do not count from 1970.
+    /// Microseconds per unit of a relative timestamp.
     unit: f64,
-    /// The length of a tick, if it is coarse, else 0.
+    /// Tick length in microseconds if the clock is coarse, and otherwise 0.
     tick: u64,
-    /// The tick of the last line, and how many lines there were in it.
+    /// Timestamp of the previous line, and the number of consecutive lines with that timestamp.
     last: (u64, u64),
 }
 
@@ -36,20 +37,21 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// The microseconds of a time as it stands there.
-    pub(super) fn read(&self, value: &Json<'_>) -> Option<u64> {
+    /// Parses a number or an RFC 3339 date into microseconds.
+    pub(super) fn parse(&self, value: &Json<'_>) -> Option<u64> {
         let digits = match value {
             Json::Number(digits) => digits,
-            _ => value.text()?,
+            _ => value.as_str()?,
         };
-        let Ok(number) = digits.parse::<f64>() else { return date_and_time(digits) };
-        let unit = since_1970(number).unwrap_or(self.unit);
+        let Ok(number) = digits.parse::<f64>() else { return parse_rfc3339(digits) };
+        let unit = unix_time_unit(number).unwrap_or(self.unit);
         (0.0..1e20).contains(&number).then_some((number * unit).round() as u64)
     }
 
-    /// When a line was written. Of a coarse clock, that of the line before and a little.
-    pub(super) fn line(&mut self, object: &Json<'_>) -> Option<u64> {
-        let time = self.read(time_of(object)?)?;
+    /// Returns the time of the next line. With a coarse clock, consecutive lines in one tick are spaced 1 µs
+    /// apart to preserve their order.
+    pub(super) fn line_time(&mut self, object: &Json<'_>) -> Option<u64> {
+        let time = self.parse(time_of(object)?)?;
         if self.tick == 0 {
             return Some(time);
         }
@@ -58,33 +60,37 @@ impl Clock {
         Some(time + (before + 1).min(self.tick - 1))
     }
 
-    /// When a call was sent and handled, by the time of its line.
-    pub(super) fn call(&self, object: &Json<'_>, line: u64) -> When {
-        let count = |name| object.get(name).and_then(Json::count);
-        let sent = object.get("sent").and_then(|sent| self.read(sent));
-        let (runs, way) = (count("us").unwrap_or(0), count("way").unwrap_or(0));
+    /// Returns the times of a call whose handler starts at `line_time`. With a coarse clock, durations are
+    /// rounded down to whole ticks.
+    pub(super) fn call_times(&self, object: &Json<'_>, line_time: u64) -> CallTimes {
+        let count = |name| object.get(name).and_then(Json::as_u64);
+        let sent = object.get("sent").and_then(|sent| self.parse(sent));
+        let (duration, transit) = (count("us").unwrap_or(0), count("way").unwrap_or(0));
         if self.tick == 0 {
-            let sent = sent.unwrap_or_else(|| line.saturating_sub(way));
-            return When { sent, begins: line, ends: line.saturating_add(runs) };
+            let sent = sent.unwrap_or_else(|| line_time.saturating_sub(transit));
+            return CallTimes { sent, start: line_time, end: line_time.saturating_add(duration) };
         }
         let ticks = |time: u64| time / self.tick * self.tick;
-        let sent = sent.map_or(line.saturating_sub(ticks(way)), |sent| line.min(sent + self.tick - 1));
-        When { sent, begins: line, ends: line.saturating_add(ticks(runs)) }
+        let sent =
+            sent.map_or(line_time.saturating_sub(ticks(transit)), |sent| line_time.min(sent + self.tick - 1));
+        CallTimes { sent, start: line_time, end: line_time.saturating_add(ticks(duration)) }
     }
 
-    /// How much earlier a handler may have begun than its line says.
+    /// Returns the maximum time by which a handler may have started before its recorded time, in
+    /// microseconds.
     pub(super) fn blur(&self) -> u64 {
-        if self.tick > 0 { LATE_LINES } else { 0 }
+        if self.tick > 0 { MAX_LINE_DELAY } else { 0 }
     }
 }
 
-/// The time of a line: its own, or that with which a logger begins the line of a call.
+/// Returns the timestamp of a line: `t` or, for a call, the logger's own time field.
 pub(super) fn time_of<'o, 'a>(object: &'o Json<'a>) -> Option<&'o Json<'a>> {
-    object.get("t").or_else(|| object.get("rpc").and_then(|_| time_of_logger(object)))
+    object.get("t").or_else(|| object.get("rpc").and_then(|_| logger_time(object)))
 }
 
-/// Microseconds in one unit of such a time, if it is one since 1970: of the years 2017 to 2049.
-fn since_1970(number: f64) -> Option<f64> {
+/// Returns the microseconds per unit if `number` is a Unix time between 2017 and 2049. Seconds are recognized
+/// only with a fractional part.
+fn unix_time_unit(number: f64) -> Option<f64> {
     Some(match number {
         1.5e9..2.5e9 if number.fract() > 0.0 => 1e6,
         1.5e12..2.5e12 => 1e3,
@@ -94,89 +100,97 @@ fn since_1970(number: f64) -> Option<f64> {
     })
 }
 
-/// What the times of all calls show of their clock.
+/// Statistics of the timestamps of all calls, from which the clock is inferred.
 #[derive(Default, Debug)]
-pub(super) struct Times {
+pub(super) struct TimestampStats {
     count: u32,
-    /// The first and the last, and whether they count from 1970.
+    /// Smallest and largest timestamp: in microseconds for Unix times, and otherwise in the trace's own unit.
     range: Option<(f64, f64)>,
-    counts_from_1970: bool,
-    before: Option<u64>,
-    /// How often a time was that of the call before.
+    is_unix_time: bool,
+    previous: Option<u64>,
+    /// Number of timestamps that equal the previous one.
     repeated: u32,
-    /// The first in millionths, and what divides the distance of all others from it.
-    from: u64,
+    /// First timestamp: in microseconds for Unix times, and otherwise in millionths of the trace's unit.
+    origin: u64,
+    /// Greatest common divisor of the distances of all timestamps from `origin`.
     divisor: u64,
 }
 
-impl Times {
+impl TimestampStats {
     pub(super) fn add(&mut self, object: &Json<'_>) {
         let Some(value) = object.get("rpc").and_then(|_| time_of(object)) else { return };
         let number = match value {
             Json::Number(digits) => digits.parse::<f64>().ok(),
-            _ => value.text().and_then(|text| text.parse().ok()),
+            _ => value.as_str().and_then(|text| text.parse().ok()),
         };
-        let since_1970 = number.is_none_or(|number| since_1970(number).is_some());
-        let number = if since_1970 { Clock::default().read(value).map(|time| time as f64) } else { number };
-        let Some(number) = number.filter(|number| (0.0..1e13).contains(number) || since_1970) else { return };
-        // Microseconds since 1970 have no smaller parts.
-        let parts = if since_1970 { number as u64 } else { (number * 1e6).round() as u64 };
+        let is_unix = number.is_none_or(|number| unix_time_unit(number).is_some());
+        let number = if is_unix { Clock::default().parse(value).map(|time| time as f64) } else { number };
+        let Some(number) = number.filter(|number| (0.0..1e13).contains(number) || is_unix) else { return };
+        // Unix times are already in whole microseconds.
+        let parts = if is_unix { number as u64 } else { (number * 1e6).round() as u64 };
         let (first, last) = self.range.unwrap_or((number, number));
         self.range = Some((first.min(number), last.max(number)));
-        self.counts_from_1970 |= since_1970;
-        self.repeated += u32::from(self.before == Some(parts));
-        self.from = if self.count == 0 { parts } else { self.from };
-        self.divisor = common_divisor(self.divisor, parts.abs_diff(self.from));
-        (self.before, self.count) = (Some(parts), self.count + 1);
+        self.is_unix_time |= is_unix;
+        self.repeated += u32::from(self.previous == Some(parts));
+        self.origin = if self.count == 0 { parts } else { self.origin };
+        self.divisor = gcd(self.divisor, parts.abs_diff(self.origin));
+        (self.previous, self.count) = (Some(parts), self.count + 1);
     }
 
-    /// The clock, if it is not one of microseconds.
-    pub(super) fn clock(&self) -> Option<Clock> {
+    /// Infers the clock. Returns `None` if the default clock fits: no scaling is needed and ticks are fine.
+    ///
+    /// The unit of relative times is the first of µs, ms, s and ns that gives a rate in
+    /// `PLAUSIBLE_CALLS_PER_SECOND`. The clock is coarse if a timestamp repeats and its tick, capped at one
+    /// second, is at least `COARSE_TICK`.
+    pub(super) fn infer_clock(&self) -> Option<Clock> {
         let (first, last) = self.range?;
         let is_likely = |unit: &f64| {
             let seconds = (last - first) * unit / 1e6;
-            LINES_A_SECOND.contains(&(f64::from(self.count) / seconds))
+            PLAUSIBLE_CALLS_PER_SECOND.contains(&(f64::from(self.count) / seconds))
         };
         let units = [1.0, 1e3, 1e6, 1e-3];
-        let unit = units.into_iter().find(is_likely).filter(|_| !self.counts_from_1970).unwrap_or(1.0);
-        let tick = match (self.divisor, self.counts_from_1970) {
+        let unit = units.into_iter().find(is_likely).filter(|_| !self.is_unix_time).unwrap_or(1.0);
+        let tick = match (self.divisor, self.is_unix_time) {
             (0, _) => 1_000_000,
             (divisor, true) => divisor.min(1_000_000),
             (divisor, false) => (divisor as f64 * unit / 1e6).min(1e6) as u64,
         };
-        let tick = if tick >= COARSE && self.repeated > 0 { tick } else { 0 };
+        let tick = if tick >= COARSE_TICK && self.repeated > 0 { tick } else { 0 };
         (unit != 1.0 || tick > 0).then_some(Clock { unit, tick, last: (0, 0) })
     }
 }
 
-fn common_divisor(one: u64, other: u64) -> u64 {
-    if other == 0 { one } else { common_divisor(other, one % other) }
+fn gcd(one: u64, other: u64) -> u64 {
+    if other == 0 { one } else { gcd(other, one % other) }
 }
 
-/// A time as RFC 3339 has it, in microseconds since 1970. Zones are left out: a trace has one.
-pub(super) fn date_and_time(text: &str) -> Option<u64> {
+/// Parses an RFC 3339 timestamp into microseconds since 1970. The UTC offset is ignored, on the assumption
+/// that a trace has only one.
+pub(super) fn parse_rfc3339(text: &str) -> Option<u64> {
     let (date, time) = text.split_once(['T', ' '])?;
     let mut numbers = date.split('-').map(|number| number.parse::<u64>().ok());
     let (year, month, day) = (numbers.next()??, numbers.next()??, numbers.next()??);
     if !(1970..10_000).contains(&year) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
         return None;
     }
-    // Years begin in March, so that a leap day is the last one.
+    // Start the year in March, so that a leap day is its last day.
     let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
     let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469;
-    Some(days * 86_400_000_000 + clock(time.split(['Z', '+', '-']).next()?)?)
+    Some(days * 86_400_000_000 + parse_time_of_day(time.split(['Z', '+', '-']).next()?)?)
 }
 
-/// The time in a line of a logger that writes JSON, such as `slog` and `zap`.
-pub(super) fn time_of_logger<'o, 'a>(line: &'o Json<'a>) -> Option<&'o Json<'a>> {
-    let called = |field: &&Field<'_>| ["time", "ts", "timestamp", "@timestamp"].contains(&&*field.name);
-    line.fields().iter().find(called).map(|field| &field.value)
+/// Returns the time field of a JSON logger such as `slog` or `zap`.
+pub(super) fn logger_time<'o, 'a>(line: &'o Json<'a>) -> Option<&'o Json<'a>> {
+    let is_time_field =
+        |field: &&Field<'_>| ["time", "ts", "timestamp", "@timestamp"].contains(&&*field.name);
+    line.fields().iter().find(is_time_field).map(|field| &field.value)
 }
 
-/// What Go's logger writes, also behind a prefix or a date: `Raft16:28:44.5`, `2023-06-05T14:47:00Z`.
-pub(super) fn clock(word: &str) -> Option<u64> {
+/// Parses a time of day into microseconds since midnight. It may follow a prefix or a date, as Go's logger
+/// writes it: `Raft16:28:44.5`, `2023-06-05T14:47:00Z`.
+pub(super) fn parse_time_of_day(word: &str) -> Option<u64> {
     let word = word.rsplit('T').next()?;
-    let word = word.trim_matches(|letter: char| !letter.is_ascii_digit());
+    let word = word.trim_matches(|character: char| !character.is_ascii_digit());
     let mut parts = word.split(':');
     let (hours, minutes) = (parts.next()?.parse::<u64>().ok()?, parts.next()?.parse::<u64>().ok()?);
     let seconds = parts.next()?.replace(',', ".");
@@ -185,8 +199,9 @@ pub(super) fn clock(word: &str) -> Option<u64> {
     is_time.then(|| (hours * 60 + minutes) * 60_000_000 + (seconds * 1e6).round() as u64)
 }
 
-/// What `dslogs` reads: six digits or more, of 100 µs each. Ten and more are microseconds, or a time since 1970.
-pub(super) fn digits(word: &str) -> Option<u64> {
+/// Parses an all-digit timestamp into microseconds. Six to nine digits count units of 100 µs, as in `dslogs`.
+/// Ten or more are a Unix time or microseconds.
+pub(super) fn parse_digit_timestamp(word: &str) -> Option<u64> {
     let is_time = word.len() >= 6 && word.bytes().all(|byte| byte.is_ascii_digit());
     let number = word.parse::<u64>().ok().filter(|_| is_time)?;
     match number {
@@ -203,16 +218,16 @@ mod tests {
     use super::*;
 
     fn clock(times: &[&str]) -> Option<(f64, u64)> {
-        let mut seen = Times::default();
+        let mut seen = TimestampStats::default();
         for time in times {
             let line = format!("{{\"t\":{time},\"rpc\":\"RequestVote\"}}");
             seen.add(&Json::read(&line).unwrap().0);
         }
-        seen.clock().map(|clock| (clock.unit, clock.tick))
+        seen.infer_clock().map(|clock| (clock.unit, clock.tick))
     }
 
     #[test]
-    fn the_unit_is_that_in_which_servers_talk() {
+    fn infers_unit_from_call_rate() {
         assert_eq!(clock(&["1000000", "1005000", "1010000"]), None);
         assert_eq!(clock(&["1797610667147176", "1797610667147176", "1797610667147179"]), None);
         assert_eq!(clock(&["12.0123", "12.0173", "12.0223"]), Some((1e6, 0)));
@@ -222,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn coarse_clocks_repeat_themselves() {
+    fn detects_coarse_clock_from_repeated_times() {
         assert_eq!(clock(&["1797610667147", "1797610667147", "1797610667148"]), Some((1.0, 1_000)));
         assert_eq!(clock(&["12", "12"]), Some((1.0, 1_000_000)));
         let date = "\"2026-12-18T10:17:47Z\"";

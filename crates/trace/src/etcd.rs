@@ -1,129 +1,134 @@
-//! The traces that etcd's `raft` writes to be checked with TLA+ (its build tag `with_tla`): a line for each step of a server, with
-//! its term, its vote and where its log ends then.
+//! Reads the traces that etcd's `raft` writes for TLA+ validation (build tag `with_tla`).
 //!
-//! Of entries such a trace has only the number. Their terms follow from who led when a log grew; nothing tells their commands.
+//! Each line is one step of a server, with its term, vote and last log index. Only the number of entries is
+//! recorded. An entry's term is inferred from the term of the leader whose log grew; its command is unknown.
 
-use super::calls::Program;
 use super::clock::Clock;
-use super::event::{Call, Event, EventKind, Outcome, Reply, Request, Test, Trace, Unread, last_of};
+use super::event::{Call, Event, EventKind, Outcome, Reply, Request, Test, Trace, Unread, last_entry_id};
 use super::json::Json;
-use super::objects::objects;
-use super::speakers;
-use super::states::{Condition, ServerState};
+use super::json_scan::scan_objects;
+use super::line_attribution;
+use super::parse_calls::CallParser;
+use super::server_states::{Condition, ServerState};
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, Term};
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
 
-/// Longer logs are not followed.
-const LONGEST_LOG: u64 = 100_000;
-/// Stands for each command.
-const COMMAND: [u8; 1] = *b"?";
-/// No more entries than these are put into messages.
-const MOST_CARRIED: usize = 5_000_000;
+/// Maximum length of a leader's log that is tracked. Longer logs become unknown.
+const MAX_LOG_LEN: u64 = 100_000;
+/// Placeholder for every command.
+const PLACEHOLDER_COMMAND: [u8; 1] = *b"?";
+/// Maximum total number of entries in reconstructed requests. Further requests with `MsgApp` become
+/// `Request::Other`.
+const MAX_TOTAL_ENTRIES: usize = 5_000_000;
 
-/// The steps that have been read.
+/// Incremental reader of an etcd trace.
 #[derive(Default)]
-pub(super) struct Steps {
-    /// Which server has which number.
-    program: Program,
+pub(super) struct EtcdReader {
+    /// Maps server names to IDs.
+    parser: CallParser,
     servers: BTreeMap<ServerId, Server>,
-    /// What is on its way, by its text: it arrives as it was sent.
-    sent: BTreeMap<String, VecDeque<Sent>>,
+    /// Requests in flight, keyed by their raw JSON, which is identical at sender and receiver.
+    in_flight: BTreeMap<String, VecDeque<SentRequest>>,
     test: Test,
     tests: Vec<Test>,
-    /// How many entries the messages have.
-    carried: usize,
+    /// Total number of entries in the requests so far.
+    total_entries: usize,
     torn: usize,
     other_lines: usize,
-    /// The time of the last line. Each is later than the one before, since lines of all servers are in order.
+    /// Time of the previous line. Times are forced to increase strictly, because the lines of all servers are
+    /// in order.
     time: u64,
 }
 
 #[derive(Default)]
 struct Server {
     term: Term,
-    /// `None` where the terms of its entries are not known.
+    /// The reconstructed log; `None` if the terms of its entries are unknown.
     log: Option<Log>,
-    /// Its state is still that of its start, which this place in [`Test::told`] has.
+    /// Index of the server's start state in [`Test::told`], while the server is still initializing.
     starting: Option<usize>,
-    /// What it has received last, until it answers.
-    handles: Option<(u64, Sent)>,
+    /// Arrival time and request last received, until the server replies.
+    pending: Option<(u64, SentRequest)>,
 }
 
-struct Sent {
+struct SentRequest {
     line: usize,
     time: u64,
     request: Request,
 }
 
-/// What a line tells of the server that wrote it.
+/// A server's state as recorded in one line.
 struct Step {
     at: ServerId,
     term: Term,
     vote: Option<ServerId>,
     commit: Index,
     last: Index,
-    leads: bool,
+    is_leader: bool,
 }
 
-impl Steps {
-    pub(super) fn line(&mut self, line: &str, number: usize) {
+impl EtcdReader {
+    pub(super) fn read_line(&mut self, read_line: &str, number: usize) {
         let mut read = 0;
-        let has_step = line.contains("\"nid\"");
+        let has_step = read_line.contains("\"nid\"");
         if has_step
-            && objects(
-                line,
+            && scan_objects(
+                read_line,
                 "event",
                 |object| object.get("event").is_some(),
-                |object| read += usize::from(self.step(object, number).is_some()),
+                |object| read += usize::from(self.read_step(object, number).is_some()),
             )
         {
             self.torn += 1;
-        } else if read == 0 && !line.trim().is_empty() {
+        } else if read == 0 && !read_line.trim().is_empty() {
             self.other_lines += 1;
         }
     }
 
-    /// Reads an object that holds an event; `None` if it does not.
-    fn step(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
+    /// Processes one trace object. Returns `None` if it is not a usable step.
+    fn read_step(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
         let event = object.get("event")?;
-        let name = event.get("name")?.text()?;
+        let name = event.get("name")?.as_str()?;
         let state = event.get("state")?;
         let step = Step {
-            at: self.program.server(event.get("nid")?)?,
-            term: Term(state.get("term")?.count()?),
+            at: self.parser.server_id(event.get("nid")?)?,
+            term: Term(state.get("term")?.as_u64()?),
             vote: state.get("vote").and_then(|vote| self.voter(vote)),
-            commit: Index(state.get("commit")?.count()?),
-            last: Index(event.get("log")?.count()?),
-            leads: event.get("role").and_then(Json::text) == Some("StateLeader"),
+            commit: Index(state.get("commit")?.as_u64()?),
+            last: Index(event.get("log")?.as_u64()?),
+            is_leader: event.get("role").and_then(Json::as_str) == Some("StateLeader"),
         };
         let time = object.get("ts").and_then(|time| {
-            Clock::default().read(time).or_else(|| time.text().and_then(|text| speakers::time(text).0))
+            Clock::default()
+                .parse(time)
+                .or_else(|| time.as_str().and_then(|text| line_attribution::split_timestamp(text).0))
         });
         self.time = time.unwrap_or_default().max(self.time + 1);
         if name == "InitState" {
-            self.starts(&step, line);
+            self.on_start(&step, line);
         }
-        self.follow(&step, ["InitState", "BecomeFollower", "ApplyConfChange"].contains(&name));
+        self.track_state(&step, ["InitState", "BecomeFollower", "ApplyConfChange"].contains(&name));
         if let Some(message) = event.field("msg") {
             match name {
                 "SendAppendEntriesRequest" | "SendRequestVoteRequest" => {
                     let request = self.request(&message.value)?;
-                    let sent = Sent { line, time: self.time, request };
-                    self.sent.entry(message.raw.to_owned()).or_default().push_back(sent);
+                    let sent = SentRequest { line, time: self.time, request };
+                    self.in_flight.entry(message.raw.to_owned()).or_default().push_back(sent);
                 }
                 "ReceiveAppendEntriesRequest" | "ReceiveRequestVoteRequest" => {
-                    let sent = self.sent.get_mut(message.raw).and_then(VecDeque::pop_front);
-                    let unseen =
-                        || Some(Sent { line, time: self.time, request: self.request(&message.value)? });
-                    let sent = sent.or_else(unseen)?;
+                    let sent = self.in_flight.get_mut(message.raw).and_then(VecDeque::pop_front);
+                    let reconstructed = || {
+                        Some(SentRequest { line, time: self.time, request: self.request(&message.value)? })
+                    };
+                    let sent = sent.or_else(reconstructed)?;
                     let server = self.servers.entry(step.at).or_default();
-                    // It has ignored what it received before, such as a request of an older term.
-                    let ignored = server.handles.replace((self.time, sent));
+                    // The server ignored the previous request, for example because of a stale term.
+                    let ignored = server.pending.replace((self.time, sent));
                     self.test.events.extend(ignored.map(|(_, sent)| sent.lost()));
                 }
                 "SendAppendEntriesResponse" | "SendRequestVoteResponse" => {
-                    self.answers(&step, &message.value, line);
+                    self.on_response(&step, &message.value, line);
                 }
                 _ => {}
             }
@@ -131,22 +136,23 @@ impl Steps {
         Some(())
     }
 
-    /// A server's name; 0 is nobody.
+    /// Parses a `vote` field, in which 0 means no vote.
     fn voter(&mut self, name: &Json<'_>) -> Option<ServerId> {
-        if name.number() == Some(0) { None } else { self.program.server(name) }
+        if name.as_i64() == Some(0) { None } else { self.parser.server_id(name) }
     }
 
-    fn starts(&mut self, step: &Step, line: usize) {
+    /// Records a server start. An empty log with a lower term than before begins a new test.
+    fn on_start(&mut self, step: &Step, line: usize) {
         let is_new = |server: &Server| server.term > step.term && step.last == Index::ZERO;
         if self.servers.get(&step.at).is_some_and(is_new) {
-            // Its disk is another one, so this is another cluster.
-            self.close();
+            // The server has a fresh disk, so this is a new cluster.
+            self.finish_test();
         }
         let server = self.servers.entry(step.at).or_default();
         if step.last == Index::ZERO {
             server.log = Some(Log::default());
         } else if let Some(log) = &mut server.log {
-            // What was not on disk yet is lost.
+            // Entries that were not durable are lost.
             log.truncate_from(step.last.next());
         }
         server.starting = Some(self.test.told.len());
@@ -165,29 +171,34 @@ impl Steps {
         ));
     }
 
-    /// Follows where a server's log ends. Before it takes part in anything, it may get the entries with which its cluster begins.
-    fn follow(&mut self, step: &Step, prepares: bool) {
+    /// Updates a server's term and log from a step. `is_init_step` is set for steps that may belong to
+    /// initialization.
+    ///
+    /// Growth is attributed to the step's term if the server is leader, or is initializing and so receives
+    /// the cluster's bootstrap entries. Any other change of length makes the log unknown, unless a follower
+    /// is handling a request.
+    fn track_state(&mut self, step: &Step, is_init_step: bool) {
         let server = self.servers.entry(step.at).or_default();
         server.term = step.term;
-        server.starting = server.starting.filter(|_| prepares);
-        let is_handling = server.handles.is_some();
+        server.starting = server.starting.filter(|_| is_init_step);
+        let is_handling = server.pending.is_some();
         if let Some(log) = &mut server.log
             && log.last_index() != step.last
-            && (step.leads || !is_handling)
+            && (step.is_leader || !is_handling)
         {
-            let grows = (step.leads || server.starting.is_some())
+            let grows = (step.is_leader || server.starting.is_some())
                 && log.last_index() < step.last
-                && step.last.0 <= LONGEST_LOG
+                && step.last.0 <= MAX_LOG_LEN
                 && log.last().term <= step.term;
             if grows {
                 (log.last_index().0..step.last.0)
-                    .for_each(|_| _ = log.append(Entry::command(step.term, COMMAND)));
+                    .for_each(|_| _ = log.append(Entry::command(step.term, PLACEHOLDER_COMMAND)));
             } else {
                 server.log = None;
             }
         }
-        let told = server.starting.and_then(|place| self.test.told.get_mut(place));
-        if let Some((_, state)) = told {
+        let start_state = server.starting.and_then(|position| self.test.told.get_mut(position));
+        if let Some((_, state)) = start_state {
             state.condition = if server.log.is_some() { Condition::Follower } else { Condition::Unknown };
             (state.term, state.vote, state.commit_index) = (step.term, step.vote, step.commit);
             state.may_have_more = server.log.is_none();
@@ -195,36 +206,40 @@ impl Steps {
         }
     }
 
-    /// What a message asks; `None` for what is no request between two servers.
+    /// Converts a message to a request, with entries taken from the sender's log. Returns `None` for other
+    /// message types.
     fn request(&mut self, message: &Json<'_>) -> Option<Request> {
-        let count = |name| message.get(name).and_then(Json::count);
+        let count = |name| message.get(name).and_then(Json::as_u64);
         let (from, to) =
-            (self.program.server(message.get("from")?)?, self.program.server(message.get("to")?)?);
+            (self.parser.server_id(message.get("from")?)?, self.parser.server_id(message.get("to")?)?);
         let (term, index) = (Term(count("term")?), Index(count("index")?));
         let (entries, leader_commit) = (count("entries")?, Index(count("commit")?));
         let last = EntryId { index, term: Term(count("logTerm")?) };
         let log = self.servers.get(&from).and_then(|server| server.log.as_ref());
-        let unclear = |name: &str| Request::Other { from: Some(from), to: Some(to), name: name.to_owned() };
-        let body = match message.get("type")?.text()? {
+        let unparsed = |name: &str| Request::Other { from: Some(from), to: Some(to), name: name.to_owned() };
+        let body = match message.get("type")?.as_str()? {
             "MsgVote" => Body::RequestVote { last_log: last },
-            // It has no entries, and none before them are compared.
+            // An etcd heartbeat has no entries and no consistency check.
             "MsgHeartbeat" => Body::AppendEntries {
                 prev_log: EntryId::default(),
                 entries: Entries::from(Vec::new()),
                 leader_commit,
             },
             "MsgApp" => {
-                let entries = carried(log, last, entries).filter(|_| self.carried < MOST_CARRIED);
-                let Some(entries) = entries else { return Some(unclear("AppendEntries")) };
-                self.carried += entries.len();
+                let entries =
+                    entries_after(log, last, entries).filter(|_| self.total_entries < MAX_TOTAL_ENTRIES);
+                let Some(entries) = entries else { return Some(unparsed("AppendEntries")) };
+                self.total_entries += entries.len();
                 Body::AppendEntries { prev_log: last, entries, leader_commit }
             }
             "MsgSnap" => {
-                // Here the number of entries is the index of the last one.
+                // For a snapshot, `entries` holds its last index.
                 let index = Index(entries);
                 return Some(match log.and_then(|log| log.term_at(index)) {
-                    Some(of) => Request::Snapshot { from, to, term, last: EntryId { index, term: of } },
-                    None => unclear("InstallSnapshot"),
+                    Some(other_term) => {
+                        Request::Snapshot { from, to, term, last: EntryId { index, term: other_term } }
+                    }
+                    None => unparsed("InstallSnapshot"),
                 });
             }
             _ => return None,
@@ -232,23 +247,26 @@ impl Steps {
         Some(Request::Message(Message { from, to, term, body }))
     }
 
-    fn answers(&mut self, step: &Step, message: &Json<'_>, line: usize) -> Option<()> {
-        let to = self.program.server(message.get("to")?)?;
-        let (said, rejects) = (Term(message.get("term")?.count()?), message.get("reject")?.yes()?);
-        let matched = message.get("index")?.count()?;
+    /// Pairs a response with the request that the server is handling, emits the call, and updates the
+    /// server's log.
+    fn on_response(&mut self, step: &Step, message: &Json<'_>, line: usize) -> Option<()> {
+        let to = self.parser.server_id(message.get("to")?)?;
+        let (reply_term, rejects) = (Term(message.get("term")?.as_u64()?), message.get("reject")?.as_bool()?);
+        let matched = message.get("index")?.as_u64()?;
         let leader = self.servers.get(&to).and_then(|server| server.log.clone());
         let server = self.servers.get_mut(&step.at)?;
-        // Leaders and candidates also answer themselves.
+        // Leaders and candidates also send responses to themselves.
         let asked_by = |request: &Request| match request {
             Request::Message(message) => Some(message.from),
             Request::Snapshot { from, .. } => Some(*from),
             Request::Other { from, .. } => *from,
         };
-        if server.handles.as_ref().is_none_or(|(_, sent)| asked_by(&sent.request) != Some(to)) {
+        if server.pending.as_ref().is_none_or(|(_, sent)| asked_by(&sent.request) != Some(to)) {
             return None;
         }
-        let (time, Sent { time: sent, mut request, .. }) = server.handles.take()?;
-        // A server takes nothing from a message that begins before its commitIndex. It says how far that is.
+        let (time, SentRequest { time: sent, mut request, .. }) = server.pending.take()?;
+        // etcd takes no entries from a request that starts before its commit index, and replies with that
+        // index. Keep only the entries that the reply acknowledges.
         if let Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) =
             &mut request
             && let Some(taken) =
@@ -256,26 +274,26 @@ impl Steps {
         {
             *entries = entries.iter().take(usize::try_from(taken).unwrap_or(usize::MAX)).cloned().collect();
         }
-        // A leader of an older term only gets to hear the new one, in a reply that does not say that it refuses.
-        let is_old = |of: &Term| *of < said;
+        // The reply to a stale leader carries the new term without setting `reject`.
+        let is_old = |other_term: &Term| *other_term < reply_term;
         let agreed = !rejects
             && !matches!(&request, Request::Message(Message { term, .. }) | Request::Snapshot { term, .. } if is_old(term));
         if agreed {
-            server.log = after(server.log.take(), leader.as_ref(), &request);
+            server.log = log_after_accepting(server.log.take(), leader.as_ref(), &request);
         }
         server.log = server.log.take().filter(|log| log.last_index() == step.last);
-        let outcome = Outcome::Handled { end: self.time, reply: Reply { term: said, agreed } };
+        let outcome = Outcome::Handled { end: self.time, reply: Reply { term: reply_term, agreed } };
         let call = Call { number: None, sent, request, misplaced: None, outcome };
         self.test.events.push(Event { line, time, what: EventKind::Call(Box::new(call)) });
         Some(())
     }
 
-    /// Ends a test: what has not arrived by now is lost.
-    fn close(&mut self) {
-        let handled = mem::take(&mut self.servers).into_values().filter_map(|server| server.handles);
-        let sent = mem::take(&mut self.sent).into_values().flatten();
+    /// Ends the current test. Requests that are in flight or unanswered count as not delivered.
+    fn finish_test(&mut self) {
+        let handled = mem::take(&mut self.servers).into_values().filter_map(|server| server.pending);
+        let sent = mem::take(&mut self.in_flight).into_values().flatten();
         let mut test = mem::take(&mut self.test);
-        test.events.extend(handled.map(|(_, sent)| sent).chain(sent).map(Sent::lost));
+        test.events.extend(handled.map(|(_, sent)| sent).chain(sent).map(SentRequest::lost));
         test.events.sort_by_key(|event| event.line);
         if !test.events.is_empty() {
             let is_answered = test.calls().any(|(_, call)| call.handled().is_some());
@@ -285,10 +303,10 @@ impl Steps {
     }
 
     pub(super) fn finish(mut self) -> Trace {
-        self.close();
+        self.finish_test();
         Trace {
             tests: self.tests,
-            names: self.program.names,
+            names: self.parser.names,
             torn: self.torn,
             other_lines: self.other_lines,
             lacks_commands: true,
@@ -297,7 +315,7 @@ impl Steps {
     }
 }
 
-impl Sent {
+impl SentRequest {
     fn lost(self) -> Event {
         let call = Call {
             number: None,
@@ -310,30 +328,31 @@ impl Sent {
     }
 }
 
-/// The entries that a message carries, as its sender's log has them.
-fn carried(log: Option<&Log>, prev: EntryId, entries: u64) -> Option<Entries> {
+/// Returns the `entries` entries after `prev` in the sender's log, or `None` if they are not all known.
+fn entries_after(log: Option<&Log>, prev: EntryId, entries: u64) -> Option<Entries> {
     if entries == 0 {
         return Some(Entries::from(Vec::new()));
     }
     let entries = usize::try_from(entries).ok()?;
-    let carried = log.filter(|log| log.contains(prev))?.batch(prev.index.next(), entries, usize::MAX);
-    (carried.len() == entries).then_some(carried)
+    let batch = log.filter(|log| log.contains(prev))?.batch(prev.index.next(), entries, usize::MAX);
+    (batch.len() == entries).then_some(batch)
 }
 
-/// A log once its server has accepted this from a leader with that log.
-fn after(log: Option<Log>, leader: Option<&Log>, request: &Request) -> Option<Log> {
+/// Returns a server's log after it has accepted `request` from a leader whose log is `leader`; `None` if it
+/// is unknown.
+fn log_after_accepting(log: Option<Log>, leader: Option<&Log>, request: &Request) -> Option<Log> {
     let last = match request {
         Request::Snapshot { last, .. } => *last,
         Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) => {
             if let Some(log) = log {
                 return Some(with_entries(log, prev_log.index, entries));
             }
-            last_of(*prev_log, entries)
+            last_entry_id(*prev_log, entries)
         }
         Request::Message(_) => return log,
         Request::Other { .. } => return None,
     };
-    // By Log Matching, the logs are equal up to there.
+    // By Log Matching, the logs are identical up to `last`.
     let mut same = leader.filter(|log| log.contains(last))?.clone();
     same.truncate_from(last.index.next());
     Some(same)

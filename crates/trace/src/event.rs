@@ -1,112 +1,116 @@
-//! What a trace tells: tests, and in each of them numbered events.
+//! The data model of a parsed trace: tests, events and calls.
 
 use super::facts;
-use super::states::ServerState;
+use super::server_states::ServerState;
 use raftglass_raft::{Command, Entry, EntryId, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 
-/// What was read from a file.
+/// A parsed trace file.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Trace {
-    /// The tests in it, in order; a run of another kind is one, without a name.
+    /// The tests, in file order. A trace without test boundaries has one unnamed test.
     pub tests: Vec<Test>,
-    /// The servers that are not called by their number from 0.
+    /// Names of the servers that the trace does not identify by a small number.
     pub(super) names: BTreeMap<ServerId, String>,
-    /// The RPCs that are not understood, with the names of their fields.
+    /// The RPCs that are not understood, each with the names of its fields.
     pub unknown: BTreeMap<String, Vec<String>>,
-    /// How many lines begin as one of the hook's, and cannot be read to their end.
+    /// Number of lines with a truncated or malformed trace object.
     pub torn: usize,
-    /// How many lines are something else: what the program under test prints.
+    /// Number of other non-empty lines, such as output of the program under test.
     pub other_lines: usize,
-    /// It has the number of entries, but not their commands, which are therefore not compared.
+    /// Whether the trace records only the number of entries (etcd), so that commands are not compared.
     pub lacks_commands: bool,
 }
 
 /// One run of a cluster, from its first start.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Test {
-    /// What the tester calls it; empty if it does not say.
+    /// Name of the test; empty if the trace gives none.
     pub name: String,
-    /// Whether the tester says that it failed; `None` if it says nothing, as after a panic.
+    /// Whether the tester reported a failure; `None` if it reported no result, for example after a panic.
     pub failed: Option<bool>,
-    /// When the tester began to stop the servers.
+    /// Time at which the tester began to stop the servers, in microseconds.
     pub end: Option<u64>,
-    /// What happened, in the order of the lines. An event's number is its place, from 0.
+    /// The events, in line order. Verdicts and faults refer to an event by its index in this list.
     pub events: Vec<Event>,
-    /// Why nothing can be said of it, if so.
+    /// The reason why the test cannot be judged, if any.
     pub unread: Option<Unread>,
-    /// How many lines are torn that were written while it ran.
+    /// Number of truncated or malformed trace lines written during the test.
     pub torn: usize,
-    /// How many calls have left no line, though their numbers show that there were some.
+    /// Number of calls that have no line, according to gaps in the call numbers.
     pub missing: u64,
-    /// When the lines were written, about, that are missing, torn or not understood and may tell of a call. In order.
+    /// Sorted approximate times, in microseconds, of the lines that may describe a call but are missing,
+    /// truncated or not understood.
     pub gaps: Vec<u64>,
-    /// How much earlier than their lines say handlers may have begun, in microseconds, where many lines have the same time.
+    /// Maximum time by which a handler may have started before its recorded time, in microseconds. Non-zero
+    /// only for coarse clocks.
     pub blur: u64,
-    /// The servers that hang.
+    /// Reports of servers that hang.
     pub hangs: Vec<Hang>,
-    /// The states in which servers have started, and when, where the trace tells that. Then it has all messages, too.
+    /// Time and state of each server start, if the trace records them (etcd). If non-empty, the trace is
+    /// assumed to contain every message.
     pub told: Vec<(u64, ServerState)>,
 }
 
-/// A server of which the same goroutines wait at the same lines for a second or longer, one of them for its lock or in an RPC handler.
+/// Report of a hung server: the same goroutines have been blocked at the same source lines for at least a
+/// second, one of them on the server's lock or in an RPC handler.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Hang {
-    /// Its line in the file, from 1.
+    /// Line number of the report in the file, from 1.
     pub line: usize,
-    /// The server.
+    /// The server that hangs.
     pub server: ServerId,
-    /// The one that shows it.
+    /// The blocked goroutine that triggered the report.
     pub waits: Waiting,
-    /// Those that hold a lock meanwhile.
+    /// The blocked goroutines that hold a lock.
     pub held: Vec<Waiting>,
 }
 
-/// A goroutine that waits, with places in the source like `raft.go:212`.
+/// A blocked goroutine. Source locations have the form `raft.go:212`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Waiting {
-    /// The method of the Raft that it runs; empty for a function without a name.
+    /// The Raft method that the goroutine is running; empty for an anonymous function.
     pub method: String,
-    /// Where it waits.
+    /// Source location at which the goroutine is blocked.
     pub at: String,
-    /// The text of that line.
+    /// Source text at that location.
     pub code: String,
-    /// Whether it waits for a lock.
+    /// Whether the goroutine is waiting for a lock.
     pub for_lock: bool,
-    /// Where it took a lock that it still holds.
+    /// Source location at which the goroutine acquired a lock that it still holds.
     pub holds_since: Option<String>,
 }
 
-/// Why nothing can be said of a test.
+/// The reason why a test cannot be judged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Unread {
-    /// No answer of a server is in it.
+    /// The test contains no handled call.
     NoAnswer,
-    /// It is not clear what an RPC says without which nothing can be judged.
+    /// An RPC that is essential for judging is not understood.
     Rpc {
         /// The name of the procedure.
         name: String,
         /// The names of the fields of its arguments and its reply.
         fields: Vec<String>,
     },
-    /// Servers have other names where they answer than where they ask.
+    /// Servers are named differently as receivers and as senders, so the two cannot be matched.
     MixedNames,
-    /// Terms begin with 0, in which nobody stands for election by Figure 2.
+    /// A RequestVote has term 0, whereas by Figure 2 the first election is in term 1.
     TermZero,
 }
 
-/// One line of a trace.
+/// One event of a test, parsed from a line of the trace.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Event {
-    /// Its line in the file, from 1.
+    /// Line number in the file, from 1.
     pub line: usize,
-    /// When, in microseconds; for a call that was handled, when its handler began.
+    /// Time in microseconds. For a handled call, the start of its handler.
     pub time: u64,
-    /// What happened.
+    /// The kind of event, with its data.
     pub what: EventKind,
 }
 
-/// What happened.
+/// The kind of an [`Event`], with its data.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EventKind {
     /// A server called another.
@@ -121,20 +125,20 @@ pub enum EventKind {
     Disconnect(ServerId),
     /// A server wrote its persistent state.
     Save(ServerId),
-    /// A server handed a command to its service.
+    /// A server applied a command to its state machine.
     Apply {
         /// The server.
         server: ServerId,
-        /// The index that it says.
+        /// The index as written in the trace. It may count from 0 or 1, and may skip no-ops.
         index: u64,
-        /// The command, as JSON has it.
+        /// The command, as raw JSON text.
         command: Command,
     },
-    /// The sender got a reply late.
+    /// A reply reached the caller after a delay.
     Late {
-        /// The number of the call.
+        /// The [`Call::number`] of the call.
         number: u64,
-        /// How many microseconds after the end of the handler.
+        /// The delay after the end of the handler, in microseconds.
         after: u64,
     },
 }
@@ -142,33 +146,35 @@ pub enum EventKind {
 /// A remote procedure call.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Call {
-    /// Its number, if the trace has numbers: they are given in the order of sending.
+    /// The call number, if the trace has them. Calls are numbered from 1 in the order of sending.
     pub number: Option<u64>,
-    /// When it was sent, or where that is not known, when its handler began.
+    /// Send time in microseconds, or the start of the handler if the send time is unknown.
     pub sent: u64,
-    /// What was asked.
+    /// The request.
     pub request: Request,
-    /// What is wrong with the place of its entries; those that the follower has to have already are left out of the request.
+    /// Set if the entries do not follow `prevLogIndex`. Entries at or before that index are removed from
+    /// `request`.
     pub misplaced: Option<Misplaced>,
-    /// What became of it.
+    /// Whether the call was handled or lost.
     pub outcome: Outcome,
 }
 
-/// An AppendEntries whose entries do not begin after prevLogIndex, or that has none before the first one.
+/// Indexes of an AppendEntries whose entries do not directly follow `prevLogIndex`, or whose `prevLogIndex`
+/// is below that of an empty log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Misplaced {
-    /// prevLogIndex, as the leader says it.
+    /// `prevLogIndex`, in the implementation's own numbering.
     pub prev: i64,
-    /// The index of the first entry that is sent, counted in the same way.
+    /// Index of the first entry sent, in the same numbering; `None` if there are no entries.
     pub first: Option<i64>,
 }
 
-/// What was asked.
+/// The request of a [`Call`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Request {
-    /// One of the two RPCs of Figure 2, as this project's own servers send it.
+    /// A RequestVote or AppendEntries (Figure 2), converted to this project's message type and log numbering.
     Message(Message),
-    /// A leader sends a snapshot (§7).
+    /// An InstallSnapshot (§7).
     Snapshot {
         /// The leader.
         from: ServerId,
@@ -179,44 +185,46 @@ pub enum Request {
         /// The last entry that the snapshot replaces.
         last: EntryId,
     },
-    /// Something that is not in the paper, or cannot be made out.
+    /// An RPC that is not in the paper, or whose request or reply could not be parsed.
     Other {
-        /// Who asked, if that is known.
+        /// The sender, if known.
         from: Option<ServerId>,
-        /// Who was asked, if that is known.
+        /// The receiver, if known.
         to: Option<ServerId>,
         /// The name of the procedure.
         name: String,
     },
 }
 
-/// What became of a call.
+/// The delivery result of a [`Call`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
-    /// It was handled.
+    /// The receiver handled the request.
     Handled {
-        /// When the handler ended.
+        /// End time of the handler, in microseconds.
         end: u64,
         /// The reply's term, and whether it grants the vote or accepts the entries.
         reply: Reply,
     },
-    /// It never reached a handler.
+    /// The request never reached a handler.
     NotDelivered,
-    /// It was handled, as another line says, but the sender never got the reply.
+    /// The sender never received a reply. If the handler finished, a separate event with the same call number
+    /// records it.
     ReplyLost,
 }
 
-/// A reply, as far as Figure 2 has it.
+/// The fields of a reply that Figure 2 defines.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Reply {
-    /// currentTerm.
+    /// The replying server's `currentTerm`.
     pub term: Term,
-    /// voteGranted or success.
+    /// Whether the reply is positive: `voteGranted` or `success`.
     pub agreed: bool,
 }
 
 impl Call {
-    /// Sender, receiver and the sender's term, of what Figure 2 or §7 know.
+    /// Returns the sender, the receiver and the term of a request of Figure 2 or §7; `None` for
+    /// [`Request::Other`].
     #[must_use]
     pub fn parties(&self) -> Option<(ServerId, ServerId, Term)> {
         match &self.request {
@@ -226,7 +234,7 @@ impl Call {
         }
     }
 
-    /// When its handler ended, and what it said.
+    /// Returns the handler's end time and its reply; `None` unless the outcome is [`Outcome::Handled`].
     #[must_use]
     pub fn handled(&self) -> Option<(u64, Reply)> {
         if let Outcome::Handled { end, reply } = self.outcome { Some((end, reply)) } else { None }
@@ -234,55 +242,57 @@ impl Call {
 }
 
 impl Event {
-    /// The call of which it tells.
+    /// Returns the call if this event is one.
     #[must_use]
     pub fn call(&self) -> Option<&Call> {
         if let EventKind::Call(call) = &self.what { Some(call) } else { None }
     }
 }
 
-/// The last entry that a follower holds in common with the leader once it has these.
-pub(super) fn last_of(prev_log: EntryId, entries: &[Entry]) -> EntryId {
+/// Returns the ID of the last entry of an AppendEntries, or `prev_log` if it has no entries.
+pub(super) fn last_entry_id(prev_log: EntryId, entries: &[Entry]) -> EntryId {
     let term = entries.last().map_or(prev_log.term, |entry| entry.term);
     EntryId { index: prev_log.index.plus(entries.len()), term }
 }
 
 impl Test {
-    /// All calls, with the events that tell of them.
+    /// Returns all calls with their events, in line order.
     pub fn calls(&self) -> impl Iterator<Item = (&Event, &Call)> {
         self.events.iter().filter_map(|event| Some((event, event.call()?)))
     }
 }
 
 impl Test {
-    /// All servers that the trace shows.
+    /// Returns the servers that start, or that send or receive a call that is understood.
     #[must_use]
     pub fn members(&self) -> ServerSet {
         facts::members(self)
     }
 
-    /// When the sender of each call had the reply, at the earliest, by the number of the event; those that it never had are
-    /// left out.
+    /// Returns the earliest time at which each reply can have reached the caller, in microseconds, by event
+    /// index. Lost replies are omitted.
     #[must_use]
     pub fn replies_heard(&self) -> BTreeMap<usize, u64> {
-        facts::arrivals(self)
+        facts::reply_arrival_times(self)
     }
 }
 
 impl Trace {
-    /// What the program under test calls a server: its number as it is there, from 0 or from 1, or its name.
+    /// Returns the display name of `server`: its name in the trace, or `S` followed by its number in the
+    /// trace.
     #[must_use]
     pub fn name_of(&self, server: ServerId) -> String {
         self.names.get(&server).cloned().unwrap_or_else(|| format!("S{}", server.number() - 1))
     }
 
-    /// The names of another cluster for the same servers, without the tests.
+    /// Creates a trace with no tests and the given server names, for use with [`Trace::name_of`] and
+    /// [`Trace::rename`].
     #[must_use]
     pub fn with_names(names: BTreeMap<ServerId, String>) -> Trace {
         Trace { names, ..Trace::default() }
     }
 
-    /// The same sentence with the servers' names as the program under test has them.
+    /// Returns `sentence` with each server ID, such as `S1`, replaced by [`Trace::name_of`] that server.
     #[must_use]
     pub fn rename(&self, sentence: &str) -> String {
         let mut renamed = String::new();

@@ -1,85 +1,100 @@
-//! What a whole test tells, whichever server is judged: who is in the cluster, who stood for election, what leaders sent.
+//! Inferences from a whole test that all checks share: membership, elections, leaders' logs and completeness
+//! of the trace.
 
-use super::disregard::disregards_candidates;
-use super::early_terms::moves_later;
 use super::event::{Call, Event, EventKind, Outcome, Reply, Request, Test};
-use super::names::{Kind, kind};
+use super::leader_stickiness::may_ignore_candidates;
+use super::name_heuristics::{RpcKind, rpc_kind};
+use super::stale_reply_terms::adopts_term_after_reply;
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// No more entries in a row are taken for granted that no line shows.
-const MOST_UNSEEN: u64 = 1_000;
-/// So many of the leaders after an entry are looked at to find it.
-const MOST_LEADERS: usize = 64;
+/// Maximum number of unrecorded entries that are filled in when a log is reconstructed.
+const MAX_HIDDEN_ENTRIES: u64 = 1_000;
+/// Maximum number of leaders' logs that are searched for an entry.
+const MAX_LEADERS_SEARCHED: usize = 64;
 
-/// So long after its timer a candidate may not have sent a request yet, in microseconds.
-const UNTIL_FIRST_REQUEST: u64 = 5_000;
+/// Assumed maximum delay between an election timeout and the candidate's first request, in microseconds.
+const MAX_FIRST_REQUEST_DELAY: u64 = 5_000;
 
+/// Properties of a test, computed from all of its events before any server is replayed.
 pub(super) struct Facts<'a> {
     pub(super) test: &'a Test,
+    /// Servers that start, send or receive in the test. Majorities are computed from this set.
     pub(super) members: ServerSet,
-    /// Who has asked for votes, in which term, and how its log ended then.
+    /// Candidate and term of every recorded RequestVote, delivered or not.
     pub(super) elections: BTreeSet<(ServerId, Term)>,
-    /// Who has got the votes of a majority, in which term, whether it has led or not.
+    /// Candidate and term of every election in which a majority granted its vote, whether or not the replies
+    /// arrived.
     elected: BTreeSet<(ServerId, Term)>,
-    /// Each leader's log, as far as it has sent it. What stands before that is another leader's.
-    logs: BTreeMap<(Term, ServerId), Log>,
-    /// When each term was first spoken of: its leader has done nothing before.
-    since: BTreeMap<Term, u64>,
-    /// When each server began to handle its first request of each term.
+    /// Each leader's log, reconstructed up to the last entry that it sent in its term. See `leader_logs`.
+    leader_logs: BTreeMap<(Term, ServerId), Log>,
+    /// Earliest send time of a request of each term. The leader of the term is assumed to have done nothing
+    /// before.
+    term_starts: BTreeMap<Term, u64>,
+    /// Time at which each server started to handle its first request of each term.
     first_requests: BTreeMap<(ServerId, Term), u64>,
-    /// Whether it begins with servers that have never run.
-    pub(super) begins_new: bool,
-    /// Until when every answer has a line that can be read.
-    pub(super) whole_until: u64,
-    /// Whether calls have numbers, so that none can be missing unseen.
+    /// Whether all servers begin with empty state, as opposed to a trace that starts mid-run.
+    pub(super) starts_fresh: bool,
+    /// Send time of the last call before the first known gap, or `u64::MAX` if there is no known gap.
+    ///
+    /// Zero if the test starts mid-run or, except under `assuming_complete`, if a handled call is not
+    /// understood. This proves completeness only if `knows_gaps` is set.
+    pub(super) complete_until: u64,
+    /// Whether any handled call has a call number, in which case missing calls are detectable.
     pub(super) is_numbered: bool,
-    /// Whether the gaps are all that there are.
+    /// Whether `gaps` lists every gap: calls are numbered, or completeness is assumed.
     pub(super) knows_gaps: bool,
-    /// When lines were written that may tell of a call and cannot be read, in order.
+    /// Sorted times of the lines that are missing or unreadable and may describe a call.
     gaps: Vec<u64>,
-    /// Those who may have asked for votes without a line that says so.
-    unseen: ServerSet,
-    /// Whether there are snapshots, which put an end to entries that Figure 2 keeps.
+    /// Servers that may have started an unrecorded election. All members, unless the trace is numbered and
+    /// has no gap.
+    hidden_candidates: ServerSet,
+    /// Whether logs may be compacted, which Figure 2 does not model: a non-empty snapshot is sent, or the
+    /// test's name contains "snapshot".
     pub(super) has_snapshots: bool,
-    /// Whether the tester tells when servers start and stop.
+    /// Whether the test has any start event.
     pub(super) has_starts: bool,
-    /// How much earlier than their lines say handlers may have begun.
+    /// Maximum time by which a handler may have started before its recorded time, in microseconds.
     pub(super) blur: u64,
-    /// Whether servers that refuse votes, or entries, fill in the reply before they move to a later term.
-    refuses_votes_early: bool,
-    refuses_entries_early: bool,
-    /// Whether followers, or leaders, disregard candidates while there is a leader.
-    followers_disregard: bool,
-    leaders_disregard: bool,
+    /// Whether a vote refusal carries the term from before the server adopted the request's term. See
+    /// `adopts_term_after_reply`.
+    stale_term_in_vote_refusals: bool,
+    /// Whether an AppendEntries rejection carries the term from before the server adopted the request's term.
+    stale_term_in_append_refusals: bool,
+    /// Whether followers may ignore candidates while there is a leader (§6). See `may_ignore_candidates`.
+    followers_ignore_candidates: bool,
+    /// Whether leaders may ignore candidates (§6).
+    leaders_ignore_candidates: bool,
 }
 
 impl<'a> Facts<'a> {
+    /// Computes the facts conservatively, allowing for undetected missing lines and imprecise times.
     pub(super) fn of(test: &'a Test) -> Facts<'a> {
         Facts::new(test, false)
     }
 
-    /// The same, as if no line were missing but those of which that is known, as if what is not understood changed nothing, and as
-    /// if all had come in the order of the lines.
-    pub(super) fn as_if_whole(test: &'a Test) -> Facts<'a> {
+    /// Computes the facts under three optimistic assumptions: only the known gaps exist, calls that are not
+    /// understood have no effect, and recorded start times are exact. A fault found only this way becomes
+    /// `Judgement::doubt`.
+    pub(super) fn assuming_complete(test: &'a Test) -> Facts<'a> {
         Facts::new(test, true)
     }
 
-    fn new(test: &'a Test, is_whole: bool) -> Facts<'a> {
+    fn new(test: &'a Test, assume_complete: bool) -> Facts<'a> {
         let calls = || test.calls().map(|(_, call)| call);
         let handled = |call: &&Call| call.handled().is_some();
         let is_unknown =
-            |call: &Call| matches!(&call.request, Request::Other { name, .. } if !is_beside(name));
+            |call: &Call| matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name));
         let members = members(test);
-        let begins_new = begins_new(test, members);
-        let is_readable = begins_new && (is_whole || !calls().filter(handled).any(is_unknown));
-        let unclear = test.events.iter().filter(|event| is_whole && is_unclear(event));
+        let starts_fresh = starts_fresh(test, members);
+        let is_readable = starts_fresh && (assume_complete || !calls().filter(handled).any(is_unknown));
+        let unclear = test.events.iter().filter(|event| assume_complete && is_unparsed_call(event));
         let unclear: BTreeSet<u64> = unclear.map(|event| event.time).collect();
         let gaps: Vec<u64> = test.gaps.iter().copied().filter(|gap| !unclear.contains(gap)).collect();
-        // What is missing was sent after the last call before the gap.
+        // A missing call is assumed to have been sent after the last recorded call before the gap.
         let before = |gap: &u64| calls().map(|call| call.sent).filter(|sent| sent < gap).max().unwrap_or(0);
-        let whole_until = if is_readable { gaps.first().map_or(u64::MAX, before) } else { 0 };
-        // A server that was stopped may still have something under way, which gets no number.
+        let complete_until = if is_readable { gaps.first().map_or(u64::MAX, before) } else { 0 };
+        // One numbered call suffices: calls that a crashed server still sends have no number.
         let is_numbered = calls().filter(handled).any(|call| call.number.is_some());
         let snapshot =
             |call: &Call| matches!(call.request, Request::Snapshot { last, .. } if last.index > Index(0));
@@ -88,74 +103,93 @@ impl<'a> Facts<'a> {
             members,
             elections: calls().filter_map(election).collect(),
             elected: elected(test, members),
-            logs: logs(test),
-            since: since(test),
+            leader_logs: leader_logs(test),
+            term_starts: term_starts(test),
             first_requests: first_requests(test),
-            begins_new,
-            whole_until,
+            starts_fresh,
+            complete_until,
             is_numbered,
-            knows_gaps: is_numbered || is_whole,
+            knows_gaps: is_numbered || assume_complete,
             gaps,
-            unseen: if whole_until == u64::MAX && is_numbered { unseen(test, members) } else { members },
+            hidden_candidates: if complete_until == u64::MAX && is_numbered {
+                hidden_candidates(test, members)
+            } else {
+                members
+            },
             has_snapshots: calls().any(snapshot) || test.name.to_ascii_lowercase().contains("snapshot"),
             has_starts: test.events.iter().any(|event| matches!(event.what, EventKind::Start(_))),
-            blur: if is_whole { 0 } else { test.blur },
-            refuses_votes_early: moves_later(test, true),
-            refuses_entries_early: moves_later(test, false),
-            followers_disregard: disregards_candidates(test, false),
-            leaders_disregard: disregards_candidates(test, true),
+            blur: if assume_complete { 0 } else { test.blur },
+            stale_term_in_vote_refusals: adopts_term_after_reply(test, true),
+            stale_term_in_append_refusals: adopts_term_after_reply(test, false),
+            followers_ignore_candidates: may_ignore_candidates(test, false),
+            leaders_ignore_candidates: may_ignore_candidates(test, true),
         }
     }
 
-    /// Whether every election of this server has a line, so that it has begun no other.
-    pub(super) fn shows_elections_of(&self, server: ServerId) -> bool {
-        !self.unseen.contains(server)
+    /// Returns whether every election that `server` started is recorded.
+    pub(super) fn all_elections_recorded(&self, server: ServerId) -> bool {
+        !self.hidden_candidates.contains(server)
     }
 
-    /// Whether the receiver of this call hears of a later term so soon that an election of its own may have ended without a request.
-    pub(super) fn is_overtaken(&self, call: &Call) -> bool {
+    /// Returns whether the receiver of `call` starts to handle a request of a later term at most
+    /// `MAX_FIRST_REQUEST_DELAY` after replying. Only the lowest such term is considered. If so, an election
+    /// of its own may have ended before it sent any request.
+    pub(super) fn later_term_follows_soon(&self, call: &Call) -> bool {
         let (Some((_, server, term)), Some((end, _))) = (call.parties(), call.handled()) else {
             return false;
         };
         let mut later = self.first_requests.range((server, term)..).skip(1);
-        later
-            .next()
-            .is_some_and(|((to, _), time)| *to == server && *time <= end.saturating_add(UNTIL_FIRST_REQUEST))
+        later.next().is_some_and(|((to, _), time)| {
+            *to == server && *time <= end.saturating_add(MAX_FIRST_REQUEST_DELAY)
+        })
     }
 
-    /// Whether a reply has an older term than the request though its server has moved to the new one: who agrees has, whatever the
-    /// reply says.
-    pub(super) fn is_filled_in_early(&self, message: &Message, said: Reply) -> bool {
+    /// Returns whether the reply's term is below the request's although the server is inferred to have
+    /// adopted the request's term.
+    ///
+    /// This always holds for a positive reply with a lower term. For a refusal it holds only if the
+    /// implementation is known to fill in refusals early.
+    pub(super) fn term_filled_in_early(&self, message: &Message, observed: Reply) -> bool {
         let refuses_early = match message.body {
-            Body::RequestVote { .. } => self.refuses_votes_early,
-            _ => self.refuses_entries_early,
+            Body::RequestVote { .. } => self.stale_term_in_vote_refusals,
+            _ => self.stale_term_in_append_refusals,
         };
-        said.term < message.term && (said.agreed || refuses_early)
+        observed.term < message.term && (observed.agreed || refuses_early)
     }
 
-    /// Whether a server in this term may stay there when a later one asks for its vote.
-    pub(super) fn may_disregard(&self, server: ServerId, term: Term) -> bool {
-        if self.leads(server, term) { self.leaders_disregard } else { self.followers_disregard }
+    /// Returns whether `server`, in `term`, may refuse a RequestVote of a later term without adopting that
+    /// term (§6).
+    pub(super) fn may_ignore_candidate(&self, server: ServerId, term: Term) -> bool {
+        if self.leads(server, term) {
+            self.leaders_ignore_candidates
+        } else {
+            self.followers_ignore_candidates
+        }
     }
 
-    /// Whether this server has spoken as the leader of this term.
+    /// Returns whether `server` sent an AppendEntries in `term` and its log could be reconstructed.
     pub(super) fn leads(&self, server: ServerId, term: Term) -> bool {
-        self.logs.contains_key(&(term, server))
+        self.leader_logs.contains_key(&(term, server))
     }
 
-    /// Whether it may have led in this term, and so appended entries, perhaps without sending any.
+    /// Returns whether `server` acted as leader of `term` or was granted a majority in it, and so may hold
+    /// entries that it never sent.
     pub(super) fn may_lead(&self, server: ServerId, term: Term) -> bool {
         self.leads(server, term) || self.elected.contains(&(server, term))
     }
 
+    /// Returns the reconstructed log of `leader` in `term`.
     pub(super) fn log_of(&self, leader: ServerId, term: Term) -> Option<&Log> {
-        self.logs.get(&(term, leader))
+        self.leader_logs.get(&(term, leader))
     }
 
-    /// Until when lines may be missing that tell what the receiver did before this call ended; `None` if none are. Where calls
-    /// have no numbers, nobody knows that.
+    /// Returns the latest time, up to the end of `call`, at which a line may be missing; `None` if none can
+    /// be.
+    ///
+    /// This is `u64::MAX` if the test starts mid-run. It is the end of the call if gaps are undetectable,
+    /// unless the trace records start states (etcd), which implies that it has all messages.
     pub(super) fn last_gap(&self, call: &Call) -> Option<u64> {
-        if !self.begins_new {
+        if !self.starts_fresh {
             return Some(u64::MAX);
         }
         let end = call.handled().map_or(call.sent, |(end, _)| end);
@@ -166,45 +200,60 @@ impl<'a> Facts<'a> {
         self.gaps.get(before.checked_sub(1)?).copied()
     }
 
-    /// The logs of the leaders that may have dealt with an entry, up to a term and until a time.
-    fn logs_with(&self, entry: EntryId, term: Term, time: u64) -> impl Iterator<Item = &Log> {
-        let leaders = self.logs.iter().rev().filter(move |((of, _), _)| (entry.term..=term).contains(of));
-        let known =
-            leaders.filter(move |((of, _), _)| self.since.get(of).is_some_and(|since| *since <= time));
-        known.map(|(_, log)| log).take(MOST_LEADERS)
+    /// Returns the logs of the leaders of terms `entry.term..=term` whose term had started by `time`: latest
+    /// first, at most `MAX_LEADERS_SEARCHED`.
+    fn leader_logs_since(&self, entry: EntryId, term: Term, time: u64) -> impl Iterator<Item = &Log> {
+        let leaders = self
+            .leader_logs
+            .iter()
+            .rev()
+            .filter(move |((leader_term, _), _)| (entry.term..=term).contains(leader_term));
+        let known = leaders.filter(move |((leader_term, _), _)| {
+            self.term_starts.get(leader_term).is_some_and(|start| *start <= time)
+        });
+        known.map(|(_, log)| log).take(MAX_LEADERS_SEARCHED)
     }
 
-    /// Whether a leader may have had an entry deleted until this time: it has something else in its place.
-    pub(super) fn may_delete(&self, entry: EntryId, term: Term, time: u64) -> bool {
+    /// Returns whether a leader of a term up to `term` may have overwritten `entry` by `time`, because its
+    /// log has a different entry at that index.
+    pub(super) fn may_have_overwritten(&self, entry: EntryId, term: Term, time: u64) -> bool {
         let replaces = |log: &Log| log.last_index() >= entry.index && !log.contains(entry);
-        self.logs_with(entry, term, time).any(replaces)
+        self.leader_logs_since(entry, term, time).any(replaces)
     }
 
-    /// Whether an entry may have been sent until this time: its term had begun.
-    pub(super) fn may_bring(&self, entry: EntryId, time: u64) -> bool {
-        self.since.get(&entry.term).is_some_and(|since| *since <= time)
+    /// Returns whether `entry` may have been sent by `time`, because a request of its term had been sent by
+    /// then.
+    pub(super) fn may_have_been_sent(&self, entry: EntryId, time: u64) -> bool {
+        self.term_starts.get(&entry.term).is_some_and(|start| *start <= time)
     }
 
-    /// The log that ends with this entry: by Log Matching there is one only.
+    /// Returns the log that ends with `last`, which is unique by Log Matching. See `reconstruct_log`.
     pub(super) fn log_up_to(&self, last: EntryId) -> Option<Log> {
-        up_to(&self.logs, last)
+        reconstruct_log(&self.leader_logs, last)
     }
 }
 
-/// Whether such an RPC changes nothing that Figure 2 knows of.
-pub(super) fn is_beside(name: &str) -> bool {
-    kind(name, [].into_iter()) == Some(Kind::Beside)
+/// Returns whether the RPC of this name is assumed to leave the state of Figure 2 unchanged, as a pre-vote
+/// does.
+pub(super) fn is_stateless_rpc(name: &str) -> bool {
+    rpc_kind(name, [].into_iter()) == Some(RpcKind::Stateless)
 }
 
-/// Whether an answer is not understood that may change what Figure 2 knows of.
-pub(super) fn is_unclear(event: &Event) -> bool {
+/// Returns whether `event` is a handled call that is not understood and may have changed the state of Figure
+/// 2.
+pub(super) fn is_unparsed_call(event: &Event) -> bool {
     let EventKind::Call(call) = &event.what else { return false };
-    matches!(&call.request, Request::Other { name, .. } if !is_beside(name)) && call.handled().is_some()
+    matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name))
+        && call.handled().is_some()
 }
 
-/// Whether nothing has happened before: each server is started before it says anything, and the first one to speak has no log.
-/// Where nobody tells of starts, it has to ask for a first vote.
-fn begins_new(test: &Test, members: ServerSet) -> bool {
+/// Returns whether all servers can be assumed to begin with empty state.
+///
+/// The start events are complete if every member has one before it sends or handles a call. That alone
+/// decides if the trace records start states or has no Figure 2 request. Otherwise the earliest request must
+/// name an empty log position. With complete start events, its term must also be at most 1, or it must be
+/// numbered with no earlier gap. Without them, it must be a RequestVote of a term of at most 1.
+fn starts_fresh(test: &Test, members: ServerSet) -> bool {
     let mut started = ServerSet::EMPTY;
     let mut has_begun = |event: &Event| match &event.what {
         EventKind::Start(server) => {
@@ -227,16 +276,19 @@ fn begins_new(test: &Test, members: ServerSet) -> bool {
     let Some((call, Message { term, body, .. })) = messages.min_by_key(|(call, _)| call.sent) else {
         return has_starts;
     };
-    let (last, asks) = match body {
+    let (last, is_vote_request) = match body {
         Body::RequestVote { last_log } => (last_log, true),
         Body::AppendEntries { prev_log, .. } => (prev_log, false),
         _ => return has_starts,
     };
-    // All may have been started again, and the trace begin there.
-    let is_whole = || call.number.is_some() && test.gaps.first().is_none_or(|gap| *gap > call.sent);
-    *last == EntryId::default() && (has_starts || asks) && (*term <= Term(1) || has_starts && is_whole())
+    // The trace may begin at a restart of all servers, which then keep their terms and logs.
+    let has_no_earlier_gap = || call.number.is_some() && test.gaps.first().is_none_or(|gap| *gap > call.sent);
+    *last == EntryId::default()
+        && (has_starts || is_vote_request)
+        && (*term <= Term(1) || has_starts && has_no_earlier_gap())
 }
 
+/// Returns the servers that start, or that send or receive a call that is understood.
 pub(super) fn members(test: &Test) -> ServerSet {
     let mut members = ServerSet::EMPTY;
     for event in &test.events {
@@ -254,19 +306,23 @@ pub(super) fn members(test: &Test) -> ServerSet {
     members
 }
 
-/// Those of whose requests some cannot be read: where a kind of call has never arrived, the hook does not know its arguments.
-fn unseen(test: &Test, members: ServerSet) -> ServerSet {
-    let mut unseen = ServerSet::EMPTY;
+/// Returns the senders of calls that are not understood and so may be RequestVotes, or all members if such a
+/// sender is unknown. The hook cannot decode the arguments of a kind of call that was never delivered.
+fn hidden_candidates(test: &Test, members: ServerSet) -> ServerSet {
+    let mut senders = ServerSet::EMPTY;
     for (_, call) in test.calls() {
         match &call.request {
-            Request::Other { from: Some(from), name, .. } if !is_beside(name) => _ = unseen.insert(*from),
-            Request::Other { from: None, name, .. } if !is_beside(name) => return members,
+            Request::Other { from: Some(from), name, .. } if !is_stateless_rpc(name) => {
+                _ = senders.insert(*from)
+            }
+            Request::Other { from: None, name, .. } if !is_stateless_rpc(name) => return members,
             _ => {}
         }
     }
-    unseen
+    senders
 }
 
+/// Returns the candidate and term if `call` is a RequestVote.
 fn election(call: &Call) -> Option<(ServerId, Term)> {
     match &call.request {
         Request::Message(Message { from, term, body: Body::RequestVote { .. }, .. }) => Some((*from, *term)),
@@ -274,6 +330,7 @@ fn election(call: &Call) -> Option<(ServerId, Term)> {
     }
 }
 
+/// Returns the candidate and term of every election in which a majority granted its vote.
 fn elected(test: &Test, members: ServerSet) -> BTreeSet<(ServerId, Term)> {
     let mut votes: BTreeMap<(ServerId, Term), ServerSet> = BTreeMap::new();
     for (_, call) in test.calls().filter(|(_, call)| call.handled().is_some_and(|(_, reply)| reply.agreed)) {
@@ -281,13 +338,17 @@ fn elected(test: &Test, members: ServerSet) -> BTreeSet<(ServerId, Term)> {
             votes.entry(election).or_insert(ServerSet::EMPTY).insert(voter);
         }
     }
-    // Each has its own vote, too.
+    // The candidate also votes for itself.
     votes.retain(|_, voters| voters.len() + 1 >= members.majority());
     votes.into_keys().collect()
 }
 
-/// The leaders' logs, each put together from what it has sent.
-fn logs(test: &Test) -> BTreeMap<(Term, ServerId), Log> {
+/// Reconstructs each leader's log from its AppendEntries requests, delivered or not.
+///
+/// The prefix before a request's entries comes from `reconstruct_log`. If a request's previous entry is not
+/// in the log built so far, that log is discarded and built again from there; if this fails, the request is
+/// skipped.
+fn leader_logs(test: &Test) -> BTreeMap<(Term, ServerId), Log> {
     let mut sent: Vec<(Term, ServerId, EntryId, &Entries)> = test
         .calls()
         .filter_map(|(_, call)| match &call.request {
@@ -300,7 +361,7 @@ fn logs(test: &Test) -> BTreeMap<(Term, ServerId), Log> {
             _ => None,
         })
         .collect();
-    // What a leader sends are parts of one log: from the first index on they follow each other.
+    // A leader only appends, so its requests are slices of one log and can be merged in index order.
     sent.sort_by_key(|(term, leader, prev_log, _)| (*term, *leader, prev_log.index));
     let mut logs = BTreeMap::new();
     for (term, leader, prev_log, entries) in sent {
@@ -308,7 +369,7 @@ fn logs(test: &Test) -> BTreeMap<(Term, ServerId), Log> {
             Some(log) => Some(log).filter(|log: &Log| log.contains(prev_log)),
             None => None,
         };
-        let Some(mut log) = log.or_else(|| up_to(&logs, prev_log)) else { continue };
+        let Some(mut log) = log.or_else(|| reconstruct_log(&logs, prev_log)) else { continue };
         let known = (log.last_index().0 - prev_log.index.0) as usize;
         entries.iter().skip(known).for_each(|entry| _ = log.append(entry.clone()));
         logs.insert((term, leader), log);
@@ -316,7 +377,8 @@ fn logs(test: &Test) -> BTreeMap<(Term, ServerId), Log> {
     logs
 }
 
-/// The last entry that two logs have in common, by Log Matching.
+/// Returns the last index at which both logs have the same term. By Log Matching, they are identical up to
+/// it.
 pub(super) fn common_prefix(one: &Log, other: &Log) -> Index {
     let mut index = one.last_index().min(other.last_index());
     while one.term_at(index) != other.term_at(index) {
@@ -325,18 +387,19 @@ pub(super) fn common_prefix(one: &Log, other: &Log) -> Index {
     index
 }
 
-/// When each term was first spoken of.
-fn since(test: &Test) -> BTreeMap<Term, u64> {
-    let mut since: BTreeMap<Term, u64> = BTreeMap::new();
+/// Returns the earliest send time of a request of each term.
+fn term_starts(test: &Test) -> BTreeMap<Term, u64> {
+    let mut starts: BTreeMap<Term, u64> = BTreeMap::new();
     for (_, call) in test.calls() {
         if let Some((_, _, term)) = call.parties() {
-            let first = since.entry(term).or_insert(call.sent);
+            let first = starts.entry(term).or_insert(call.sent);
             *first = call.sent.min(*first);
         }
     }
-    since
+    starts
 }
 
+/// Returns the time at which each server started to handle its first request of each term.
 fn first_requests(test: &Test) -> BTreeMap<(ServerId, Term), u64> {
     let mut first: BTreeMap<(ServerId, Term), u64> = BTreeMap::new();
     for event in &test.events {
@@ -350,13 +413,20 @@ fn first_requests(test: &Test) -> BTreeMap<(ServerId, Term), u64> {
     first
 }
 
-fn up_to(logs: &BTreeMap<(Term, ServerId), Log>, last: EntryId) -> Option<Log> {
+/// Returns the log that ends with `last`, as a prefix of a leader's log that contains it.
+///
+/// If none does, the latest leader's log of a term up to `last.term` is cut before `last.index` and padded
+/// with no-ops of `last.term`. The padding is a guess. Returns `None` if it would exceed `MAX_HIDDEN_ENTRIES`
+/// or make terms decrease.
+fn reconstruct_log(logs: &BTreeMap<(Term, ServerId), Log>, last: EntryId) -> Option<Log> {
     if last == EntryId::default() {
         return Some(Log::default());
     }
-    // Of this term's leader, or of one after it that has taken the entry over.
-    let known =
-        logs.range((last.term, ServerId::new(1)?)..).take(MOST_LEADERS).find(|(_, log)| log.contains(last));
+    // Search the leader of the entry's term, then later leaders that may have inherited the entry.
+    let known = logs
+        .range((last.term, ServerId::new(1)?)..)
+        .take(MAX_LEADERS_SEARCHED)
+        .find(|(_, log)| log.contains(last));
     if let Some((_, log)) = known {
         let mut log = log.clone();
         log.truncate_from(last.index.next());
@@ -366,7 +436,7 @@ fn up_to(logs: &BTreeMap<(Term, ServerId), Log>, last: EntryId) -> Option<Log> {
     let before = logs.range(..=(last.term, ServerId::new(ServerId::MAX)?)).next_back();
     let mut log = before.map(|(_, log)| log.clone()).unwrap_or_default();
     log.truncate_from(last.index);
-    if last.index.0 - log.last_index().0 > MOST_UNSEEN || log.last().term > last.term {
+    if last.index.0 - log.last_index().0 > MAX_HIDDEN_ENTRIES || log.last().term > last.term {
         return None;
     }
     while log.last_index() < last.index {
@@ -375,8 +445,9 @@ fn up_to(logs: &BTreeMap<(Term, ServerId), Log>, last: EntryId) -> Option<Log> {
     Some(log)
 }
 
-/// When the sender had the reply, at the earliest; `None` if it never did.
-pub(super) fn arrivals(test: &Test) -> BTreeMap<usize, u64> {
+/// Returns the earliest time at which each reply can have reached the caller, by event index: the handler's
+/// end plus any recorded delay. Replies recorded as lost are omitted.
+pub(super) fn reply_arrival_times(test: &Test) -> BTreeMap<usize, u64> {
     let mut late = BTreeMap::new();
     let mut lost = BTreeSet::new();
     for event in &test.events {

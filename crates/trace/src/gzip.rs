@@ -1,47 +1,48 @@
-//! Gzip, as `gzip`, `zcat`'s other half and build servers write it.
+//! Incremental gzip decompression with a size limit.
 
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 
-/// With what a gzip file begins.
+/// First bytes of a gzip member: the magic number and the deflate method.
 const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
-/// So many bytes are unpacked at once.
-const PIECE: usize = 1 << 20;
-/// Checksum and length, at the end of a part.
-const TRAILER: usize = 8;
+/// Maximum number of bytes decompressed between two pauses.
+const CHUNK_BYTES: usize = 1 << 20;
+/// Size of the checksum and length at the end of a member, in bytes.
+const TRAILER_BYTES: usize = 8;
 
-/// Whether these bytes are gzipped.
+/// Returns whether `bytes` starts with a gzip header.
 pub(super) fn is_gzip(bytes: &[u8]) -> bool {
     bytes.starts_with(&MAGIC)
 }
 
-/// What was packed, as far as it can be read: a file that was cut off, as by a full disk, still has its beginning. `None`
-/// if there is more in it than `longest` bytes.
+/// Decompresses as much as is readable, so that a truncated file yields its beginning. Checksums are not
+/// verified. Returns `None` if the output exceeds `max_len` bytes.
 pub(super) async fn unzip(
-    mut packed: &[u8],
-    longest: usize,
+    mut compressed: &[u8],
+    max_len: usize,
     pause: &mut impl AsyncFnMut(),
 ) -> Option<Vec<u8>> {
-    // The last four bytes say how long the last part is: most files have one. Nothing is packed tighter than 1 to 1,032.
-    let length = packed.last_chunk().map_or(0, |length| u32::from_le_bytes(*length) as usize);
-    let mut bytes = Vec::with_capacity(length.min(longest).min(packed.len().saturating_mul(1_032)));
-    // Files that were put one behind the other are one.
-    while let Some(deflated) = after_header(packed) {
-        let read = inflate(deflated, &mut bytes, longest, pause).await?;
-        packed = deflated.get(read.saturating_add(TRAILER)..).unwrap_or_default();
+    // The last four bytes hold the size of the last member, usually the only one. Deflate compresses at most
+    // 1,032 to 1.
+    let length = compressed.last_chunk().map_or(0, |length| u32::from_le_bytes(*length) as usize);
+    let mut bytes = Vec::with_capacity(length.min(max_len).min(compressed.len().saturating_mul(1_032)));
+    // Concatenated members form one file.
+    while let Some(deflated) = after_header(compressed) {
+        let read = inflate(deflated, &mut bytes, max_len, pause).await?;
+        compressed = deflated.get(read.saturating_add(TRAILER_BYTES)..).unwrap_or_default();
     }
     Some(bytes)
 }
 
-/// What follows the header, with the fields that its flags announce.
-fn after_header(packed: &[u8]) -> Option<&[u8]> {
-    let flags = *packed.get(3).filter(|_| is_gzip(packed))?;
-    let mut rest = packed.get(10..)?;
+/// Returns the data after the header and its optional fields, or `None` if there is no complete header.
+fn after_header(compressed: &[u8]) -> Option<&[u8]> {
+    let flags = *compressed.get(3).filter(|_| is_gzip(compressed))?;
+    let mut rest = compressed.get(10..)?;
     if flags & 4 != 0 {
         let length = usize::from(u16::from_le_bytes([*rest.first()?, *rest.get(1)?]));
         rest = rest.get(2 + length..)?;
     }
-    // The file's name and a comment, each with a zero behind it.
+    // The file name and the comment, each terminated by a zero byte.
     for flag in [8, 16] {
         if flags & flag != 0 {
             let end = rest.iter().position(|byte| *byte == 0)?;
@@ -51,24 +52,25 @@ fn after_header(packed: &[u8]) -> Option<&[u8]> {
     if flags & 2 != 0 { rest.get(2..) } else { Some(rest) }
 }
 
-/// Appends what one part holds. Returns how many of its bytes were read.
+/// Decompresses one member and appends it to `bytes`. Returns the number of input bytes consumed, or `None`
+/// if `bytes` would exceed `max_len`.
 async fn inflate(
     deflated: &[u8],
     bytes: &mut Vec<u8>,
-    longest: usize,
+    max_len: usize,
     pause: &mut impl AsyncFnMut(),
 ) -> Option<usize> {
     let before = bytes.len();
     let (mut read, mut written) = (0, 0);
     let mut reader = Box::<DecompressorOxide>::default();
     loop {
-        let room = PIECE.min(longest.saturating_sub(before + written) + 1);
-        bytes.resize(before + written + room, 0);
+        let chunk_len = CHUNK_BYTES.min(max_len.saturating_sub(before + written) + 1);
+        bytes.resize(before + written + chunk_len, 0);
         let (rest, out) = (deflated.get(read..).unwrap_or_default(), bytes.get_mut(before..)?);
         let flags = inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
-        let (status, more, new) = decompress(&mut reader, rest, out, written, flags);
-        (read, written) = (read + more, written + new);
-        if before + written > longest {
+        let (status, consumed, produced) = decompress(&mut reader, rest, out, written, flags);
+        (read, written) = (read + consumed, written + produced);
+        if before + written > max_len {
             return None;
         }
         if status != TINFLStatus::HasMoreOutput {
@@ -81,23 +83,23 @@ async fn inflate(
 
 #[cfg(test)]
 mod tests {
-    use super::super::pieces::at_once;
+    use super::super::pause::block_on;
 
-    /// "hello\n", as `gzip -n` packs it.
+    /// "hello\n", compressed with `gzip -n`.
     const HELLO: &[u8] = b"\x1f\x8b\x08\0\0\0\0\0\0\x03\xcbH\xcd\xc9\xc9\xe7\x02\0 0:6\x06\0\0\0";
 
-    fn unzip(packed: &[u8], longest: usize) -> Option<Vec<u8>> {
-        at_once(super::unzip(packed, longest, &mut async || ()))
+    fn unzip(compressed: &[u8], max_len: usize) -> Option<Vec<u8>> {
+        block_on(super::unzip(compressed, max_len, &mut async || ()))
     }
 
     #[test]
-    fn files_are_unpacked_one_after_the_other() {
+    fn decompresses_concatenated_members() {
         assert_eq!(unzip(HELLO, 100).as_deref(), Some(&b"hello\n"[..]));
         assert_eq!(unzip(&[HELLO, HELLO].concat(), 100).as_deref(), Some(&b"hello\nhello\n"[..]));
     }
 
     #[test]
-    fn what_is_cut_off_is_read_as_far_as_it_goes_and_no_further_than_allowed() {
+    fn reads_truncated_input_and_enforces_limit() {
         assert_eq!(unzip(&HELLO[..14], 100).as_deref(), Some(&b"hel"[..]));
         assert_eq!(unzip(HELLO, 5), None);
         assert_eq!(unzip(&HELLO[..5], 100).as_deref(), Some(&b""[..]));

@@ -1,21 +1,21 @@
-//! JSON as a trace has it: numbers keep all their digits, and what follows a value is left to whoever reads on.
+//! A lenient JSON parser that keeps all digits of numbers and allows trailing text.
 //!
-//! Not serde_json's: many programs print their trace by hand, and it refuses the whole line for a tab in a command, for
-//! `\x1b` as Go's `%q` writes it, or for `NaN`.
+//! Many programs print their traces by hand, and `serde_json` would reject a whole line for a tab in a
+//! command, for `\x1b` as Go's `%q` writes it, or for `NaN`.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
-/// A value.
+/// A JSON value that borrows from its source text.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Json<'a> {
     Null,
     Bool(bool),
-    /// Its digits, for commands have up to 63 bits.
+    /// The number's source text, since commands can have up to 63 bits.
     Number(&'a str),
     Text(Cow<'a, str>),
     List(Vec<Json<'a>>),
-    /// In the order in which the fields stand.
+    /// The fields, in source order.
     Object(Vec<Field<'a>>),
 }
 
@@ -24,69 +24,71 @@ pub enum Json<'a> {
 pub struct Field<'a> {
     pub name: Cow<'a, str>,
     pub value: Json<'a>,
-    /// The value as it stands there: a command is compared, never looked into.
+    /// The value's source text. Commands are compared by this text and never interpreted.
     pub raw: &'a str,
 }
 
-/// A text as JSON has it.
+/// Returns `text` as a quoted and escaped JSON string.
 pub fn quoted(text: &str) -> String {
     let mut quoted = String::from('"');
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => quoted.extend(['\\', letter]),
+    for character in text.chars() {
+        match character {
+            '"' | '\\' => quoted.extend(['\\', character]),
             // Writing into a string cannot fail.
-            _ if letter.is_control() => _ = write!(quoted, "\\u{:04x}", u32::from(letter)),
-            _ => quoted.push(letter),
+            _ if character.is_control() => _ = write!(quoted, "\\u{:04x}", u32::from(character)),
+            _ => quoted.push(character),
         }
     }
     quoted + "\""
 }
 
-/// The same text with each object on the line on which it begins, and as many lines; `None` if it is so already, or one has no end.
-pub(super) fn on_lines_of_their_own(text: &[u8]) -> Option<Vec<u8>> {
-    let (mut joined, mut left_out, mut depth) = (Vec::with_capacity(text.len()), 0, 0_usize);
-    let (mut is_text, mut is_escaped, mut is_same) = (false, false, true);
+/// Joins each multi-line object onto its first line, and adds blank lines to preserve line numbers. Returns
+/// `None` if no object spans lines or one is unterminated.
+pub(super) fn join_multiline_objects(text: &[u8]) -> Option<Vec<u8>> {
+    let (mut joined, mut removed_newlines, mut depth) = (Vec::with_capacity(text.len()), 0, 0_usize);
+    let (mut in_string, mut is_escaped, mut is_unchanged) = (false, false, true);
     for byte in text {
         match byte {
             _ if is_escaped => is_escaped = false,
-            b'\\' if is_text => is_escaped = true,
-            b'"' => is_text = !is_text,
-            b'{' if !is_text => depth += 1,
-            b'}' if !is_text => depth = depth.saturating_sub(1),
+            b'\\' if in_string => is_escaped = true,
+            b'"' => in_string = !in_string,
+            b'{' if !in_string => depth += 1,
+            b'}' if !in_string => depth = depth.saturating_sub(1),
             b'\n' if depth > 0 => {
-                left_out += 1;
-                is_same = false;
+                removed_newlines += 1;
+                is_unchanged = false;
                 continue;
             }
             _ => {}
         }
         joined.push(*byte);
         if *byte == b'\n' {
-            joined.resize(joined.len() + std::mem::take(&mut left_out), b'\n');
+            joined.resize(joined.len() + std::mem::take(&mut removed_newlines), b'\n');
         }
     }
-    (!is_same && depth == 0).then_some(joined)
+    (!is_unchanged && depth == 0).then_some(joined)
 }
 
-/// Values deeper than this are none: reading them would take a stack of any height.
-const DEEPEST: usize = 64;
+/// Maximum nesting depth, which bounds the parser's recursion.
+const MAX_DEPTH: usize = 64;
 
 impl<'a> Json<'a> {
-    /// The value with which a text begins, and how many bytes it takes.
+    /// Parses the value at the start of `text`. Returns it with the number of bytes consumed.
     pub fn read(text: &'a str) -> Option<(Json<'a>, usize)> {
-        let mut reader = Reader { text, at: 0 };
-        let value = reader.value(0)?;
-        Some((value, reader.at))
+        let mut parser = Parser { text, at: 0 };
+        let value = parser.value(0)?;
+        Some((value, parser.at))
     }
 
-    /// How many bytes of a text are read before what makes it no value.
-    pub fn fault(text: &'a str) -> usize {
-        let mut reader = Reader { text, at: 0 };
-        reader.value(0);
-        reader.at
+    /// Returns the byte offset at which parsing `text` stops, which for invalid JSON is the position of the
+    /// error.
+    pub fn error_offset(text: &'a str) -> usize {
+        let mut parser = Parser { text, at: 0 };
+        parser.value(0);
+        parser.at
     }
 
-    /// A field of an object, by its exact name.
+    /// Returns the value of the object field with exactly this name.
     pub fn get(&self, name: &str) -> Option<&Json<'a>> {
         self.field(name).map(|field| &field.value)
     }
@@ -103,8 +105,9 @@ impl<'a> Json<'a> {
         if let Json::List(items) = self { items } else { &[] }
     }
 
-    /// A whole number. Some write them as text, for JavaScript has no long ones, or with a point.
-    pub fn number(&self) -> Option<i64> {
+    /// Returns the value as an integer. Also accepts a whole number with a decimal point, and a string, as
+    /// written for JavaScript, which lacks 64-bit integers.
+    pub fn as_i64(&self) -> Option<i64> {
         let digits = match self {
             Json::Number(digits) => digits,
             Json::Text(text) => text.as_ref(),
@@ -112,42 +115,43 @@ impl<'a> Json<'a> {
         };
         let rounded = || {
             let number = digits.parse::<f64>().ok().filter(|_| matches!(self, Json::Number(_)))?;
-            // Whole numbers up to here are exact.
+            // An `f64` represents all integers below this bound exactly.
             (number.fract() == 0.0 && number.abs() < 9e15).then_some(number as i64)
         };
         digits.parse().ok().or_else(rounded)
     }
 
-    /// Yes or no, which some write as 1 or 0, or as 1 or −1.
-    pub fn yes(&self) -> Option<bool> {
+    /// Returns the value as a boolean. Also accepts 1 as true, 0, −1 and `null` as false, and booleans or
+    /// these numbers in strings.
+    pub fn as_bool(&self) -> Option<bool> {
         match self {
-            Json::Bool(yes) => Some(*yes),
+            Json::Bool(value) => Some(*value),
             Json::Null => Some(false),
             Json::Text(text) => text.parse().ok().or(match text.as_ref() {
                 "1" => Some(true),
                 "0" | "-1" => Some(false),
                 _ => None,
             }),
-            _ => self.number().filter(|number| (-1..=1).contains(number)).map(|number| number == 1),
+            _ => self.as_i64().filter(|number| (-1..=1).contains(number)).map(|number| number == 1),
         }
     }
 
-    /// A number that cannot be negative, such as a time.
-    pub fn count(&self) -> Option<u64> {
-        self.number().and_then(|number| u64::try_from(number).ok())
+    /// Returns the value as a non-negative integer.
+    pub fn as_u64(&self) -> Option<u64> {
+        self.as_i64().and_then(|number| u64::try_from(number).ok())
     }
 
-    pub fn text(&self) -> Option<&str> {
+    pub fn as_str(&self) -> Option<&str> {
         if let Json::Text(text) = self { Some(text) } else { None }
     }
 }
 
-struct Reader<'a> {
+struct Parser<'a> {
     text: &'a str,
     at: usize,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> Parser<'a> {
     fn peek(&mut self) -> Option<u8> {
         let spaces =
             self.text.as_bytes().get(self.at..)?.iter().take_while(|byte| byte.is_ascii_whitespace());
@@ -155,12 +159,12 @@ impl<'a> Reader<'a> {
         self.text.as_bytes().get(self.at).copied()
     }
 
-    fn take(&mut self, sign: u8) -> Option<()> {
-        (self.peek()? == sign).then(|| self.at += 1)
+    fn consume(&mut self, expected: u8) -> Option<()> {
+        (self.peek()? == expected).then(|| self.at += 1)
     }
 
     fn value(&mut self, depth: usize) -> Option<Json<'a>> {
-        if depth > DEEPEST {
+        if depth > MAX_DEPTH {
             return None;
         }
         match self.peek()? {
@@ -173,20 +177,20 @@ impl<'a> Reader<'a> {
 
     fn object(&mut self, depth: usize) -> Option<Json<'a>> {
         let mut fields = Vec::new();
-        self.take(b'{')?;
-        if self.take(b'}').is_some() {
+        self.consume(b'{')?;
+        if self.consume(b'}').is_some() {
             return Some(Json::Object(fields));
         }
         loop {
             self.peek()?;
             let name = self.string()?;
-            self.take(b':')?;
+            self.consume(b':')?;
             self.peek()?;
             let start = self.at;
             let value = self.value(depth + 1)?;
             fields.push(Field { name, value, raw: self.text.get(start..self.at)? });
-            if self.take(b',').is_none() {
-                self.take(b'}')?;
+            if self.consume(b',').is_none() {
+                self.consume(b'}')?;
                 return Some(Json::Object(fields));
             }
         }
@@ -194,14 +198,14 @@ impl<'a> Reader<'a> {
 
     fn list(&mut self, depth: usize) -> Option<Json<'a>> {
         let mut items = Vec::new();
-        self.take(b'[')?;
-        if self.take(b']').is_some() {
+        self.consume(b'[')?;
+        if self.consume(b']').is_some() {
             return Some(Json::List(items));
         }
         loop {
             items.push(self.value(depth + 1)?);
-            if self.take(b',').is_none() {
-                self.take(b']')?;
+            if self.consume(b',').is_none() {
+                self.consume(b']')?;
                 return Some(Json::List(items));
             }
         }
@@ -215,15 +219,15 @@ impl<'a> Reader<'a> {
             return inside.get(..end).map(Cow::Borrowed);
         }
         let mut read = String::new();
-        let mut letters = inside.char_indices();
-        while let Some((at, letter)) = letters.next() {
-            match letter {
+        let mut chars = inside.char_indices();
+        while let Some((at, character)) = chars.next() {
+            match character {
                 '"' => {
                     self.at += at + 2;
                     return Some(Cow::Owned(read));
                 }
-                '\\' => read.push(escaped(&mut letters)?),
-                _ => read.push(letter),
+                '\\' => read.push(parse_escape(&mut chars)?),
+                _ => read.push(character),
             }
         }
         None
@@ -231,7 +235,9 @@ impl<'a> Reader<'a> {
 
     fn word(&mut self) -> Option<Json<'a>> {
         let rest = self.text.get(self.at..)?;
-        let end = rest.find(|sign: char| !sign.is_ascii_alphanumeric() && !matches!(sign, '-' | '+' | '.'));
+        let end = rest.find(|character: char| {
+            !character.is_ascii_alphanumeric() && !matches!(character, '-' | '+' | '.')
+        });
         let word = rest.get(..end.unwrap_or(rest.len()))?;
         self.at += word.len();
         match word {
@@ -243,16 +249,17 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// The letter behind a backslash. Half of a pair of UTF-16 becomes the sign for what is lost.
-fn escaped(letters: &mut std::str::CharIndices<'_>) -> Option<char> {
-    Some(match letters.next()?.1 {
+/// Parses the escape sequence after a backslash. A UTF-16 surrogate becomes U+FFFD, and an unknown escape
+/// yields the character itself.
+fn parse_escape(chars: &mut std::str::CharIndices<'_>) -> Option<char> {
+    Some(match chars.next()?.1 {
         'n' => '\n',
         't' => '\t',
         'r' => '\r',
         'b' => '\u{8}',
         'f' => '\u{c}',
         'u' => {
-            let code = (0..4).try_fold(0, |code, _| Some(code * 16 + letters.next()?.1.to_digit(16)?))?;
+            let code = (0..4).try_fold(0, |code, _| Some(code * 16 + chars.next()?.1.to_digit(16)?))?;
             char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER)
         }
         plain => plain,
@@ -264,34 +271,34 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_keep_their_digits_and_the_rest_is_left() {
+    fn keeps_digits_and_stops_after_value() {
         let text = "{\"a\": [9223372036854775807, -1, null], \"b\":\"x\\n\\u00e9\\\"\" , \"c\":{}} and more";
         let (value, length) = Json::read(text).unwrap();
         assert_eq!(&text[length..], " and more");
         assert_eq!(value.get("a").unwrap().items()[0], Json::Number("9223372036854775807"));
-        assert_eq!(value.get("a").unwrap().items()[1].number(), Some(-1));
-        assert_eq!(value.get("b").unwrap().text(), Some("x\né\""));
+        assert_eq!(value.get("a").unwrap().items()[1].as_i64(), Some(-1));
+        assert_eq!(value.get("b").unwrap().as_str(), Some("x\né\""));
     }
 
     #[test]
     fn objects_may_be_spread_over_lines() {
         let text = b"[\n{\n\"a\": \"{\\\"\",\n\"b\": {}\n},\n{}\n]";
-        assert_eq!(on_lines_of_their_own(text).unwrap(), b"[\n{\"a\": \"{\\\"\",\"b\": {}},\n\n\n\n{}\n]");
-        assert_eq!(on_lines_of_their_own(b"{\"a\":1}\n{}\n"), None);
+        assert_eq!(join_multiline_objects(text).unwrap(), b"[\n{\"a\": \"{\\\"\",\"b\": {}},\n\n\n\n{}\n]");
+        assert_eq!(join_multiline_objects(b"{\"a\":1}\n{}\n"), None);
     }
 
     #[test]
-    fn what_programs_print_by_hand_is_read() {
+    fn accepts_hand_written_json() {
         for (text, read) in
             [("\"a\tb\"", "a\tb"), (r#""it\'s""#, "it's"), (r#""\x1b""#, "x1b"), (r#""\ud800""#, "\u{fffd}")]
         {
-            assert_eq!(Json::read(text).unwrap().0.text(), Some(read), "{text}");
+            assert_eq!(Json::read(text).unwrap().0.as_str(), Some(read), "{text}");
         }
-        assert_eq!(Json::read("[NaN, 01]").unwrap().0.items()[1].number(), Some(1));
+        assert_eq!(Json::read("[NaN, 01]").unwrap().0.items()[1].as_i64(), Some(1));
     }
 
     #[test]
-    fn what_is_torn_or_endless_is_no_value() {
+    fn rejects_truncated_or_too_deep_input() {
         for text in ["", "{", "{\"a\":1", "[1,", "\"a", "{\"a\" 1}", "nul", &"[".repeat(100_000)] {
             assert_eq!(Json::read(text), None, "{text:.20}");
         }

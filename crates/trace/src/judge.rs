@@ -1,101 +1,131 @@
-//! Judges a test: answers, requests, applies, and time that passes without a leader.
+//! Runs all checks on a test and combines their verdicts.
+//!
+//! # Order of the checks
+//!
+//! `Facts` is computed from the whole test first. A `ReplyChecker` then replays each server independently,
+//! and yields upper bounds on its commit and match indexes. The leader and apply checks use those bounds.
+//! Liveness is checked last, and only if nothing but `Fault::OldTerm` was found.
+//!
+//! # Assumptions
+//!
+//! All servers run the same implementation, so a deviation inferred for one is allowed for all. Membership is
+//! fixed, and consists of the servers that appear in the test. A handler takes effect atomically between its
+//! recorded start and end. Log Matching holds, so an entry's index and term identify the whole log up to it.
+//!
+//! Times of different servers are comparable, unless a fault is found and `remove_clock_skew` detects an
+//! offset. Without call numbers any line may be missing, except in a trace that records start states (etcd).
+//! Client requests and timeouts are never recorded, so a leader may hold entries that it has not sent.
 
-use super::answers::Witness;
+use super::check_leaders::KnownCommit;
+use super::check_replies::ReplyChecker;
 use super::event::{Event, EventKind, Test, Unread};
-use super::facts::{Facts, is_unclear};
-use super::pieces::{Pause, at_once};
-use super::requests::Learned;
+use super::facts::{Facts, is_unparsed_call};
+use super::pause::{Pause, block_on};
 use super::verdict::{Fault, FaultPlace, Judgement, Verdict};
-use super::{applies, liveness, machines, own_log, requests, saves, votes};
+use super::{
+    check_applies, check_double_votes, check_leader_logs, check_leaders, check_liveness, check_persistence,
+    clock_skew,
+};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::mem;
 
 impl Test {
-    /// Says of each event whether Figure 2 would have brought it about.
+    /// Checks each event against Figure 2.
     ///
-    /// Nothing is called wrong that something can explain which the trace does not show: that is [`Verdict::Unsure`].
+    /// An event that something missing from the trace could explain is not a fault; such a reply is
+    /// [`Verdict::Unsure`]. If a fault is found and the servers' clocks appear to differ, the test is judged
+    /// again with corrected times. If [`Test::unread`] is set, only conflicting applies and, for
+    /// [`Unread::Rpc`], double votes are checked.
     #[must_use]
     pub fn judge(&self) -> Judgement {
-        at_once(self.judge_in_pieces(&mut async |_, _| ()))
+        block_on(self.judge_in_pieces(&mut async |_, _| ()))
     }
 
-    /// The same, in pieces: one for each event of each server.
+    /// Judges the test like [`Test::judge`], but awaits `pause` before each event of each server.
     pub async fn judge_in_pieces(&self, pause: &mut impl Pause) -> Judgement {
         if self.unread.is_some() {
-            // What services are given is as clear as ever.
-            let mut judgement = self.unjudged();
-            judgement.blame(applies::other_commands(self));
+            // Applies can be compared even if the RPCs are not understood.
+            let mut judgement = self.initial_judgement();
+            judgement.add_faults(check_applies::conflicting_commands(self));
             if matches!(self.unread, Some(Unread::Rpc { .. })) {
-                judgement.blame(votes::second(self));
+                judgement.add_faults(check_double_votes::check(self));
             }
-            judgement.find_first(self);
+            judgement.select_first_fault(self);
             return judgement;
         }
-        let judgement = self.judge_as_timed(pause).await;
-        match judgement.first.and_then(|_| machines::by_one_clock(self)) {
-            Some(test) => test.judge_as_timed(pause).await,
+        let judgement = self.judge_with_recorded_times(pause).await;
+        match judgement.first.and_then(|_| clock_skew::remove_clock_skew(self)) {
+            Some(test) => test.judge_with_recorded_times(pause).await,
             None => judgement,
         }
     }
 
-    async fn judge_as_timed(&self, pause: &mut impl Pause) -> Judgement {
-        let mut judgement = self.judge_by(&Facts::of(self), pause).await;
+    /// Judges with the times as recorded. If there is no fault but calls may be hidden or times are coarse,
+    /// judges again with `Facts::assuming_complete` and stores any fault as `doubt`.
+    async fn judge_with_recorded_times(&self, pause: &mut impl Pause) -> Judgement {
+        let mut judgement = self.run_checks(&Facts::of(self), pause).await;
         if judgement.first.is_none() && (self.may_hide_calls() || self.blur > 0) {
-            let strict = self.judge_by(&Facts::as_if_whole(self), pause).await;
+            let strict = self.run_checks(&Facts::assuming_complete(self), pause).await;
             judgement.doubt = strict.fault().map(|(event, fault)| (event, Box::new(fault.clone())));
         }
         judgement
     }
 
-    /// Before anything is judged: what is not understood cannot be.
-    fn unjudged(&self) -> Judgement {
-        let verdict = |event: &Event| match is_unclear(event) || self.unread.is_some() && is_answer(event) {
+    /// Returns the verdicts before any check: `Unsure` for handled calls that are not understood (all of them
+    /// if `unread` is set), and `None` for other events.
+    fn initial_judgement(&self) -> Judgement {
+        let verdict = |event: &Event| match is_unparsed_call(event)
+            || self.unread.is_some() && is_handled_call(event)
+        {
             true => Verdict::Unsure,
             false => Verdict::None,
         };
         Judgement { verdicts: self.events.iter().map(verdict).collect(), ..Judgement::default() }
     }
 
-    /// Whether a call may have come of which nothing is known: calls have no numbers, or one is not understood.
+    /// Returns whether a call with unknown effects may have occurred: calls are unnumbered in a trace without
+    /// recorded start states, or a handled call is not understood.
     fn may_hide_calls(&self) -> bool {
         let is_numbered = self.calls().any(|(_, call)| call.number.is_some());
-        !is_numbered && self.told.is_empty() || self.events.iter().any(is_unclear)
+        !is_numbered && self.told.is_empty() || self.events.iter().any(is_unparsed_call)
     }
 
-    async fn judge_by(&self, facts: &Facts<'_>, pause: &mut impl Pause) -> Judgement {
-        let mut judgement = self.unjudged();
-        let mut witnesses: Vec<Witness<'_>> = Vec::new();
+    /// Runs every check once, under the assumptions in `facts`.
+    async fn run_checks(&self, facts: &Facts<'_>, pause: &mut impl Pause) -> Judgement {
+        let mut judgement = self.initial_judgement();
+        let mut checkers: Vec<ReplyChecker<'_>> = Vec::new();
         for server in facts.members.iter() {
-            let done = witnesses.len();
+            let done = checkers.len();
             let mut pause = async || pause(done, facts.members.len()).await;
-            witnesses.push(Witness::follow(facts, server, &mut pause).await);
+            checkers.push(ReplyChecker::run(facts, server, &mut pause).await);
         }
-        let mut learned: BTreeMap<ServerId, Learned> =
-            witnesses.iter().map(|witness| (witness.server, witness.learned.clone())).collect();
-        let matched = witnesses.iter_mut().flat_map(|witness| mem::take(&mut witness.matched)).collect();
-        for (number, verdict) in witnesses.into_iter().flat_map(|witness| witness.verdicts) {
-            judgement.add(number, verdict);
+        let mut known_commit: BTreeMap<ServerId, KnownCommit> =
+            checkers.iter().map(|checker| (checker.server, checker.known_commit.clone())).collect();
+        let matched = checkers.iter_mut().flat_map(|checker| mem::take(&mut checker.matched)).collect();
+        for (event_index, verdict) in checkers.into_iter().flat_map(|checker| checker.verdicts) {
+            judgement.set_verdict(event_index, verdict);
         }
-        judgement.blame(requests::judge(facts, &matched, &mut learned));
-        judgement.blame(own_log::judge(self));
-        judgement.blame(applies::other_commands(self));
-        // Where lines are missing or entries are in snapshots, more may be committed than is known.
-        if facts.whole_until == u64::MAX && facts.is_numbered && !facts.has_snapshots {
-            judgement.blame(applies::early(self, &learned));
+        judgement.add_faults(check_leaders::check(facts, &matched, &mut known_commit));
+        judgement.add_faults(check_leader_logs::check(self));
+        judgement.add_faults(check_applies::conflicting_commands(self));
+        // With missing lines or snapshots, a server may have learned a higher commit index than the trace
+        // shows.
+        if facts.complete_until == u64::MAX && facts.is_numbered && !facts.has_snapshots {
+            judgement.add_faults(check_applies::premature_applies(self, &known_commit));
         }
-        judgement.blame(saves::judge(facts));
-        judgement.leave_out_after_end(self);
-        judgement.find_first(self);
+        judgement.add_faults(check_persistence::check(facts));
+        judgement.clear_faults_after_end(self);
+        judgement.select_first_fault(self);
         if judgement.fault().is_none_or(|(_, fault)| is_old_term(fault)) {
-            judgement.blame(liveness::judge(self));
-            judgement.find_first(self);
+            judgement.add_faults(check_liveness::check(self));
+            judgement.select_first_fault(self);
         }
         judgement
     }
 }
 
-fn is_answer(event: &Event) -> bool {
+fn is_handled_call(event: &Event) -> bool {
     matches!(&event.what, EventKind::Call(call) if call.handled().is_some())
 }
 
@@ -104,43 +134,47 @@ fn is_old_term(fault: &Fault) -> bool {
 }
 
 impl Judgement {
-    /// What is wrong stays wrong, whatever else is said of the event.
-    fn add(&mut self, number: usize, verdict: Verdict) {
-        if let Some(known) = self.verdicts.get_mut(number)
+    /// Sets the verdict of an event, unless it is already `Wrong`.
+    fn set_verdict(&mut self, event_index: usize, verdict: Verdict) {
+        if let Some(known) = self.verdicts.get_mut(event_index)
             && !matches!(known, Verdict::Wrong(_))
         {
             *known = verdict;
         }
     }
 
-    /// The tester stops the servers one by one. What they do then belongs to no test, whatever services are given.
-    fn leave_out_after_end(&mut self, test: &Test) {
+    /// Clears the faults at or after the end of the test, when the tester is stopping the servers one by one.
+    /// Faults in applies are kept.
+    fn clear_faults_after_end(&mut self, test: &Test) {
         let Some(end) = test.end else { return };
         for (verdict, event) in self.verdicts.iter_mut().zip(&test.events) {
-            let is_of_servers =
-                matches!(verdict, Verdict::Wrong(fault) if fault.shown() != FaultPlace::Apply);
-            if event.time >= end && is_of_servers {
+            let is_protocol_fault =
+                matches!(verdict, Verdict::Wrong(fault) if fault.place() != FaultPlace::Apply);
+            if event.time >= end && is_protocol_fault {
                 *verdict = Verdict::None;
             }
         }
     }
 
-    fn blame(&mut self, faults: impl IntoIterator<Item = (usize, Fault)>) {
-        for (number, fault) in faults {
-            self.add(number, Verdict::Wrong(Box::new(fault)));
+    fn add_faults(&mut self, faults: impl IntoIterator<Item = (usize, Fault)>) {
+        for (event_index, fault) in faults {
+            self.set_verdict(event_index, Verdict::Wrong(Box::new(fault)));
         }
     }
 
-    /// What comes after the first wrong event may be so because of it. A reply without a term is wrong, and brings about nothing.
-    fn find_first(&mut self, test: &Test) {
+    /// Selects `first` and `old_term`, downgrades every other `Wrong` to `Follows`, and updates the counts.
+    ///
+    /// A later fault may be a consequence of the first one. `Fault::OldTerm` is assumed to have no
+    /// consequences, so it becomes `first` only if there is no other fault.
+    fn select_first_fault(&mut self, test: &Test) {
         let first = |old_term: bool| {
-            let is_it = |verdict: &Verdict| matches!(verdict, Verdict::Wrong(fault) if is_old_term(fault) == old_term);
-            self.verdicts.iter().position(is_it)
+            let is_match = |verdict: &Verdict| matches!(verdict, Verdict::Wrong(fault) if is_old_term(fault) == old_term);
+            self.verdicts.iter().position(is_match)
         };
         let (other, old_term) = (first(false), first(true));
         (self.first, self.old_term) = (other.or(old_term), old_term.filter(|_| other.is_some()));
-        for (number, verdict) in self.verdicts.iter_mut().enumerate() {
-            if ![self.first, self.old_term].contains(&Some(number)) {
+        for (event_index, verdict) in self.verdicts.iter_mut().enumerate() {
+            if ![self.first, self.old_term].contains(&Some(event_index)) {
                 *verdict = match mem::replace(verdict, Verdict::None) {
                     Verdict::Wrong(fault) => Verdict::Follows(fault),
                     other => other,
@@ -149,7 +183,7 @@ impl Judgement {
         }
         self.unsure = self.verdicts.iter().filter(|verdict| **verdict == Verdict::Unsure).count();
         let is_judged = |(event, verdict): &(&Event, &Verdict)| {
-            is_answer(event) && !matches!(verdict, Verdict::None | Verdict::Unsure)
+            is_handled_call(event) && !matches!(verdict, Verdict::None | Verdict::Unsure)
         };
         self.judged = test.events.iter().zip(&self.verdicts).filter(is_judged).count();
     }

@@ -1,90 +1,93 @@
-//! What comes with traces and is none: the program's own prints, and the page on which the tester draws its checks. It is shown
-//! as it is, with the server and the time where they can be made out. Nothing of it is judged.
+//! Reads files that accompany traces: a program's printed output, and the tester's HTML page of checks.
+//!
+//! Notes are displayed verbatim, with server and time where these can be recognized. They are never judged.
 
 use super::json::Json;
-use super::pieces::Pause;
-use super::speakers::{self, Speakers};
+use super::line_attribution::{self, LineAttributor};
+use super::pause::Pause;
 use raftglass_input as typed;
 use raftglass_raft::{ServerId, ServerSet};
 
-/// So many bytes at the beginning show what a file is.
-const LOOKED_AT: usize = 1 << 16;
-/// Nanoseconds since 1970 are above this, ranks below.
-const RANKS: u64 = 1_000_000_000;
-/// Some servers of a cluster may say nothing, but not many in a row.
-const LARGEST_GAP: u8 = 3;
-/// So much of a line is kept.
-const LONGEST: usize = 400;
+/// Number of leading bytes from which the kind of file is detected.
+const SNIFF_BYTES: usize = 1 << 16;
+/// Timestamps below this value are ranks; larger ones are nanoseconds since 1970.
+const RANK_LIMIT: u64 = 1_000_000_000;
+/// Maximum difference between consecutive server numbers. It allows for a few servers that print nothing.
+const MAX_SERVER_GAP: u8 = 3;
+/// Maximum number of characters kept of a note.
+const MAX_NOTE_CHARS: usize = 400;
 
-/// Where notes come from.
+/// The kind of file from which notes were read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Source {
-    /// Lines as `dslogs` reads them: a time, a topic, a server.
+    /// Log lines in the `dslogs` format: time, topic and server.
     Dslogs,
-    /// What `go test` prints, or the program under test.
+    /// Output of `go test` or of the program under test.
     Prints,
-    /// The page on which the tester draws its checks, and what it did to the servers.
+    /// The tester's HTML page, which shows its checks and the faults that it injected.
     TesterPage,
 }
 
-/// What a file tells besides messages.
+/// The notes of a file that accompanies a trace. They are displayed but not judged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Notes {
-    /// Where they come from.
+    /// The kind of file.
     pub source: Source,
-    /// The notes, in the order of the file.
+    /// The notes: in file order for printed output, and sorted by time for a tester's page.
     pub notes: Vec<Note>,
-    /// The servers that they name.
+    /// The servers to which notes are attributed.
     pub servers: ServerSet,
-    /// Whether their times are mere ranks: which came first, and nothing more.
+    /// Whether the times are only ranks, which give an order but no durations.
     pub ranked: bool,
 }
 
-/// Something that was noted.
+/// One printed line, or one annotation on the tester's page.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Note {
-    /// Its line in the file, from 1, or its place in a page of the tester.
+    /// Line number in the file, or position among the tester's annotations, from 1.
     pub line: usize,
-    /// From when to when, in microseconds by the file's own clock.
+    /// Start and end in microseconds by the file's own clock, or as ranks if [`Notes::ranked`] is set.
     pub time: Option<(u64, u64)>,
-    /// Which server it is of.
+    /// The server that printed the line, if recognized.
     pub server: Option<ServerId>,
-    /// What it says.
+    /// The text, truncated to 400 characters.
     pub text: String,
-    /// Whether it held, where it is a check of the tester.
+    /// Whether the check passed, if the note is a check of the tester. A printed failure or panic is
+    /// `Some(false)`.
     pub check: Option<bool>,
 }
 
 impl Notes {
-    /// What is noted in a file without a trace, once it is unpacked; `None` for what has nothing to do with tests.
+    /// Reads the notes of a decompressed file that has no trace. Returns `None` if the file is not recognized
+    /// as test output.
     pub(super) async fn read(bytes: &[u8], pause: &mut impl Pause) -> Option<Notes> {
-        let beginning = bytes.get(..LOOKED_AT).unwrap_or(bytes);
-        // A letter may be cut in two.
+        let beginning = bytes.get(..SNIFF_BYTES).unwrap_or(bytes);
+        // The cut may split a multi-byte character.
         let beginning = typed::decode(beginning).unwrap_or_else(|_| String::from_utf8_lossy(beginning));
-        let source = source(&beginning)?;
+        let source = detect_source(&beginning)?;
         let text = typed::decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes));
         let (mut notes, mut ranked) = (Vec::new(), false);
         if source == Source::TesterPage {
             (notes, ranked) = annotations(&text);
         } else {
-            let mut speakers = Speakers::default();
+            let mut attributor = LineAttributor::default();
             for line in text.split('\n') {
-                speakers.learn(&speakers::time(&typed::uncoloured(line)).1);
+                attributor.observe(&line_attribution::split_timestamp(&typed::uncoloured(line)).1);
                 pause(0, 1).await;
             }
             for (line, number) in text.split('\n').zip(1..) {
-                notes.extend(printed(line, number, &speakers));
+                notes.extend(parse_printed_line(line, number, &attributor));
                 pause(1, 1).await;
             }
         }
         let servers = servers(&notes);
-        let is_there = |server: &ServerId| servers.contains(*server);
-        notes.iter_mut().for_each(|note| note.server = note.server.filter(is_there));
+        let is_known = |server: &ServerId| servers.contains(*server);
+        notes.iter_mut().for_each(|note| note.server = note.server.filter(is_known));
         Some(Notes { source, notes, servers, ranked })
     }
 }
 
-fn source(beginning: &str) -> Option<Source> {
+fn detect_source(beginning: &str) -> Option<Source> {
     if beginning.trim_start().starts_with('<') {
         return beginning.contains("<title>Porcupine").then_some(Source::TesterPage);
     }
@@ -97,34 +100,39 @@ fn source(beginning: &str) -> Option<Source> {
     (lines().any(|line| is_printed(&line)) || is_log(lines())).then_some(Source::Prints)
 }
 
-/// Whether at least every second line is one in which a server speaks. A script names servers, too, but after what happens to them.
+/// Returns whether at least half of the lines look like output of a server. Scripts also name servers, but
+/// after a verb.
 fn is_log(lines: impl Iterator<Item = impl AsRef<str>>) -> bool {
-    let (mut all, mut spoken) = (0, 0);
+    let (mut all, mut from_servers) = (0, 0);
     for line in lines {
-        let (time, text) = speakers::time(line.as_ref());
+        let (time, text) = line_attribution::split_timestamp(line.as_ref());
         let text = text.trim_start();
-        let (is_numbered, names) = speakers::names_server(text);
+        let (is_numbered, names) = line_attribution::names_server(text);
         let begins = text.trim_start_matches(['[', '(', '{']);
-        let is_first = !text.starts_with('#') && (is_server(begins) || !names_as_scripts_do(text));
+        let is_first =
+            !text.starts_with('#') && (starts_with_server_name(begins) || !has_script_server_name(text));
         all += 1;
-        // No line of a script begins with the time of day.
-        spoken += usize::from(
-            names && is_first || time.is_some() && (is_numbered || names) || speakers::is_marked(text),
+        // No script line starts with a time of day.
+        from_servers += usize::from(
+            names && is_first
+                || time.is_some() && (is_numbered || names)
+                || line_attribution::has_numeric_prefix(text),
         );
     }
-    spoken > 0 && spoken * 2 >= all
+    from_servers > 0 && from_servers * 2 >= all
 }
 
-/// Whether a text begins with a server as scripts call it: `S1`.
-fn is_server(text: &str) -> bool {
-    text.strip_prefix('S').is_some_and(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
+/// Returns whether `text` starts with a server name in script notation, such as `S1`.
+fn starts_with_server_name(text: &str) -> bool {
+    text.strip_prefix('S').is_some_and(|rest| rest.starts_with(|character: char| character.is_ascii_digit()))
 }
 
-fn names_as_scripts_do(text: &str) -> bool {
-    text.split_whitespace().any(is_server)
+fn has_script_server_name(text: &str) -> bool {
+    text.split_whitespace().any(starts_with_server_name)
 }
 
-/// Whether a line is one of the form that `dslogs` reads: a time of six digits or more, and a topic in capitals.
+/// Returns whether a line has the `dslogs` format: a time of at least six digits, then a topic of four
+/// capital letters.
 fn is_dslog(line: &str) -> bool {
     let mut words = line.split(' ');
     let time =
@@ -135,36 +143,38 @@ fn is_dslog(line: &str) -> bool {
     time && topic
 }
 
-fn printed(line: &str, number: usize, speakers: &Speakers) -> Option<Note> {
+fn parse_printed_line(line: &str, number: usize, attributor: &LineAttributor) -> Option<Note> {
     let line = typed::uncoloured(line);
     let text = line.trim();
-    let (time, said) = speakers::time(text);
+    let (time, message) = line_attribution::split_timestamp(text);
     let failures = ["--- FAIL", "panic:", "Fatal:", "apply error", "fatal error:", "WARNING: DATA RACE"];
     let is_failure =
-        failures.iter().any(|failure| text.starts_with(failure) || said.trim_start().starts_with(failure));
-    let noted = Note {
+        failures.iter().any(|failure| text.starts_with(failure) || message.trim_start().starts_with(failure));
+    let note = Note {
         line: number,
         time: time.map(|time| (time, time)),
-        server: speakers.speaker(&said),
-        text: text.chars().take(LONGEST).collect(),
+        server: attributor.server_of(&message),
+        text: text.chars().take(MAX_NOTE_CHARS).collect(),
         check: is_failure.then_some(false),
     };
-    (!text.is_empty()).then_some(noted)
+    (!text.is_empty()).then_some(note)
 }
 
-/// The servers that there are: they are counted from 0 or 1 without large gaps, so that a number far above is something else.
+/// Returns the servers to which notes are attributed, without outliers. Servers are numbered nearly
+/// consecutively, so a number far above the others is something else.
 fn servers(notes: &[Note]) -> ServerSet {
     let named: ServerSet = notes.iter().filter_map(|note| note.server).collect();
     let mut last = None;
     let is_near = |server: &ServerId| {
-        let is_near = last.is_none_or(|last| server.number() - last <= LARGEST_GAP);
+        let is_near = last.is_none_or(|last| server.number() - last <= MAX_SERVER_GAP);
         last = Some(server.number()).filter(|_| is_near).or(last);
         is_near
     };
     named.iter().filter(is_near).collect()
 }
 
-/// What the tester has noted: the page holds it as JSON. Also whether it has ranks instead of times.
+/// Parses the annotations embedded as JSON in the tester's page. Returns them sorted by time, and whether
+/// their times are ranks.
 fn annotations(page: &str) -> (Vec<Note>, bool) {
     let data = page.split("const data = ").nth(1).and_then(Json::read);
     let Some((data, _)) = data else { return (Vec::new(), false) };
@@ -172,7 +182,7 @@ fn annotations(page: &str) -> (Vec<Note>, bool) {
     let mut notes: Vec<Note> = all.iter().zip(1..).filter_map(annotation).collect();
     notes.sort_by_key(|note| note.time);
     let last = notes.iter().filter_map(|note| note.time).map(|(_, to)| to).max();
-    let ranked = last.is_some_and(|last| last < RANKS);
+    let ranked = last.is_some_and(|last| last < RANK_LIMIT);
     if !ranked {
         let micros = |(from, to)| (from / 1_000, to / 1_000);
         notes.iter_mut().for_each(|note| note.time = note.time.map(micros));
@@ -181,13 +191,13 @@ fn annotations(page: &str) -> (Vec<Note>, bool) {
 }
 
 fn annotation((annotation, line): (&Json<'_>, usize)) -> Option<Note> {
-    let moment = |name| annotation.get(name).and_then(Json::count);
-    let text = |name| annotation.get(name).and_then(Json::text).filter(|text| !text.is_empty());
+    let timestamp = |name| annotation.get(name).and_then(Json::as_u64);
+    let text = |name| annotation.get(name).and_then(Json::as_str).filter(|text| !text.is_empty());
     Some(Note {
         line,
-        time: moment("Start").zip(moment("End")),
+        time: timestamp("Start").zip(timestamp("End")),
         server: None,
-        text: text("Details").or_else(|| text("Description"))?.chars().take(LONGEST).collect(),
+        text: text("Details").or_else(|| text("Description"))?.chars().take(MAX_NOTE_CHARS).collect(),
         check: match text("BackgroundColor") {
             Some("#C8E6C9") => Some(true),
             Some("#FFCDD2") => Some(false),
@@ -198,17 +208,17 @@ fn annotation((annotation, line): (&Json<'_>, usize)) -> Option<Note> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::pieces::at_once;
+    use super::super::pause::block_on;
     use super::*;
 
     fn read(text: &str) -> Option<Notes> {
-        at_once(Notes::read(text.as_bytes(), &mut async |_, _| ()))
+        block_on(Notes::read(text.as_bytes(), &mut async |_, _| ()))
     }
 
-    /// When and where each note was.
-    type Places = Vec<(Option<u64>, Option<u8>)>;
+    /// Time and server of each note.
+    type Attributions = Vec<(Option<u64>, Option<u8>)>;
 
-    fn noted(text: &str) -> Option<(Source, Places)> {
+    fn attributions(text: &str) -> Option<(Source, Attributions)> {
         let notes = read(text)?;
         let note =
             |note: &Note| (note.time.map(|(from, _)| from), note.server.map(|server| server.number() - 1));
@@ -216,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn prints_are_told_from_scripts_and_other_files() {
+    fn detects_source_of_notes() {
         for (text, source) in [
             ("Test (3A): initial election (reliable network)...\n  ... Passed --", Some(Source::Prints)),
             ("\u{1b}[38;5;93m00000002 RAFT STAT S0(0) lock\u{1b}[0m\n", Some(Source::Dslogs)),
@@ -233,12 +243,12 @@ mod tests {
             ("raftglass servers=5\n# Test (3A)\nelect S1\n", None),
             ("", None),
         ] {
-            assert_eq!(noted(text).map(|(source, _)| source), source, "{text}");
+            assert_eq!(attributions(text).map(|(source, _)| source), source, "{text}");
         }
     }
 
     #[test]
-    fn times_and_servers_are_found_in_what_programs_print() {
+    fn finds_times_and_servers_in_output() {
         let text = "Test (3B): x\n00000173 RAFT STAT S0(0) unlock\nRaft16:28:44.5 raft.go:771: 1: Start: 101\n\
                     16:28:50 {Server 2, Leader, Term 1} Become Leader\nPASS";
         let clock = ((16 * 60 + 28) * 60 + 44) * 1_000_000;
@@ -249,11 +259,11 @@ mod tests {
             (Some(clock + 6_000_000), Some(2)),
             (None, None),
         ];
-        assert_eq!(noted(text), Some((Source::Dslogs, expected)));
+        assert_eq!(attributions(text), Some((Source::Dslogs, expected)));
     }
 
     #[test]
-    fn there_is_no_lane_above_the_servers_that_there_are() {
+    fn ignores_outlying_server_numbers() {
         let text = "Test (2A): x\nnode 0 has 24\nserver 1: x\nnode 2 x\nnode 24 entries\n";
         let notes = read(text).expect("notes");
         assert_eq!(notes.servers, ServerSet::up_to(3));
@@ -261,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn the_testers_page_tells_its_checks() {
+    fn reads_checks_from_tester_page() {
         let page = r##"<html><title>Porcupine</title><script>
       const data = {"Annotations":[{"Start":1797611310589343265,"End":1797611311624379855,"Description":"no leader",
       "Details":"checking for a single leader: none","BackgroundColor":"#FFCDD2"},{"Start":1,"End":2,"Description":""}]}

@@ -1,46 +1,51 @@
-//! The vote of an earlier term that a candidate has counted.
+//! Finds the stale vote that probably made a candidate act as leader without a majority.
 
 use super::{Call, EventKind, Fault, Judgement, Request, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 
-/// A vote that came when its candidate had moved on.
+/// A granted vote that reached its candidate after the candidate had started an election in a later term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct OldVote {
-    /// The event in which it was given.
+    /// Index of the event in which the vote was granted.
     pub event: usize,
-    /// Who gave it.
+    /// The server that granted the vote.
     pub voter: ServerId,
-    /// Who counted it.
+    /// The candidate that received the vote.
     pub candidate: ServerId,
-    /// The term in which it counts.
+    /// The term for which the vote was granted.
     pub term: Term,
-    /// The one in which its candidate was when it came.
+    /// The candidate's term when the vote arrived.
     pub current: Term,
-    /// How long it took, in microseconds.
+    /// Delay between the end of the handler and the arrival, in microseconds.
     pub late: u64,
 }
 
-/// The last such vote before a server acts as the leader without a majority.
+/// Returns the last vote of an earlier term that arrived between the start of a server's election and its
+/// acting as leader. Returns `None` if there is none, or if the first fault is not [`Fault::NotElected`].
 #[must_use]
 pub fn old_vote(test: &Test, judgement: &Judgement) -> Option<OldVote> {
-    let (wrong, Fault::NotElected { server: candidate, term: current, .. }) = judgement.fault()? else {
+    let (fault_event, Fault::NotElected { server: candidate, term: current, .. }) = judgement.fault()? else {
         return None;
     };
-    let (candidate, current, acts) = (*candidate, *current, test.events.get(wrong)?.time);
-    let asks = |call: &Call, of: Term| match &call.request {
+    let (candidate, current, fault_time) = (*candidate, *current, test.events.get(fault_event)?.time);
+    let is_vote_request = |call: &Call, election_term: Term| match &call.request {
         Request::Message(Message { from, term, body: Body::RequestVote { .. }, .. }) => {
-            *from == candidate && *term == of
+            *from == candidate && *term == election_term
         }
         _ => false,
     };
-    let stands = test.calls().filter(|(_, call)| asks(call, current)).map(|(_, call)| call.sent).min()?;
-    let old = |(event, comes): (usize, u64)| {
+    let election_start =
+        test.calls().filter(|(_, call)| is_vote_request(call, current)).map(|(_, call)| call.sent).min()?;
+    let old = |(event, arrival): (usize, u64)| {
         let EventKind::Call(call) = &test.events.get(event)?.what else { return None };
         let ((_, voter, term), (end, reply)) = (call.parties()?, call.handled()?);
-        let counted = term < current && asks(call, term) && reply.agreed && (stands..=acts).contains(&comes);
-        let late = comes.saturating_sub(end);
-        counted.then_some((comes, OldVote { event, voter, candidate, term, current, late }))
+        let counted = term < current
+            && is_vote_request(call, term)
+            && reply.agreed
+            && (election_start..=fault_time).contains(&arrival);
+        let late = arrival.saturating_sub(end);
+        counted.then_some((arrival, OldVote { event, voter, candidate, term, current, late }))
     };
     let votes = test.replies_heard().into_iter().filter_map(old);
-    votes.max_by_key(|(comes, _)| *comes).map(|(_, vote)| vote)
+    votes.max_by_key(|(arrival, _)| *arrival).map(|(_, vote)| vote)
 }

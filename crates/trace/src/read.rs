@@ -1,42 +1,42 @@
-//! Bytes become tests and events.
+//! Entry points that decode a file and parse it into tests and events.
 
-use super::calls::{Program, Survey, command};
-use super::clock::{Clock, Times, time_of};
+use super::clock::{Clock, TimestampStats, time_of};
 use super::etcd;
 use super::event::{Event, EventKind, Trace, Unread};
 use super::gzip;
-use super::hangs::hang;
 use super::json::{self, Json};
+use super::json_scan::scan_objects;
+use super::log_envelopes::strip_envelopes;
 use super::notes::Notes;
-use super::objects::objects;
-use super::pieces::{Pause, at_once};
-use super::sorting::Sorting;
-use super::unread::unread;
-use super::wrapped::unwrapped;
+use super::parse_calls::{CallParser, Survey, command};
+use super::parse_hangs::parse_hang;
+use super::pause::{Pause, block_on};
+use super::split_tests::TestSplitter;
+use super::unjudgeable::unjudgeable_reason;
 use raftglass_input as typed;
 use std::borrow::Cow;
 
-/// No trace is larger, in bytes, once it is unpacked.
-pub const LARGEST: usize = 128 << 20;
-/// No trace has more lines.
-pub const MOST_LINES: usize = 1_000_000;
-/// So many bytes are looked through at once.
-const PIECE: usize = 1 << 20;
+/// Maximum size of a trace after decompression, in bytes.
+pub const MAX_TRACE_BYTES: usize = 128 << 20;
+/// Maximum number of lines in a trace.
+pub const MAX_TRACE_LINES: usize = 1_000_000;
+/// Number of bytes scanned between two pauses, and for detecting UTF-16.
+const CHUNK_BYTES: usize = 1 << 20;
 
-/// Why a file is not read.
+/// The reason why a file cannot be read as a trace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unreadable {
-    /// It is larger than [`LARGEST`].
+    /// The file is larger than [`MAX_TRACE_BYTES`].
     TooLarge,
-    /// It has more lines than [`MOST_LINES`].
+    /// The file has more than [`MAX_TRACE_LINES`] lines.
     TooManyLines,
-    /// No line in it tells of a call between servers.
+    /// The file contains no trace event.
     NoTrace,
 }
 
 impl Trace {
-    /// Reads the output of a program with the hook in it: its lines, among whatever else the program prints, in any encoding
-    /// and with or without colours, also gzipped.
+    /// Parses a trace, skipping any other output of the program. The input may be UTF-8 or UTF-16, colored,
+    /// and gzipped.
     ///
     /// ```
     /// # mod raftglass { pub use raftglass_trace as trace; }
@@ -50,89 +50,93 @@ impl Trace {
     /// ```
     ///
     /// # Errors
-    /// [`Unreadable`].
+    /// Returns [`Unreadable`] if the input exceeds a limit or contains no trace event.
     pub fn read(bytes: &[u8]) -> Result<Trace, Unreadable> {
-        at_once(async {
+        block_on(async {
             let pause = &mut async |_, _| ();
-            Trace::read_in_pieces(&unpacked(bytes, pause).await?, pause).await
+            Trace::read_in_pieces(&decode(bytes, pause).await?, pause).await
         })
     }
 
-    /// The same of plain lines, in pieces: one for each line.
+    /// Parses decoded text, awaiting `pause` after each line. If that yields no event, retries with
+    /// multi-line objects joined.
     async fn read_in_pieces(bytes: &[u8], pause: &mut impl Pause) -> Result<Trace, Unreadable> {
         let mut lines = 0;
-        for piece in bytes.chunks(PIECE) {
-            lines += piece.iter().filter(|byte| **byte == b'\n').count();
+        for chunk in bytes.chunks(CHUNK_BYTES) {
+            lines += chunk.iter().filter(|byte| **byte == b'\n').count();
             pause(0, 1).await;
         }
-        if lines > MOST_LINES {
+        if lines > MAX_TRACE_LINES {
             return Err(Unreadable::TooManyLines);
         }
         if let Some(trace) = read_lines(bytes, lines, pause).await {
             return Ok(trace);
         }
-        let spread = json::on_lines_of_their_own(bytes).ok_or(Unreadable::NoTrace)?;
-        read_lines(&spread, lines, pause).await.ok_or(Unreadable::NoTrace)
+        let joined = json::join_multiline_objects(bytes).ok_or(Unreadable::NoTrace)?;
+        read_lines(&joined, lines, pause).await.ok_or(Unreadable::NoTrace)
     }
 }
 
-/// The trace in so many lines; `None` if they tell of no call.
+/// Parses `bytes`, which has `lines` lines. Returns `None` if there is no event.
+///
+/// The first pass assumes the field names of Figure 2 and the default clock. If either assumption fails, the
+/// names and the clock are inferred and the text is parsed again. The etcd format is tried last.
 async fn read_lines(bytes: &[u8], lines: usize, pause: &mut impl Pause) -> Option<Trace> {
     let mut reader = Reader::default();
-    reader.lines(bytes, lines, pause).await;
-    let mut program = None;
-    if reader.program.is_unclear {
-        let (mut survey, mut times) = (Survey::default(), Times::default());
+    reader.read_all(bytes, lines, pause).await;
+    let mut parser = None;
+    if reader.parser.needs_inference {
+        let (mut survey, mut times) = (Survey::default(), TimestampStats::default());
         for line in bytes.split(|byte| *byte == b'\n') {
-            look_over(&typed::uncoloured(&String::from_utf8_lossy(line)), &mut survey, &mut times);
+            sample_line(&typed::uncoloured(&String::from_utf8_lossy(line)), &mut survey, &mut times);
             pause(0, 1).await;
         }
-        program = Some(Program::of(&survey));
+        parser = Some(CallParser::from_survey(&survey));
         reader.times = times;
     }
-    let clock = reader.times.clock();
-    if program.is_some() || clock.is_some() {
-        let (program, clock) = (program.unwrap_or_default(), clock.unwrap_or_default());
-        reader = Reader { program, clock, ..Reader::default() };
-        reader.lines(bytes, lines, pause).await;
+    let clock = reader.times.infer_clock();
+    if parser.is_some() || clock.is_some() {
+        let (parser, clock) = (parser.unwrap_or_default(), clock.unwrap_or_default());
+        reader = Reader { parser, clock, ..Reader::default() };
+        reader.read_all(bytes, lines, pause).await;
     }
     let trace = reader.finish();
-    let tells = |trace: &Trace| trace.tests.iter().any(|test| !test.events.is_empty());
-    if tells(&trace) {
+    let has_events = |trace: &Trace| trace.tests.iter().any(|test| !test.events.is_empty());
+    if has_events(&trace) {
         return Some(trace);
     }
-    let mut steps = etcd::Steps::default();
+    let mut etcd_reader = etcd::EtcdReader::default();
     for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
-        steps.line(&typed::uncoloured(&String::from_utf8_lossy(line)), number);
+        etcd_reader.read_line(&typed::uncoloured(&String::from_utf8_lossy(line)), number);
         pause(number, lines).await;
     }
-    Some(steps.finish()).filter(tells)
+    Some(etcd_reader.finish()).filter(has_events)
 }
 
-/// What is in a file.
+/// The parsed contents of a file: a trace or notes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum File {
     /// A trace.
     Trace(Trace),
-    /// What comes with traces, but tells of no call between servers.
+    /// Program output or a tester's page, without trace events.
     Notes(Notes),
 }
 
 impl File {
-    /// Reads a file as [`Trace::read`] does, and tells what is in it if that is no trace.
+    /// Parses a file like [`Trace::read`], and falls back to [`Notes`] if it contains no trace.
     ///
     /// # Errors
-    /// [`Unreadable`].
+    /// Returns [`Unreadable`] if the file exceeds a limit, or is neither a trace nor notes.
     pub fn read(bytes: &[u8]) -> Result<File, Unreadable> {
-        at_once(File::read_in_pieces(bytes, &mut async |_, _| ()))
+        block_on(File::read_in_pieces(bytes, &mut async |_, _| ()))
     }
 
-    /// The same, in pieces.
+    /// Parses a file like [`File::read`], but awaits `pause` after each line or chunk.
     ///
     /// # Errors
-    /// [`Unreadable`].
+    /// Returns [`Unreadable`] if the file exceeds a limit, or is neither a trace nor notes.
     pub async fn read_in_pieces(bytes: &[u8], pause: &mut impl Pause) -> Result<File, Unreadable> {
-        let bytes = unpacked(bytes, pause).await?;
+        let bytes = decode(bytes, pause).await?;
         match Trace::read_in_pieces(&bytes, pause).await {
             Err(Unreadable::NoTrace) => {
                 Notes::read(&bytes, pause).await.map(File::Notes).ok_or(Unreadable::NoTrace)
@@ -142,97 +146,98 @@ impl File {
     }
 }
 
-/// The lines of a file as the program wrote them: unpacked if it is gzipped, in UTF-8, and out of the lines of others.
-async fn unpacked<'a>(bytes: &'a [u8], pause: &mut impl Pause) -> Result<Cow<'a, [u8]>, Unreadable> {
+/// Returns the text as the program wrote it: decompressed, converted from UTF-16, and extracted from log
+/// envelopes.
+async fn decode<'a>(bytes: &'a [u8], pause: &mut impl Pause) -> Result<Cow<'a, [u8]>, Unreadable> {
     let mut bytes = Cow::Borrowed(bytes);
     if gzip::is_gzip(&bytes) {
-        let unzipped = gzip::unzip(&bytes, LARGEST, &mut async || pause(0, 1).await).await;
+        let unzipped = gzip::unzip(&bytes, MAX_TRACE_BYTES, &mut async || pause(0, 1).await).await;
         bytes = Cow::Owned(unzipped.ok_or(Unreadable::TooLarge)?);
     }
-    if bytes.len() > LARGEST {
+    if bytes.len() > MAX_TRACE_BYTES {
         return Err(Unreadable::TooLarge);
     }
-    // UTF-16 has zeros.
-    if bytes.iter().take(PIECE).any(|byte| *byte == 0)
+    // Zero bytes indicate UTF-16.
+    if bytes.iter().take(CHUNK_BYTES).any(|byte| *byte == 0)
         && let Ok(text) = typed::decode(&bytes)
     {
         bytes = Cow::Owned(text.as_bytes().to_vec());
     }
-    Ok(unwrapped(&bytes).map_or(bytes, Cow::Owned))
+    Ok(strip_envelopes(&bytes).map_or(bytes, Cow::Owned))
 }
 
 #[derive(Default)]
 struct Reader {
     trace: Trace,
-    sorting: Sorting,
-    program: Program,
+    splitter: TestSplitter,
+    parser: CallParser,
     clock: Clock,
-    times: Times,
+    times: TimestampStats,
 }
 
 impl Reader {
-    /// Reads all lines, or up to one of which it is not clear what it says.
-    async fn lines(&mut self, bytes: &[u8], lines: usize, pause: &mut impl Pause) {
+    /// Reads all lines, stopping after the first that needs field inference.
+    async fn read_all(&mut self, bytes: &[u8], read_all: usize, pause: &mut impl Pause) {
         for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
-            self.line(&typed::uncoloured(&String::from_utf8_lossy(line)), number);
-            pause(number, lines).await;
-            if self.program.is_unclear {
+            self.read_line(&typed::uncoloured(&String::from_utf8_lossy(line)), number);
+            pause(number, read_all).await;
+            if self.parser.needs_inference {
                 break;
             }
         }
     }
 
-    fn line(&mut self, line: &str, number: usize) {
+    fn read_line(&mut self, read_line: &str, number: usize) {
         let mut read = 0;
-        let torn = objects(line, "t", tells_time, |object| {
-            read += usize::from(self.object(object, number).is_some());
+        let torn = scan_objects(read_line, "t", has_time, |object| {
+            read += usize::from(self.read_object(object, number).is_some());
         });
         if torn {
             self.trace.torn += 1;
-            self.sorting.torn();
-        } else if read == 0 && !line.trim().is_empty() {
+            self.splitter.add_torn_line();
+        } else if read == 0 && !read_line.trim().is_empty() {
             self.trace.other_lines += 1;
-            self.sorting.printed(line);
+            self.splitter.add_printed_line(read_line);
         }
     }
 
-    fn object(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
-        let time = self.clock.line(object)?;
-        self.times.add(object);
-        if let Some(event) = object.get("event") {
-            return self.tester(event.text()?, object, line, time);
+    fn read_object(&mut self, read_object: &Json<'_>, line: usize) -> Option<()> {
+        let time = self.clock.line_time(read_object)?;
+        self.times.add(read_object);
+        if let Some(event) = read_object.get("event") {
+            return self.read_tester_event(event.as_str()?, read_object, line, time);
         }
-        let count = |name| object.get(name).and_then(Json::count);
+        let count = |name| read_object.get(name).and_then(Json::as_u64);
         if let (Some(number), Some(after)) = (count("n"), count("late")) {
-            self.sorting.add(Event { line, time, what: EventKind::Late { number, after } });
+            self.splitter.add(Event { line, time, what: EventKind::Late { number, after } });
             return Some(());
         }
-        let when = self.clock.call(object, time);
-        let call = self.program.call(object, when)?;
-        self.sorting.add(Event { line, time: when.begins, what: EventKind::Call(Box::new(call)) });
+        let call_times = self.clock.call_times(read_object, time);
+        let call = self.parser.parse_call(read_object, call_times)?;
+        self.splitter.add(Event { line, time: call_times.start, what: EventKind::Call(Box::new(call)) });
         Some(())
     }
 
-    /// What only the tester knows.
-    fn tester(&mut self, event: &str, object: &Json<'_>, line: usize, time: u64) -> Option<()> {
+    /// Processes an object with an `event` field. Returns `None` if the event is unknown or malformed.
+    fn read_tester_event(&mut self, event: &str, object: &Json<'_>, line: usize, time: u64) -> Option<()> {
         match event {
             "test" => {
-                self.program.begin_test();
-                self.sorting.begin(object.get("name").and_then(Json::text).unwrap_or_default(), time);
+                self.parser.begin_test();
+                self.splitter.begin(object.get("name").and_then(Json::as_str).unwrap_or_default(), time);
                 return Some(());
             }
             "end" => {
-                self.sorting.end(time, object.get("failed").and_then(Json::yes));
+                self.splitter.end(time, object.get("failed").and_then(Json::as_bool));
                 return Some(());
             }
             _ => {}
         }
-        let server = self.program.server(object.get("at")?)?;
+        let server = self.parser.server_id(object.get("at")?)?;
         if event == "hang" {
-            self.sorting.hang(hang(object, line, server)?, time);
+            self.splitter.hang(parse_hang(object, line, server)?, time);
             return Some(());
         }
-        let what = match event {
+        let kind = match event {
             "start" => EventKind::Start(server),
             "crash" => EventKind::Crash(server),
             "connect" => EventKind::Connect(server),
@@ -240,40 +245,40 @@ impl Reader {
             "save" => EventKind::Save(server),
             "apply" => EventKind::Apply {
                 server,
-                index: object.get("index")?.count()?,
+                index: object.get("index")?.as_u64()?,
                 command: command(object.field("command")?.raw),
             },
             _ => return None,
         };
-        self.sorting.add(Event { line, time, what });
+        self.splitter.add(Event { line, time, what: kind });
         Some(())
     }
 
     fn finish(mut self) -> Trace {
-        let mixes_names = self.program.mixes_names();
-        (self.trace.names, self.trace.unknown) = (self.program.names, self.program.unknown);
-        self.trace.tests = self.sorting.finish();
+        let mixes_names = self.parser.mixes_names();
+        (self.trace.names, self.trace.unknown) = (self.parser.names, self.parser.unknown);
+        self.trace.tests = self.splitter.finish();
         for test in &mut self.trace.tests {
             test.blur = self.clock.blur();
             let mixed = mixes_names.then_some(Unread::MixedNames);
-            test.unread = unread(test, &self.trace.unknown).or(mixed);
+            test.unread = unjudgeable_reason(test, &self.trace.unknown).or(mixed);
         }
         self.trace
     }
 }
 
-/// The calls in a line, for finding out what their fields are.
-fn look_over(line: &str, survey: &mut Survey, times: &mut Times) {
-    objects(line, "t", tells_time, |object| match object.get("event").and_then(Json::text) {
+/// Adds the calls in `line` to the samples for field and clock inference.
+fn sample_line(line: &str, survey: &mut Survey, times: &mut TimestampStats) {
+    scan_objects(line, "t", has_time, |object| match object.get("event").and_then(Json::as_str) {
         Some("test" | "end") => survey.tests += 1,
         Some(_) => {}
         None => {
             times.add(object);
-            survey.call(object);
+            survey.add_call(object);
         }
     });
 }
 
-fn tells_time(object: &Json<'_>) -> bool {
+fn has_time(object: &Json<'_>) -> bool {
     time_of(object).is_some()
 }

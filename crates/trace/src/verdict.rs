@@ -3,35 +3,35 @@
 use super::event::Reply;
 use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, ServerSet, Term};
 
-/// How an event compares with Figure 2.
+/// Result of checking one event against Figure 2.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// There is nothing to judge in it.
+    /// The event has no verdict: no check applies, or it is not a reply and no fault was found in it.
     None,
-    /// It follows Figure 2.
+    /// The reply is consistent with Figure 2.
     Right,
-    /// The trace does not show enough to judge it.
+    /// The trace has too little information to judge the event.
     Unsure,
-    /// It breaks Figure 2.
+    /// The event violates Figure 2, and is [`Judgement::first`] or [`Judgement::old_term`].
     Wrong(Box<Fault>),
-    /// It breaks Figure 2, perhaps as a consequence of an earlier wrong event.
+    /// The event violates Figure 2, possibly as a consequence of another fault.
     Follows(Box<Fault>),
 }
 
-/// Where a fault shows.
+/// The kind of event in which a fault is observed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum FaultPlace {
-    /// In a reply.
+    /// A reply.
     Reply,
-    /// In a request that its server must not send.
+    /// A request that must not have been sent.
     Request,
-    /// In a command that was applied.
+    /// An applied command.
     Apply,
-    /// In the absence of an election.
+    /// The absence of an election.
     Liveness,
 }
 
-/// A way to break Figure 2, with the numbers that show it.
+/// A violation of Figure 2, with the values that demonstrate it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fault {
     /// A wrong reply to a RequestVote or an AppendEntries.
@@ -46,12 +46,13 @@ pub enum Fault {
         term: Term,
         /// The reply in the trace.
         said: Reply,
-        /// The reply that follows Figure 2.
+        /// The reply that Figure 2 requires.
         right: Reply,
-        /// The decision behind the right reply.
+        /// The reference server's decision that led to `right`.
         why: Option<Decision>,
     },
-    /// A reply that agrees, or says nothing else, with an old term or none. What follows is judged as if the term were right.
+    /// A reply whose term is below the request's because it was left at 0, or filled in before the server
+    /// adopted the request's term. Judging continues as if the term were correct.
     OldTerm {
         /// The server that replied.
         server: ServerId,
@@ -73,119 +74,122 @@ pub enum Fault {
         /// The last entry that was accepted; `None` for a vote.
         entry: Option<EntryId>,
     },
-    /// A server asks for votes in a term in which it has voted for another.
+    /// A server requests votes in a term in which it has voted for another server.
     SecondVote {
-        /// The server.
+        /// The server that requests votes.
         server: ServerId,
-        /// The term.
+        /// The term of both votes.
         term: Term,
-        /// The candidate that has its vote.
+        /// The candidate that it voted for earlier.
         voted_for: ServerId,
     },
-    /// A server asks for votes with a log that lacks entries which it had before.
+    /// A server requests votes with a log that is less up-to-date than the one it had before.
     LostLog {
-        /// The server.
+        /// The candidate.
         server: ServerId,
-        /// The last entry that it has had.
+        /// The last entry that it is known to have had.
         had: EntryId,
-        /// The last entry that it says it has.
+        /// The last entry according to its RequestVote.
         says: EntryId,
     },
-    /// A server acts as the leader without the votes of a majority.
+    /// A server sends an AppendEntries before the votes of a majority can have reached it.
     NotElected {
-        /// The server.
+        /// The server that acts as leader.
         server: ServerId,
-        /// The term.
+        /// The term of its request.
         term: Term,
-        /// Who has voted for it, itself included.
+        /// The servers whose votes it can have received, including itself.
         votes: ServerSet,
-        /// How many votes it needs.
+        /// The number of votes required.
         majority: usize,
     },
-    /// There is another leader in the term.
+    /// Two servers send AppendEntries in the same term.
     SecondLeader {
-        /// The second one.
+        /// The second server to act as leader.
         server: ServerId,
-        /// The first one.
+        /// The first server to act as leader.
         leader: ServerId,
-        /// The term.
+        /// The term of both leaders.
         term: Term,
     },
-    /// A leader says that more is committed than it can know.
+    /// A leader sends a `leaderCommit` above the highest index that it can know to be committed.
     NotCommitted {
         /// The leader.
         server: ServerId,
-        /// Its leaderCommit.
+        /// The `leaderCommit` that it sent.
         says: Index,
         /// The highest index that it can know to be committed.
         known: Index,
-        /// Why the copies of a majority are not enough, if there are as many.
+        /// The reason why entries stored on a majority were not committed (§5.4.2), if that occurred in this
+        /// term.
         why: Option<Decision>,
     },
-    /// A leader sends entries that do not come after prevLogIndex, or says that something comes before the first entry.
+    /// A leader sends entries that do not directly follow `prevLogIndex`, or a `prevLogIndex` below that of
+    /// an empty log.
     Misplaced {
         /// The leader.
         server: ServerId,
-        /// Whom it sends them.
+        /// The receiver of the request.
         follower: ServerId,
-        /// prevLogIndex, as the leader says it.
+        /// `prevLogIndex`, in the implementation's own numbering.
         prev: i64,
-        /// The index of the first entry that it sends, counted in the same way.
+        /// Index of the first entry sent, in the same numbering; `None` if there are no entries.
         first: Option<i64>,
     },
-    /// A leader says another term of an entry than before.
+    /// A leader reports two different terms for the same log index within its term.
     ChangedTerm {
         /// The leader.
         server: ServerId,
         /// The entry's index.
         index: Index,
-        /// The term that the leader said before.
+        /// The entry's term in an earlier request.
         before: Term,
-        /// The term that it says now.
+        /// The entry's term in this request.
         says: Term,
     },
-    /// A leader sends another command than before with the same index and term.
+    /// A leader sends an entry whose command differs from one sent earlier with the same index and term.
     ChangedEntry {
         /// The leader.
         server: ServerId,
-        /// The entry.
+        /// Index and term of the entry.
         entry: EntryId,
     },
     /// Two servers apply different commands at the same index.
     OtherCommand {
-        /// The server.
+        /// The server that applied `command`.
         server: ServerId,
-        /// The index.
+        /// The index of both applies, as written in the trace.
         index: u64,
-        /// The command.
+        /// The command applied in this event.
         command: Command,
-        /// The server that applied another command there before.
+        /// The server that first applied a command at this index.
         other: ServerId,
-        /// That command.
+        /// The command that `other` applied.
         before: Command,
     },
-    /// A follower applies more than it knows to be committed.
+    /// A follower applies an entry that it cannot know to be committed.
     AppliedEarly {
-        /// The server.
+        /// The follower.
         server: ServerId,
-        /// The index.
+        /// The applied index, as written in the trace.
         index: u64,
         /// The highest index that it can know to be committed.
         known: Index,
     },
-    /// There is no leader, and a server that could win an election starts none.
+    /// While the cluster has no leader, a server repeatedly refuses a candidate without starting an election
+    /// itself.
     NobodyLeads {
-        /// The candidate, which cannot win.
+        /// The candidate that is refused.
         candidate: ServerId,
-        /// The server that is right to refuse, but starts no election.
+        /// The server that refuses its vote but starts no election.
         quiet: ServerId,
-        /// The number of terms in which this happens.
+        /// The number of terms in which it refused.
         elections: usize,
     },
 }
 
 impl FaultPlace {
-    /// One word for it.
+    /// Returns the lowercase name: `reply`, `request`, `apply` or `liveness`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -198,7 +202,7 @@ impl FaultPlace {
 }
 
 impl Fault {
-    /// The server that breaks Figure 2.
+    /// Returns the server that violates Figure 2.
     #[must_use]
     pub fn server(&self) -> ServerId {
         match self {
@@ -219,9 +223,9 @@ impl Fault {
         }
     }
 
-    /// Where it shows.
+    /// Returns the kind of event in which the fault is observed.
     #[must_use]
-    pub fn shown(&self) -> FaultPlace {
+    pub fn place(&self) -> FaultPlace {
         match self {
             Fault::Answer { .. } | Fault::OldTerm { .. } | Fault::NotSaved { .. } => FaultPlace::Reply,
             Fault::SecondVote { .. }
@@ -238,32 +242,34 @@ impl Fault {
     }
 }
 
-/// The verdict on a test.
+/// The result of judging a test.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Judgement {
-    /// One for each event.
+    /// The verdict on each event, in the order of [`Test::events`].
     pub verdicts: Vec<Verdict>,
-    /// The first event that breaks Figure 2.
+    /// Index of the first event that violates Figure 2. A [`Fault::OldTerm`] is chosen only if there is no
+    /// other fault.
     pub first: Option<usize>,
-    /// The first reply without a term, if something else is wrong, too: it hides nothing.
+    /// Index of the first event with a [`Fault::OldTerm`], if `first` is a fault of another kind.
     pub old_term: Option<usize>,
-    /// Where nothing is surely wrong: the first event that is, unless a call came before it that has no line or was
-    /// not understood, or calls with the same time came in another order.
+    /// A suspected fault with its event index, set only if `first` is `None`. It is a real fault unless an
+    /// earlier call is missing or not understood, or calls with the same timestamp ran in another order.
     pub doubt: Option<(usize, Box<Fault>)>,
-    /// The number of replies that were judged.
+    /// The number of replies with a verdict other than [`Verdict::None`] and [`Verdict::Unsure`].
     pub judged: usize,
-    /// The number of events that cannot be judged.
+    /// The number of events with [`Verdict::Unsure`].
     pub unsure: usize,
 }
 
 impl Judgement {
-    /// The fault of the first wrong event, and the event's number.
+    /// Returns the event index and the fault of [`Judgement::first`].
     #[must_use]
     pub fn fault(&self) -> Option<(usize, &Fault)> {
         self.fault_at(self.first?)
     }
 
-    /// All that has to be corrected, in the order of the events: the first fault, and a reply without a term.
+    /// Returns the faults to fix, [`Judgement::first`] and [`Judgement::old_term`], with their event indexes
+    /// and in event order.
     pub fn faults(&self) -> impl Iterator<Item = (usize, &Fault)> {
         let (old_term, first) = (self.old_term, self.first);
         let before = old_term.filter(|event| first.is_none_or(|first| *event < first));
@@ -273,5 +279,13 @@ impl Judgement {
 
     fn fault_at(&self, event: usize) -> Option<(usize, &Fault)> {
         if let Verdict::Wrong(fault) = self.verdicts.get(event)? { Some((event, fault)) } else { None }
+    }
+}
+
+// Names from earlier releases.
+impl Fault {
+    #[doc(hidden)]
+    pub fn shown(&self) -> FaultPlace {
+        self.place()
     }
 }

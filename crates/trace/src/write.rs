@@ -1,43 +1,45 @@
-//! The messages of this project's own servers, as a trace has them: for a program that writes one.
+//! Formats this project's Raft messages as JSON, for programs that write a trace.
 
 use super::json::quoted;
 use raftglass_raft::{AppendReply, Body, Entry, Message, Payload};
 
-/// A request's name and its arguments; `None` for a message that is no request of Figure 2.
+/// Returns the RPC name and the JSON arguments of a request; `None` unless it is a RequestVote or an
+/// AppendEntries (Figure 2).
 #[must_use]
 pub fn arguments(request: &Message) -> Option<(&'static str, String)> {
     let (term, from) = (request.term, request.from.number());
     match &request.body {
         Body::RequestVote { last_log } => {
             let (index, last) = (last_log.index, last_log.term);
-            let own = format!("\"CandidateId\":{from},\"LastLogIndex\":{index},\"LastLogTerm\":{last}");
-            Some(("RequestVote", format!("{{\"Term\":{term},{own}}}")))
+            let fields = format!("\"CandidateId\":{from},\"LastLogIndex\":{index},\"LastLogTerm\":{last}");
+            Some(("RequestVote", format!("{{\"Term\":{term},{fields}}}")))
         }
         Body::AppendEntries { prev_log, entries, leader_commit } => {
-            let (index, before) = (prev_log.index, prev_log.term);
+            let (index, prev_term) = (prev_log.index, prev_log.term);
             let entries = entries.iter().map(entry).collect::<Vec<_>>().join(",");
-            let own = format!("\"LeaderId\":{from},\"PrevLogIndex\":{index},\"PrevLogTerm\":{before}");
+            let fields = format!("\"LeaderId\":{from},\"PrevLogIndex\":{index},\"PrevLogTerm\":{prev_term}");
             let rest = format!("\"Entries\":[{entries}],\"LeaderCommit\":{leader_commit}");
-            Some(("AppendEntries", format!("{{\"Term\":{term},{own},{rest}}}")))
+            Some(("AppendEntries", format!("{{\"Term\":{term},{fields},{rest}}}")))
         }
         _ => None,
     }
 }
 
-/// What a reply says; `None` for a message that is no reply of Figure 2.
+/// Returns a reply as a JSON object; `None` unless it is a reply to a RequestVote or an AppendEntries (Figure
+/// 2).
 #[must_use]
 pub fn reply(reply: &Message) -> Option<String> {
-    let said = match &reply.body {
+    let result = match &reply.body {
         Body::RequestVoteReply { vote_granted } => format!("\"VoteGranted\":{vote_granted}"),
         Body::AppendEntriesReply(reply) => {
             format!("\"Success\":{}", matches!(reply, AppendReply::Matched { .. }))
         }
         _ => return None,
     };
-    Some(format!("{{\"Term\":{},{said}}}", reply.term))
+    Some(format!("{{\"Term\":{},{result}}}", reply.term))
 }
 
-/// A command, or `null` for a no-op.
+/// Returns a command as a JSON string, or `null` for a no-op. Invalid UTF-8 is replaced.
 #[must_use]
 pub fn command(payload: &Payload) -> String {
     match payload {

@@ -1,20 +1,20 @@
-//! Traces of other Rafts: what is read in them, and what is said of them.
+//! Tests of reading and judging traces of other Raft implementations.
 
-mod apart;
+mod align_notes;
+mod builder;
+mod clock_skew;
 mod clocks;
-mod doubts;
 mod etcd;
 mod example;
+mod false_positives;
 mod faults;
-mod forms;
+mod field_names;
+mod formats;
 mod hangs;
-mod lines;
-mod machines;
-mod names;
-mod placing;
+mod inconclusive;
+mod leader_requests;
+mod persistence;
 mod recorded;
-mod requests;
-mod right;
-mod saves;
+mod server_states;
 mod simulated;
-mod states;
+mod test_boundaries;

@@ -2,7 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../trace/tests/trace/lines.rs"]
+#[path = "../../trace/tests/trace/builder.rs"]
 #[allow(dead_code, reason = "the tests of the trace crate use the rest")]
 mod lines;
 mod retried;

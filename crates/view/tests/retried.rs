@@ -1,6 +1,6 @@
 //! The run of a trace on the page's own cluster.
 
-use super::lines::Lines;
+use super::lines::TraceBuilder;
 use raftglass_script::script::{Script, run};
 use raftglass_trace::Trace;
 use raftglass_view::shell::trace::{Divergence, ReplayScript};
@@ -16,7 +16,7 @@ fn retried(text: &str) -> ReplayScript {
 
 #[test]
 fn a_right_run_is_the_same_on_the_page() {
-    let mut lines = Lines::replicated("right", 2);
+    let mut lines = TraceBuilder::replicated("right", 2);
     for server in [1, 2] {
         lines.append((0, server, 1), (2, 1), &[], 2, (1, true));
     }
@@ -32,7 +32,7 @@ fn a_right_run_is_the_same_on_the_page() {
 
 #[test]
 fn a_wrong_run_is_the_same_until_it_goes_wrong() {
-    let mut lines = Lines::new("a vote is forgotten");
+    let mut lines = TraceBuilder::new("a vote is forgotten");
     lines.vote(0, 1, 1, (0, 0), (1, true));
     lines.time += 50_000;
     lines.event("crash", 1);

@@ -8,7 +8,7 @@ use crate::page::message::arrivals::Contents;
 use js_sys::{Date, Uint8Array};
 use raftglass_run::share::is_foreign;
 use raftglass_text::traces as words;
-use raftglass_trace::{File, Judgement, LARGEST, Unreadable};
+use raftglass_trace::{File, Judgement, MAX_TRACE_BYTES, Unreadable};
 use std::cell::Cell;
 use std::future::poll_fn;
 use std::pin::{Pin, pin};
@@ -25,7 +25,7 @@ const ALL: usize = 1_000;
 
 /// Loads the parser and parses a file. `goes_on` gets the progress, and cancels by returning `false`.
 pub async fn parse(file: &web_sys::File, goes_on: ProgressCallback) -> Contents {
-    if file.size() > LARGEST as f64 {
+    if file.size() > MAX_TRACE_BYTES as f64 {
         return Contents::Unreadable(words::not_read(Unreadable::TooLarge));
     }
     let Ok(bytes) = JsFuture::from(file.array_buffer()).await else { return Contents::NoTrace };

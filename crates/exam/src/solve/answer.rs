@@ -120,7 +120,7 @@ pub(super) fn answer(task: &Task<'_>, asks: Query) -> Result<Answer, String> {
             let mut scene = scene.clone();
             let told =
                 says(&task.question, &["commitindex was"]).then(|| words::after(&task.question, &["was"]));
-            let known = field(task.object, &["commitIndexBefore"]).and_then(Json::count).or(told.flatten());
+            let known = field(task.object, &["commitIndexBefore"]).and_then(Json::as_u64).or(told.flatten());
             let leads = scene.servers.iter_mut().filter(|server| server.id == leader);
             leads.for_each(|server| server.commit = known.map(Index).or(server.commit));
             let (committed, index) = scene.committed(leader).ok_or_else(|| messages::no_field("term"))?;

@@ -36,7 +36,7 @@ pub(super) enum Query {
 
 /// The kind of a question, by its name or by what it speaks of.
 pub(super) fn kind(task: &Task<'_>) -> Result<Kind, String> {
-    if let Some(name) = field(task.object, &["kind"]).and_then(Json::text) {
+    if let Some(name) = field(task.object, &["kind"]).and_then(Json::as_str) {
         return Kind::named(&name.trim().to_ascii_lowercase())
             .ok_or_else(|| raftglass_text::exams::no_kind(name));
     }
@@ -96,7 +96,7 @@ pub(super) fn kind(task: &Task<'_>) -> Result<Kind, String> {
 /// What is asked. Where something is missing, the error names it.
 pub(super) fn asks(task: &Task<'_>, kind: Kind) -> Result<Query, String> {
     let text = &task.question;
-    let asks = field(task.object, &["asks"]).and_then(Json::text).unwrap_or_default();
+    let asks = field(task.object, &["asks"]).and_then(Json::as_str).unwrap_or_default();
     let has = |name: &str, words: &[&str]| if asks.is_empty() { says(text, words) } else { asks == name };
     match kind {
         Kind::Elected => {
@@ -159,8 +159,8 @@ fn refusals(task: &Task<'_>) -> Result<Query, String> {
     let alone = others().next().filter(|_| others().count() == 1);
     let follower =
         task.named(&["follower"]).or(alone).or(told).ok_or_else(|| messages::no_field("follower"))?;
-    let assumed = field(task.object, &["assumptions"]).and_then(Json::text).unwrap_or_default();
-    let way = field(task.object, &["backtracking"]).and_then(Json::text).unwrap_or(assumed);
+    let assumed = field(task.object, &["assumptions"]).and_then(Json::as_str).unwrap_or_default();
+    let way = field(task.object, &["backtracking"]).and_then(Json::as_str).unwrap_or(assumed);
     let by_term =
         says(way, &["term", "任期"]) || says(text, &["whole term", "one term", "a term", "整个任期"]);
     let backtracking = if by_term { Backtracking::ByTerm } else { Backtracking::OneByOne };
@@ -172,16 +172,16 @@ fn refusals(task: &Task<'_>) -> Result<Query, String> {
 fn timing(task: &Task<'_>) -> Result<Timing, String> {
     let server = |name: &str| task.names.only(name).and_then(|servers| servers.iter().next());
     let timers = field(task.object, &["timers"]).map(Json::fields).unwrap_or_default();
-    let timers = timers.iter().filter_map(|field| Some((server(&field.name)?, field.value.count()?)));
+    let timers = timers.iter().filter_map(|field| Some((server(&field.name)?, field.value.as_u64()?)));
     let timers: Vec<(ServerId, u64)> = timers.collect();
     let crashed = task
         .named(&["crashed"])
         .or_else(|| task.scene.servers.iter().find(|server| !server.up).map(|server| server.id));
     let crashed = crashed.ok_or_else(|| messages::no_field("crashed"))?;
-    let every = field(task.object, &["delay"]).and_then(Json::count);
+    let every = field(task.object, &["delay"]).and_then(Json::as_u64);
     let listed = field(task.object, &["delays"]).map(Json::items).unwrap_or_default();
     let listed = listed.iter().filter_map(|delay| match delay.items() {
-        [one, other, delay] => Some((server(one.text()?)?, server(other.text()?)?, delay.count()?)),
+        [one, other, delay] => Some((server(one.as_str()?)?, server(other.as_str()?)?, delay.as_u64()?)),
         _ => None,
     });
     let listed: Vec<(ServerId, ServerId, u64)> = listed.collect();
@@ -212,7 +212,7 @@ fn message(task: &Task<'_>) -> Result<Message, String> {
         _ => task.question.as_str(),
     };
     let number = |names: &[&str]| {
-        let stated = object.and_then(|message| field(message, names)).and_then(Json::count);
+        let stated = object.and_then(|message| field(message, names)).and_then(Json::as_u64);
         let lower: Vec<String> = names.iter().map(|name| name.to_lowercase()).collect();
         stated.or_else(|| words::after(text, &lower.iter().map(String::as_str).collect::<Vec<_>>()))
     };
@@ -220,7 +220,7 @@ fn message(task: &Task<'_>) -> Result<Message, String> {
         number(names).ok_or_else(|| messages::no_argument(names.first().copied().unwrap_or_default()))
     };
     let server = |name: &str| {
-        let stated = object.and_then(|message| message.get(name)).and_then(Json::text);
+        let stated = object.and_then(|message| message.get(name)).and_then(Json::as_str);
         stated.and_then(|stated| task.names.only(stated)).and_then(|servers| servers.iter().next())
     };
     let only = task.scene.servers.first().filter(|_| task.scene.servers.len() == 1).map(|server| server.id);
@@ -229,7 +229,7 @@ fn message(task: &Task<'_>) -> Result<Message, String> {
     let term = Term(needed(&["term"])?);
     let kind = object
         .and_then(|message| field(message, &["type", "rpc", "kind"]))
-        .and_then(Json::text)
+        .and_then(Json::as_str)
         .unwrap_or(text);
     let body = if says(kind, &["requestvote", "request vote"]) {
         let last = (needed(&["lastLogIndex"])?, needed(&["lastLogTerm"])?);

@@ -79,7 +79,7 @@ pub(super) fn objects(text: &str) -> Result<Vec<Json<'_>>, usize> {
         if rest.is_empty() {
             return Ok(found);
         }
-        let (value, length) = Json::read(rest).ok_or_else(|| line(at + Json::fault(rest)))?;
+        let (value, length) = Json::read(rest).ok_or_else(|| line(at + Json::error_offset(rest)))?;
         match value {
             Json::List(items) => found.extend(items),
             Json::Object(_) => match value.get("questions") {
@@ -99,13 +99,13 @@ pub(super) fn field<'a>(object: &'a Json<'a>, names: &[&str]) -> Option<&'a Json
 
 /// A text, or a number as text.
 fn as_text(value: &Json<'_>) -> Option<String> {
-    value.text().map(str::to_owned).or_else(|| value.count().map(|number| number.to_string()))
+    value.as_str().map(str::to_owned).or_else(|| value.as_u64().map(|number| number.to_string()))
 }
 
 impl Task<'_> {
     pub(super) fn read<'a>(object: &'a Json<'a>) -> Result<Task<'a>, String> {
         let question =
-            field(object, &["question", "text", "prompt"]).and_then(Json::text).unwrap_or_default();
+            field(object, &["question", "text", "prompt"]).and_then(Json::as_str).unwrap_or_default();
         let mut task = Task {
             object,
             names: Names::default(),
@@ -136,13 +136,13 @@ impl Task<'_> {
         let message = object.get("message");
         let spoken = ["from", "to"]
             .iter()
-            .filter_map(|name| message?.get(name)?.text())
-            .chain(message.and_then(Json::text));
+            .filter_map(|name| message?.get(name)?.as_str())
+            .chain(message.and_then(Json::as_str));
         // In a question about time, servers have timers and no logs.
         let timers = field(object, &["timers"]).map(Json::fields).unwrap_or_default();
-        let crashed = field(object, &["crashed"]).and_then(Json::text);
+        let crashed = field(object, &["crashed"]).and_then(Json::as_str);
         let timed = crashed.into_iter().chain(timers.iter().map(|field| &*field.name)).chain(delayed(object));
-        let votes = servers.iter().filter_map(|(_, server)| field(server, &["vote", "votedFor"])?.text());
+        let votes = servers.iter().filter_map(|(_, server)| field(server, &["vote", "votedFor"])?.as_str());
         timed.for_each(|name| task.names.know(name));
         spoken.chain(votes).chain([question]).for_each(|text| task.names.meet(text));
         for ((_, server), number) in servers.iter().zip(1..) {
@@ -166,8 +166,8 @@ impl Task<'_> {
             return Err(messages::long_log(name, LONGEST_LOG));
         }
         let length = log.len() as u64;
-        let yes = |names: &[&str]| field(value, names).and_then(Json::yes);
-        let count = |names: &[&str]| field(value, names).and_then(Json::count);
+        let yes = |names: &[&str]| field(value, names).and_then(Json::as_bool);
+        let count = |names: &[&str]| field(value, names).and_then(Json::as_u64);
         let commit = count(&["commit", "commitIndex"]);
         if let Some(commit) = commit.filter(|commit| *commit > length) {
             return Err(messages::commit_without_entry(name, commit, length));
@@ -287,7 +287,7 @@ impl Task<'_> {
 /// The servers between which messages take their time.
 fn delayed<'a>(object: &'a Json<'a>) -> impl Iterator<Item = &'a str> {
     let delays = field(object, &["delays"]).map(Json::items).unwrap_or_default();
-    delays.iter().flat_map(Json::items).filter_map(Json::text)
+    delays.iter().flat_map(Json::items).filter_map(Json::as_str)
 }
 
 /// Terms as numbers, as a text, or as entries that have one each. A gap is term 0.
@@ -298,8 +298,8 @@ pub(super) fn read_log(value: &Json<'_>) -> Option<Vec<Term>> {
     let Json::List(entries) = value else { return None };
     let term = |entry: &Json<'_>| match entry {
         Json::Null => Some(Term(0)),
-        Json::Object(_) => entry.get("term").and_then(Json::count).map(Term),
-        _ => entry.count().map(Term),
+        Json::Object(_) => entry.get("term").and_then(Json::as_u64).map(Term),
+        _ => entry.as_u64().map(Term),
     };
     entries.iter().map(term).collect()
 }
@@ -309,7 +309,7 @@ fn options(object: &Json<'_>) -> Vec<AnswerOption> {
     let offered = |option: &Json<'_>| match option {
         Json::Object(_) => AnswerOption {
             text: field(option, &["text", "option", "answer"]).and_then(as_text).unwrap_or_default(),
-            right: field(option, &["right", "correct"]).and_then(Json::yes),
+            right: field(option, &["right", "correct"]).and_then(Json::as_bool),
         },
         Json::List(_) => {
             let log = read_log(option).unwrap_or_default();

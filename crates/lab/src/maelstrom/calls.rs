@@ -69,7 +69,7 @@ impl Calls {
         body: &Json<'_>,
         way: Option<Micros>,
     ) -> Option<u64> {
-        let kind = body.get("type").and_then(Json::text).unwrap_or_default();
+        let kind = body.get("type").and_then(Json::as_str).unwrap_or_default();
         if FOR_CLIENTS.contains(&kind) {
             return None;
         }
@@ -79,11 +79,11 @@ impl Calls {
         let inside: Vec<String> =
             inside.map(|field| format!("{}:{}", quoted(&field.name), field.raw)).collect();
         let args = format!("{{{}}}", inside.join(","));
-        if let Some(place) = self.answered(from, to, kind, body.get("in_reply_to").and_then(Json::number)) {
+        if let Some(place) = self.answered(from, to, kind, body.get("in_reply_to").and_then(Json::as_i64)) {
             self.replied(place, time, &args, way);
             return None;
         }
-        let id = body.get("msg_id").and_then(Json::number);
+        let id = body.get("msg_id").and_then(Json::as_i64);
         self.calls.push(Call {
             from,
             to,

@@ -125,7 +125,7 @@ impl Clients {
     ) -> Option<Micros> {
         let is_it = |client: &&mut Client| format!("c{}", client.name) == name;
         let client = self.clients.iter_mut().find(is_it)?;
-        let number = |name| body.get(name).and_then(Json::count);
+        let number = |name| body.get(name).and_then(Json::as_u64);
         let place =
             client.waits.filter(|place| number("in_reply_to").is_none_or(|to| to == *place as u64 + 1))?;
         let operation = self.operations.get_mut(place)?;
@@ -133,10 +133,10 @@ impl Clients {
         let is_busy = !matches!(number("code"), None | Some(20 | 22));
         client.node = (!is_busy).then_some(node);
         client.rests = if is_busy { now.plus(REST) } else { now };
-        let answer = match (body.get("type").and_then(Json::text), &operation.command) {
+        let answer = match (body.get("type").and_then(Json::as_str), &operation.command) {
             (Some("read_ok"), Command::Get { .. }) => match body.get("value") {
                 None | Some(Json::Null) => Some(Answer::NotFound),
-                Some(value) => value.number().map(|value| Answer::Value(value.to_string())),
+                Some(value) => value.as_i64().map(|value| Answer::Value(value.to_string())),
             },
             (Some("write_ok"), Command::Set { .. }) | (Some("cas_ok"), Command::Cas { .. }) => {
                 Some(Answer::Ok)

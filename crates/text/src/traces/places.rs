@@ -9,7 +9,7 @@ pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
     let is_vote = event.call().is_some_and(|call| {
         matches!(&call.request, Request::Message(Message { body: Body::RequestVote { .. }, .. }))
     });
-    match (fault, fault.shown()) {
+    match (fault, fault.place()) {
         (Fault::LostLog { .. }, _) => label!("where your server restores its log after a restart"),
         (Fault::NotElected { .. } | Fault::SecondLeader { .. }, _) => {
             label!("where your candidate counts votes")

@@ -1,9 +1,9 @@
-//! Programs write times in many units, and some clocks hardly move.
+//! Tests of timestamp units and coarse clocks.
 
-use super::lines::{Lines, judged, without_numbers};
+use super::builder::{TraceBuilder, judged, without_numbers};
 use raftglass_trace::{Fault, Trace};
 
-/// The same lines with other times.
+/// Rewrites each timestamp with `time`.
 fn retimed(text: &str, time: impl Fn(u64) -> String) -> String {
     let other = |line: &str| {
         let (before, rest) = line["{\"t\":".len()..].split_once(',').unwrap();
@@ -12,9 +12,9 @@ fn retimed(text: &str, time: impl Fn(u64) -> String) -> String {
     text.lines().map(other).collect()
 }
 
-/// Two elections; S1 asks for votes long after it has answered in term 1.
-fn two_elections() -> Lines {
-    let mut lines = Lines::replicated("two elections", 2);
+/// Returns a trace with two elections, in which S1 requests votes long after replying in term 1.
+fn two_elections() -> TraceBuilder {
+    let mut lines = TraceBuilder::replicated("two elections", 2);
     lines.vote(1, 0, 2, (2, 1), (2, true));
     lines.vote(1, 2, 2, (2, 1), (2, true));
     lines.append((1, 0, 2), (2, 1), &[2], 0, (2, true));
@@ -28,7 +28,7 @@ const CLOCKS: [fn(u64) -> String; 8] = [
     |time| (time / 1000).to_string(),
     |time| format!("{}.{:06}", time / 1_000_000, time % 1_000_000),
     |time| format!("84321{:09}", time * 1000),
-    // Only the order of the lines tells what came first.
+    // Coarse clocks, with which only the line order shows the order of events.
     |time| format!("{}", 1_797_610_667_000 + time / 1000 / 4),
     |time| format!("\"2026-12-18 10:17:47,{:03}\"", time / 1000 / 6 % 1000),
     |_| "\"2026-12-18T10:17:47Z\"".to_owned(),
@@ -37,7 +37,7 @@ const CLOCKS: [fn(u64) -> String; 8] = [
 ];
 
 #[test]
-fn a_right_run_is_right_by_any_clock() {
+fn correct_run_passes_with_any_clock() {
     let text = two_elections().text;
     for text in [text.clone(), without_numbers(&text)] {
         assert_eq!(judged(&text), (None, 0));
@@ -49,7 +49,7 @@ fn a_right_run_is_right_by_any_clock() {
 }
 
 #[test]
-fn a_second_vote_is_wrong_by_any_clock() {
+fn double_vote_is_found_with_any_clock() {
     let mut lines = two_elections();
     lines.vote(0, 1, 3, (3, 2), (3, true));
     let last = lines.count();
@@ -63,7 +63,7 @@ fn a_second_vote_is_wrong_by_any_clock() {
     }
 }
 
-/// What came at the same time may have come in any order, which is neither right nor wrong.
+/// Calls with the same timestamp may have run in any order, so the fault is only a doubt.
 #[test]
 fn within_a_tick_another_order_is_possible() {
     let mut lines = two_elections();

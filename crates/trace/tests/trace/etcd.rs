@@ -1,25 +1,25 @@
-//! Traces that etcd's `raft` writes for TLA+: three servers, 1 to 3, whose logs begin with the entry that names the members.
+//! Tests of etcd's TLA+ traces, with servers 1 to 3 whose logs start with the membership entry.
 
 use raftglass_raft::{EntryId, Index, ServerId, Term};
 use raftglass_trace::{EventKind, Fault, Trace, Unread};
 use std::fmt::Write;
 
-/// Term, vote, commit and last index of each server, and the lines that they have written.
-struct Lines {
+/// Builder of an etcd trace. Tracks each server's term, vote, commit index and last index.
+struct EtcdTraceBuilder {
     text: String,
     servers: [(u64, u64, u64, u64); 3],
     leader: u64,
 }
 
-impl Lines {
-    fn new() -> Lines {
-        let mut lines = Lines { text: String::new(), servers: [(0, 0, 0, 0); 3], leader: 0 };
+impl EtcdTraceBuilder {
+    fn new() -> EtcdTraceBuilder {
+        let mut builder = EtcdTraceBuilder { text: String::new(), servers: [(0, 0, 0, 0); 3], leader: 0 };
         for server in 1..=3 {
-            lines.step(server, "InitState", "");
-            lines.servers[server as usize - 1] = (1, 0, 1, 1);
-            lines.step(server, "ApplyConfChange", "");
+            builder.step(server, "InitState", "");
+            builder.servers[server as usize - 1] = (1, 0, 1, 1);
+            builder.step(server, "ApplyConfChange", "");
         }
-        lines
+        builder
     }
 
     fn step(&mut self, at: u64, name: &str, message: &str) {
@@ -33,7 +33,8 @@ impl Lines {
         .unwrap();
     }
 
-    /// A message of a kind, from one server to another: its index, the term there, and how many entries follow.
+    /// Formats the `msg` field of a step, with a log index, the term at that index, and the number of
+    /// entries.
     fn message(
         &self,
         kind: &str,
@@ -41,75 +42,75 @@ impl Lines {
         (index, term, entries): (u64, u64, u64),
         reject: bool,
     ) -> String {
-        let of = self.servers[from as usize - 1].0;
+        let sender_term = self.servers[from as usize - 1].0;
         format!(
-            r#","msg":{{"type":"{kind}","term":{of},"from":"{from}","to":"{to}","entries":{entries},"logTerm":{term},"index":{index},"commit":0,"vote":"0","reject":{reject},"rejectHint":0}}"#
+            r#","msg":{{"type":"{kind}","term":{sender_term},"from":"{from}","to":"{to}","entries":{entries},"logTerm":{term},"index":{index},"commit":0,"vote":"0","reject":{reject},"rejectHint":0}}"#
         )
     }
 
-    /// A candidate in a new term asks for a vote, with a log that ends like this, and gets it.
+    /// Adds a granted RequestVote in a new term, from a candidate whose log ends at the given index and term.
     fn vote(&mut self, from: u64, at: u64, term: u64, (index, last): (u64, u64)) {
         let (own, log) = (self.servers[from as usize - 1], self.servers[at as usize - 1]);
         self.servers[from as usize - 1] = (term, from, own.2, own.3);
-        let asks = self.message("MsgVote", (from, at), (index, last, 0), false);
-        self.step(from, "SendRequestVoteRequest", &asks);
-        self.step(at, "ReceiveRequestVoteRequest", &asks);
+        let request = self.message("MsgVote", (from, at), (index, last, 0), false);
+        self.step(from, "SendRequestVoteRequest", &request);
+        self.step(at, "ReceiveRequestVoteRequest", &request);
         self.servers[at as usize - 1] = (term, from, log.2, log.3);
-        let says = self.message("MsgVoteResp", (at, from), (0, 0, 0), false);
-        self.step(at, "SendRequestVoteResponse", &says);
+        let response = self.message("MsgVoteResp", (at, from), (0, 0, 0), false);
+        self.step(at, "SendRequestVoteResponse", &response);
     }
 
-    /// Server 1 leads term 2, and has appended its first entry.
-    fn elected() -> Lines {
-        let mut lines = Lines::new();
-        lines.vote(1, 2, 2, (1, 1));
-        lines.leader = 1;
-        lines.grow();
-        lines.step(1, "BecomeLeader", "");
-        lines
+    /// Returns a trace in which server 1 leads term 2 and has appended its first entry.
+    fn elected() -> EtcdTraceBuilder {
+        let mut builder = EtcdTraceBuilder::new();
+        builder.vote(1, 2, 2, (1, 1));
+        builder.leader = 1;
+        builder.append_to_leader();
+        builder.step(1, "BecomeLeader", "");
+        builder
     }
 
-    /// The leader appends an entry.
-    fn grow(&mut self) {
+    /// Appends an entry to the leader's log.
+    fn append_to_leader(&mut self) {
         self.servers[self.leader as usize - 1].3 += 1;
         self.step(self.leader, "Replicate", "");
     }
 
-    /// The leader sends entries after an index, which are accepted.
+    /// Adds an accepted AppendEntries with `entries` entries after the given index and term.
     fn append(&mut self, at: u64, (index, last): (u64, u64), entries: u64) {
         let (leader, term) = (self.leader, self.servers[self.leader as usize - 1].0);
-        let asks = self.message("MsgApp", (leader, at), (index, last, entries), false);
-        self.step(leader, "SendAppendEntriesRequest", &asks);
-        self.step(at, "ReceiveAppendEntriesRequest", &asks);
+        let request = self.message("MsgApp", (leader, at), (index, last, entries), false);
+        self.step(leader, "SendAppendEntriesRequest", &request);
+        self.step(at, "ReceiveAppendEntriesRequest", &request);
         let own = self.servers[at as usize - 1];
         self.servers[at as usize - 1] = (term, own.1, own.2, own.3.max(index + entries));
-        let says = self.message("MsgAppResp", (at, leader), (index + entries, 0, 0), false);
-        self.step(at, "SendAppendEntriesResponse", &says);
+        let response = self.message("MsgAppResp", (at, leader), (index + entries, 0, 0), false);
+        self.step(at, "SendAppendEntriesResponse", &response);
     }
 
     fn read(&self) -> Trace {
         Trace::read(self.text.as_bytes()).expect("a trace")
     }
 
-    /// The first fault, which the last line shows.
+    /// Returns the first fault, and asserts that it is in the last line.
     fn fault(&self) -> Fault {
         let trace = self.read();
         let judgement = trace.tests[0].judge();
-        let (event, fault) = judgement.fault().unwrap_or_else(|| panic!("nobody is accused:\n{}", self.text));
+        let (event, fault) = judgement.fault().unwrap_or_else(|| panic!("no fault found:\n{}", self.text));
         assert_eq!(trace.tests[0].events[event].line, self.text.lines().count(), "{fault:?}");
         fault.clone()
     }
 }
 
 #[test]
-fn votes_and_terms_are_read_and_where_logs_end() {
-    let mut lines = Lines::elected();
-    lines.append(2, (1, 1), 1);
-    lines.grow();
-    lines.append(3, (1, 1), 2);
-    let trace = lines.read();
+fn reads_votes_terms_and_log_ends() {
+    let mut builder = EtcdTraceBuilder::elected();
+    builder.append(2, (1, 1), 1);
+    builder.append_to_leader();
+    builder.append(3, (1, 1), 2);
+    let trace = builder.read();
     let judgement = trace.tests[0].judge();
-    assert_eq!((judgement.first, judgement.judged, judgement.unsure), (None, 3, 0), "{}", lines.text);
+    assert_eq!((judgement.first, judgement.judged, judgement.unsure), (None, 3, 0), "{}", builder.text);
     assert!(trace.lacks_commands);
     let servers = trace.tests[0].states_at(&[u64::MAX]).remove(0);
     let (third, last) = (&servers[2], EntryId { term: Term(2), index: Index(3) });
@@ -119,83 +120,83 @@ fn votes_and_terms_are_read_and_where_logs_end() {
 
 #[test]
 fn a_second_vote_in_a_term_is_wrong() {
-    let mut lines = Lines::elected();
-    lines.vote(3, 2, 2, (1, 1));
-    assert!(matches!(lines.fault(), Fault::Answer { vote: true, .. }));
+    let mut builder = EtcdTraceBuilder::elected();
+    builder.vote(3, 2, 2, (1, 1));
+    assert!(matches!(builder.fault(), Fault::Answer { vote: true, .. }));
 }
 
 #[test]
 fn a_vote_for_a_shorter_log_is_wrong() {
-    let mut lines = Lines::elected();
-    lines.append(2, (1, 1), 1);
-    lines.vote(3, 2, 3, (1, 1));
-    assert!(matches!(lines.fault(), Fault::Answer { vote: true, .. }));
+    let mut builder = EtcdTraceBuilder::elected();
+    builder.append(2, (1, 1), 1);
+    builder.vote(3, 2, 3, (1, 1));
+    assert!(matches!(builder.fault(), Fault::Answer { vote: true, .. }));
 }
 
 #[test]
 fn entries_after_a_missing_one_are_wrong() {
-    let mut lines = Lines::elected();
-    lines.grow();
-    lines.append(3, (2, 2), 1);
-    assert!(matches!(lines.fault(), Fault::Answer { vote: false, .. }));
+    let mut builder = EtcdTraceBuilder::elected();
+    builder.append_to_leader();
+    builder.append(3, (2, 2), 1);
+    assert!(matches!(builder.fault(), Fault::Answer { vote: false, .. }));
 }
 
-/// What it has committed is compared with nothing more, and what comes after it is not taken.
+/// etcd acknowledges its commit index, and takes none of the entries in such a request.
 #[test]
-fn a_message_that_begins_before_the_commit_index_brings_nothing() {
-    let mut lines = Lines::elected();
-    lines.grow();
-    lines.append(2, (1, 1), 2);
-    lines.servers[1].2 = 2;
-    lines.grow();
-    let asks = lines.message("MsgApp", (1, 2), (1, 1, 3), false);
-    lines.step(1, "SendAppendEntriesRequest", &asks);
-    lines.step(2, "ReceiveAppendEntriesRequest", &asks);
-    let says = lines.message("MsgAppResp", (2, 1), (2, 0, 0), false);
-    lines.step(2, "SendAppendEntriesResponse", &says);
-    lines.grow();
-    let asks = lines.message("MsgApp", (1, 2), (4, 2, 1), false);
-    lines.step(1, "SendAppendEntriesRequest", &asks);
-    lines.step(2, "ReceiveAppendEntriesRequest", &asks);
-    let says = lines.message("MsgAppResp", (2, 1), (4, 2, 0), true);
-    lines.step(2, "SendAppendEntriesResponse", &says);
-    let judgement = lines.read().tests[0].judge();
-    assert_eq!((judgement.first, judgement.unsure), (None, 0), "{}", lines.text);
+fn request_before_commit_index_appends_nothing() {
+    let mut builder = EtcdTraceBuilder::elected();
+    builder.append_to_leader();
+    builder.append(2, (1, 1), 2);
+    builder.servers[1].2 = 2;
+    builder.append_to_leader();
+    let request = builder.message("MsgApp", (1, 2), (1, 1, 3), false);
+    builder.step(1, "SendAppendEntriesRequest", &request);
+    builder.step(2, "ReceiveAppendEntriesRequest", &request);
+    let response = builder.message("MsgAppResp", (2, 1), (2, 0, 0), false);
+    builder.step(2, "SendAppendEntriesResponse", &response);
+    builder.append_to_leader();
+    let request = builder.message("MsgApp", (1, 2), (4, 2, 1), false);
+    builder.step(1, "SendAppendEntriesRequest", &request);
+    builder.step(2, "ReceiveAppendEntriesRequest", &request);
+    let response = builder.message("MsgAppResp", (2, 1), (4, 2, 0), true);
+    builder.step(2, "SendAppendEntriesResponse", &response);
+    let judgement = builder.read().tests[0].judge();
+    assert_eq!((judgement.first, judgement.unsure), (None, 0), "{}", builder.text);
 }
 
 #[test]
-fn what_was_not_on_disk_may_be_lost_in_a_restart() {
-    let mut lines = Lines::elected();
-    lines.append(2, (1, 1), 1);
-    // It has saved neither its vote nor the entry when it is stopped, so nobody has heard of them.
-    lines.servers[1] = (1, 0, 1, 1);
-    lines.step(2, "InitState", "");
-    lines.step(2, "Ready", "");
-    lines.vote(3, 2, 2, (1, 1));
-    assert_eq!(lines.read().tests[0].judge().first, None, "{}", lines.text);
+fn unsaved_state_may_be_lost_in_restart() {
+    let mut builder = EtcdTraceBuilder::elected();
+    builder.append(2, (1, 1), 1);
+    // The server crashes before saving its vote or the entry, so its replies were never sent.
+    builder.servers[1] = (1, 0, 1, 1);
+    builder.step(2, "InitState", "");
+    builder.step(2, "Ready", "");
+    builder.vote(3, 2, 2, (1, 1));
+    assert_eq!(builder.read().tests[0].judge().first, None, "{}", builder.text);
 }
 
 #[test]
 fn a_new_disk_begins_another_test() {
-    let (one, other) = (Lines::elected(), Lines::elected());
+    let (one, other) = (EtcdTraceBuilder::elected(), EtcdTraceBuilder::elected());
     let trace = Trace::read((one.text + &other.text).as_bytes()).unwrap();
     assert_eq!(trace.tests.len(), 2);
     assert!(trace.tests.iter().all(|test| test.judge().first.is_none()));
 }
 
 #[test]
-fn a_trace_that_begins_late_accuses_nobody() {
-    let mut lines = Lines::elected();
-    lines.append(2, (1, 1), 1);
-    lines.append(3, (1, 1), 1);
-    let late: String = lines.text.lines().skip(11).map(|line| format!("{line}\n")).collect();
+fn trace_starting_mid_run_has_no_fault() {
+    let mut builder = EtcdTraceBuilder::elected();
+    builder.append(2, (1, 1), 1);
+    builder.append(3, (1, 1), 1);
+    let late: String = builder.text.lines().skip(11).map(|line| format!("{line}\n")).collect();
     let trace = Trace::read(late.as_bytes()).unwrap();
     assert_eq!(trace.tests[0].judge().first, None);
 }
 
 #[test]
 fn steps_without_messages_are_not_judged() {
-    let trace = Lines::new().read();
+    let trace = EtcdTraceBuilder::new().read();
     assert_eq!(trace.tests[0].unread, Some(Unread::NoAnswer));
     let starts = |server| EventKind::Start(ServerId::new(server).unwrap());
     assert_eq!(trace.tests[0].events[0].what, starts(2));

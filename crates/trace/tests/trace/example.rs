@@ -1,6 +1,8 @@
-//! The trace that the page opens as an example, `www/traces/example.jsonl`: three tests of the lab (MIT 6.5840), run by servers of this
-//! project that vote for the longer log, whatever the terms in it. `RAFTGLASS_RENEW=1 cargo test --test rest example` records it
-//! again.
+//! Generates and verifies the page's example trace, `www/traces/example.jsonl`.
+//!
+//! The trace has three tests of the MIT 6.5840 lab, run by servers of this project that vote for the longer
+//! log regardless of its terms. To regenerate it, run `RAFTGLASS_RENEW=1 cargo test -p raftglass-trace
+//! example`.
 
 use raftglass_raft::*;
 use raftglass_trace::write::{arguments, command, reply as reply_json};
@@ -18,12 +20,12 @@ struct Server {
     raft: Raft,
     disk: Durable,
     connected: bool,
-    /// When its election timer runs out, and when its next heartbeat is due.
+    /// Deadlines of the election timer and the heartbeat timer.
     timers: [Option<u64>; 2],
     applied: Vec<Command>,
 }
 
-/// Servers in a network that only the tester disturbs.
+/// A cluster whose network is reliable except for the tester's disconnects.
 struct Lab {
     servers: Vec<Server>,
     requests: VecDeque<(u64, Message)>,
@@ -42,16 +44,16 @@ impl Lab {
         self.line(&format!("\"event\":\"{event}\",\"at\":{}", server + 1));
     }
 
-    /// A number below this one.
-    fn any(&mut self, below: u64) -> u64 {
+    /// Returns a pseudo-random number less than `below`.
+    fn random_below(&mut self, below: u64) -> u64 {
         self.random =
             self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.random >> 33) % below
     }
 
-    /// So many microseconds pass, and up to twice as many.
-    fn pass(&mut self, least: u64) {
-        self.time += least + self.any(least);
+    /// Advances the time by a random duration between `min` and twice `min` microseconds.
+    fn advance(&mut self, min: u64) {
+        self.time += min + self.random_below(min);
     }
 
     fn begin(&mut self, test: &str) {
@@ -64,7 +66,7 @@ impl Lab {
             let rules = Rules { up_to_date: UpToDate::LengthOnly, ..Rules::default() };
             let raft = Raft::start(id, members, Options::default(), rules, &disk, &mut output);
             self.servers.push(Server { raft, disk, connected: true, timers: [None; 2], applied: Vec::new() });
-            self.carry_out(server, output);
+            self.execute(server, output);
         }
         self.line(&format!("\"event\":\"test\",\"name\":\"{test}\""));
     }
@@ -78,8 +80,8 @@ impl Lab {
         self.line(&format!("\"event\":\"end\",\"failed\":{differ}"));
     }
 
-    /// Does what a server asks for; its reply to a request is returned.
-    fn carry_out(&mut self, at: usize, mut output: Output) -> Option<Message> {
+    /// Executes a server's output, and returns its reply if there is one.
+    fn execute(&mut self, at: usize, mut output: Output) -> Option<Message> {
         while !output.writes.is_empty() {
             let Server { raft, disk, .. } = &mut self.servers[at];
             take(&mut output.writes).iter().for_each(|write| disk.complete(write));
@@ -91,13 +93,13 @@ impl Lab {
                 TimerChange::Armed { timer, .. } => (timer, true),
                 TimerChange::Stopped { timer } => (timer, false),
             };
-            let election = (250 + self.any(250)) * MILLISECOND;
+            let election = (250 + self.random_below(250)) * MILLISECOND;
             let fires = self.time + if timer == Timer::Election { election } else { HEARTBEAT };
             self.servers[at].timers[timer as usize] = armed.then_some(fires);
         }
         for Apply { index, entry } in take(&mut output.applies) {
-            let (server, told) = (at + 1, command(&entry.payload));
-            self.line(&format!("\"event\":\"apply\",\"at\":{server},\"index\":{index},\"command\":{told}"));
+            let (server, json) = (at + 1, command(&entry.payload));
+            self.line(&format!("\"event\":\"apply\",\"at\":{server},\"index\":{index},\"command\":{json}"));
             if let Payload::Command(command) = entry.payload {
                 self.servers[at].applied.push(command);
             }
@@ -120,26 +122,26 @@ impl Lab {
                 "\"n\":{number},\"sent\":{sent},\"from\":{from},\"to\":{to},\"lost\":\"cut\",\"rpc\":\"{rpc}\",\"args\":{args}"
             ));
         }
-        self.pass(120);
+        self.advance(120);
         let began = self.time;
         let mut output = Output::default();
         self.servers[to.position()].raft.receive(request, &mut output);
-        let reply = self.carry_out(to.position(), output).expect("a reply");
-        self.pass(40);
+        let reply = self.execute(to.position(), output).expect("a reply");
+        self.advance(40);
         let (way, us, at) = (began - sent, self.time - began, to.number());
-        let reply_told = reply_json(&reply).expect("a reply of Figure 2");
+        let reply_json = reply_json(&reply).expect("a reply of Figure 2");
         writeln!(
             self.trace,
-            "{{\"t\":{began},\"n\":{number},\"way\":{way},\"us\":{us},\"at\":{at},\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{reply_told}}}"
+            "{{\"t\":{began},\"n\":{number},\"way\":{way},\"us\":{us},\"at\":{at},\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{reply_json}}}"
         )
         .unwrap();
-        self.pass(80);
+        self.advance(80);
         let mut output = Output::default();
         self.servers[from.position()].raft.receive(reply, &mut output);
-        self.carry_out(from.position(), output);
+        self.execute(from.position(), output);
     }
 
-    /// Lets all that happens happen for so many milliseconds.
+    /// Runs the cluster for `millis` milliseconds.
     fn sleep(&mut self, millis: u64) {
         let end = self.time + millis * MILLISECOND;
         loop {
@@ -156,12 +158,12 @@ impl Lab {
             let mut output = Output::default();
             self.servers[at].timers[timer as usize] = None;
             self.servers[at].raft.timeout(timer, &mut output);
-            self.carry_out(at, output);
+            self.execute(at, output);
         }
         self.time = self.time.max(end);
     }
 
-    /// The connected leader of the latest term, once there is one.
+    /// Runs until a connected server leads, and returns the one with the highest term.
     fn leader(&mut self) -> usize {
         for _ in 0..50 {
             let leads = |server: &&Server| server.connected && matches!(server.raft.role(), Role::Leader(_));
@@ -172,20 +174,20 @@ impl Lab {
             }
             self.sleep(20);
         }
-        panic!("nobody is elected");
+        panic!("no leader was elected");
     }
 
     fn propose(&mut self, server: usize, command: &str) {
         let mut output = Output::default();
         self.servers[server].raft.propose(command.as_bytes(), &mut output).expect("the leader");
-        self.carry_out(server, output);
+        self.execute(server, output);
     }
 
-    /// A command that two servers apply last; it is sent again until they do.
-    fn one(&mut self, command: &str) {
-        let has_it =
+    /// Proposes `command` repeatedly until it is the last command applied by two servers.
+    fn commit(&mut self, command: &str) {
+        let has_applied =
             |server: &&Server| server.applied.last().is_some_and(|last| last[..] == *command.as_bytes());
-        while self.servers.iter().filter(has_it).count() < 2 {
+        while self.servers.iter().filter(has_applied).count() < 2 {
             let leader = self.leader();
             self.propose(leader, command);
             self.sleep(120);
@@ -198,7 +200,7 @@ impl Lab {
     }
 }
 
-fn recorded(seed: u64) -> String {
+fn record(seed: u64) -> String {
     let mut lab = Lab {
         servers: Vec::new(),
         requests: VecDeque::new(),
@@ -212,26 +214,26 @@ fn recorded(seed: u64) -> String {
     lab.sleep(250);
     lab.end();
     lab.begin("Test (3B): basic agreement");
-    ["100", "200", "300"].into_iter().for_each(|command| lab.one(command));
+    ["100", "200", "300"].into_iter().for_each(|command| lab.commit(command));
     lab.end();
     lab.begin("Test (3B): rejoin of partitioned leader");
-    lab.one("101");
+    lab.commit("101");
     let first = lab.leader();
     lab.connect(first, false);
     ["102", "103", "104"].into_iter().for_each(|command| lab.propose(first, command));
-    lab.one("103");
+    lab.commit("103");
     let second = lab.leader();
     lab.connect(second, false);
     lab.connect(first, true);
-    lab.one("104");
+    lab.commit("104");
     lab.connect(second, true);
-    lab.one("105");
+    lab.commit("105");
     lab.end();
     lab.trace
 }
 
-/// Whether a voter is found to prefer the longer log.
-fn shows(trace: &str) -> bool {
+/// Returns whether the third test fails with a wrongly granted vote. Asserts that the first two pass.
+fn shows_wrong_vote(trace: &str) -> bool {
     let trace = Trace::read(trace.as_bytes()).expect("a trace");
     let found: Vec<_> = trace.tests.iter().map(|test| (test.failed, test.judge())).collect();
     let [first, second, (failed, judgement)] = &found[..] else { panic!("{} tests", found.len()) };
@@ -243,9 +245,10 @@ fn shows(trace: &str) -> bool {
 }
 
 #[test]
-fn the_example_is_what_such_servers_write() {
-    // Which server stands first after the partition is left to chance.
-    let trace = (0..100).map(recorded).find(|trace| shows(trace)).expect("a vote for the longer log");
+fn example_trace_is_up_to_date() {
+    // The first candidate after the partition depends on the seed.
+    let trace =
+        (0..100).map(record).find(|trace| shows_wrong_vote(trace)).expect("a vote for the longer log");
     if env::var_os("RAFTGLASS_RENEW").is_some() {
         fs::write(FILE, &trace).unwrap();
     }

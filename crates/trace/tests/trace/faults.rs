@@ -1,6 +1,6 @@
-//! Each fault, in the fewest lines that show it.
+//! Minimal traces for each kind of fault.
 
-use super::lines::{Lines, judged, last_fault};
+use super::builder::{TraceBuilder, fault_in_last_line, judged};
 use raftglass_raft::{Decision, ServerId, Term, VoteRefusal};
 use raftglass_trace::{Fault, FaultPlace, Trace, Verdict};
 
@@ -8,9 +8,9 @@ fn server(number: u8) -> ServerId {
     ServerId::new(number + 1).unwrap()
 }
 
-/// The decision by which Figure 2 answers otherwise.
-fn reason(lines: &Lines) -> Decision {
-    match last_fault(lines) {
+/// Returns the decision by which Figure 2 requires a different reply in the last line.
+fn reason(lines: &TraceBuilder) -> Decision {
+    match fault_in_last_line(lines) {
         Fault::Answer { why: Some(why), .. } => why,
         other => panic!("{other:?}"),
     }
@@ -18,7 +18,7 @@ fn reason(lines: &Lines) -> Decision {
 
 #[test]
 fn a_second_vote_in_a_term() {
-    let mut lines = Lines::elected("two votes");
+    let mut lines = TraceBuilder::elected("two votes");
     lines.vote(2, 1, 1, (0, 0), (1, true));
     let already = Decision::RefuseVote {
         candidate: server(2),
@@ -29,7 +29,7 @@ fn a_second_vote_in_a_term() {
 
 #[test]
 fn a_vote_that_is_forgotten_in_a_restart() {
-    let mut lines = Lines::elected("a vote from before a restart");
+    let mut lines = TraceBuilder::elected("a vote from before a restart");
     lines.event("crash", 1);
     lines.event("start", 1);
     lines.vote(2, 1, 1, (0, 0), (1, true));
@@ -38,40 +38,40 @@ fn a_vote_that_is_forgotten_in_a_restart() {
 
 #[test]
 fn a_vote_for_an_older_log() {
-    let mut lines = Lines::replicated("an older log", 2);
+    let mut lines = TraceBuilder::replicated("an older log", 2);
     lines.vote(2, 1, 2, (1, 1), (2, true));
     assert!(matches!(reason(&lines), Decision::RefuseVote { because: VoteRefusal::NewerLog { .. }, .. }));
 }
 
 #[test]
 fn a_vote_that_is_refused_without_a_reason() {
-    let mut lines = Lines::elected("no reason");
+    let mut lines = TraceBuilder::elected("no reason");
     lines.vote(2, 1, 2, (0, 0), (2, false));
     assert!(matches!(reason(&lines), Decision::GrantVote { .. }));
 }
 
 #[test]
 fn a_higher_term_that_is_not_adopted() {
-    let mut lines = Lines::elected("an old term");
+    let mut lines = TraceBuilder::elected("an old term");
     lines.vote(2, 1, 2, (0, 0), (1, false));
     assert!(matches!(reason(&lines), Decision::AdoptTerm { .. }));
 }
 
-/// The log forbids the vote, and the next reply shows that the server has moved to term 2 for this one.
+/// The vote is correctly refused because of the log. The next reply shows whether the server adopted term 2.
 #[test]
 fn a_refusal_that_is_filled_in_too_early() {
     for (next, is_early) in [(2, true), (1, false)] {
-        let mut lines = Lines::replicated("an old term in a refusal", 1);
+        let mut lines = TraceBuilder::replicated("an old term in a refusal", 1);
         lines.vote(2, 1, 2, (0, 0), (1, false));
-        let accused = lines.count();
+        let fault_line = lines.count();
         lines.vote(2, 1, 3, (0, 0), (next, false));
         if !is_early {
-            // It does not stay in its term because it hears from a leader.
+            // Rule out that the server keeps its term because it has a leader (§6).
             lines.append((0, 1, 1), (1, 1), &[], 0, (1, true));
             lines.vote(2, 1, 4, (1, 1), (4, true));
         }
-        let Some((line, fault)) = judged(&lines.text).0 else { panic!("nobody is accused") };
-        assert_eq!(line, accused);
+        let Some((line, fault)) = judged(&lines.text).0 else { panic!("no fault found") };
+        assert_eq!(line, fault_line);
         assert_eq!(matches!(fault, Fault::OldTerm { said: Term(1), .. }), is_early, "{fault:?}");
         assert_eq!(matches!(fault, Fault::Answer { why: Some(Decision::AdoptTerm { .. }), .. }), !is_early);
     }
@@ -79,37 +79,39 @@ fn a_refusal_that_is_filled_in_too_early() {
 
 #[test]
 fn a_heartbeat_that_is_accepted_unchecked() {
-    let mut lines = Lines::elected("a heartbeat");
+    let mut lines = TraceBuilder::elected("a heartbeat");
     lines.append((0, 1, 1), (0, 0), &[1, 1], 0, (1, true));
     lines.append((0, 2, 1), (2, 1), &[], 0, (1, true));
     assert!(matches!(reason(&lines), Decision::RefuseEntries { .. }));
 }
 
 #[test]
-fn a_late_request_that_takes_entries_away() {
-    let mut lines = Lines::replicated("truncated", 3);
+fn a_late_request_that_truncates_the_log() {
+    let mut lines = TraceBuilder::replicated("truncated", 3);
     lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
-    // The answer to that is right. That two entries are gone shows in the next one.
+    // That reply is correct. The next one reveals that two entries were deleted.
     lines.append((0, 1, 1), (3, 1), &[], 0, (1, false));
     assert!(matches!(reason(&lines), Decision::AcceptEntries { .. }));
 }
 
 #[test]
 fn a_leader_without_a_majority() {
-    let mut lines = Lines::new("no votes");
+    let mut lines = TraceBuilder::new("no votes");
     lines.vote(1, 2, 1, (0, 0), (1, true));
     lines.vote(0, 2, 1, (0, 0), (1, false));
     lines.append((0, 2, 1), (0, 0), &[], 0, (1, true));
-    assert!(matches!(last_fault(&lines), Fault::NotElected { majority: 2, votes, .. } if votes.len() == 1));
+    assert!(
+        matches!(fault_in_last_line(&lines), Fault::NotElected { majority: 2, votes, .. } if votes.len() == 1)
+    );
 }
 
 #[test]
 fn an_entry_of_an_older_term_that_is_committed_by_counting() {
-    let mut lines = Lines::replicated("Figure 8", 1);
+    let mut lines = TraceBuilder::replicated("Figure 8", 1);
     lines.vote(1, 2, 2, (1, 1), (2, true));
     lines.append((1, 2, 2), (1, 1), &[], 0, (2, true));
     lines.append((1, 2, 2), (1, 1), &[], 1, (2, true));
-    let fault = last_fault(&lines);
+    let fault = fault_in_last_line(&lines);
     assert!(
         matches!(fault, Fault::NotCommitted { why: Some(Decision::WaitForOwnTerm { .. }), .. }),
         "{fault:?}"
@@ -117,60 +119,60 @@ fn an_entry_of_an_older_term_that_is_committed_by_counting() {
 }
 
 #[test]
-fn a_leader_that_commits_without_copies() {
-    let mut lines = Lines::elected("no copies");
+fn a_leader_that_commits_without_replication() {
+    let mut lines = TraceBuilder::elected("no copies");
     lines.append((0, 1, 1), (0, 0), &[1], 1, (1, true));
-    assert!(matches!(last_fault(&lines), Fault::NotCommitted { why: None, .. }));
+    assert!(matches!(fault_in_last_line(&lines), Fault::NotCommitted { why: None, .. }));
 }
 
 #[test]
 fn a_log_that_is_lost_in_a_restart() {
-    let mut lines = Lines::replicated("lost", 2);
+    let mut lines = TraceBuilder::replicated("lost", 2);
     lines.event("crash", 1);
     lines.event("start", 1);
     lines.vote(1, 2, 2, (0, 0), (2, false));
-    assert!(matches!(last_fault(&lines), Fault::LostLog { .. }));
+    assert!(matches!(fault_in_last_line(&lines), Fault::LostLog { .. }));
 }
 
 #[test]
 fn another_command_at_the_same_index() {
-    let mut lines = Lines::elected("apply error");
+    let mut lines = TraceBuilder::elected("apply error");
     lines.apply(0, 1, "9223372036854775807");
     lines.apply(1, 1, "9223372036854775806");
-    assert!(matches!(last_fault(&lines), Fault::OtherCommand { index: 1, .. }));
+    assert!(matches!(fault_in_last_line(&lines), Fault::OtherCommand { index: 1, .. }));
 }
 
 #[test]
 fn a_follower_that_applies_too_early() {
-    let mut lines = Lines::replicated("early", 2);
+    let mut lines = TraceBuilder::replicated("early", 2);
     lines.append((0, 1, 1), (2, 1), &[], 1, (1, true));
     lines.apply(1, 1, "1");
     lines.apply(1, 2, "2");
-    let accused = lines.count();
+    let fault_line = lines.count();
     lines.append((0, 1, 1), (2, 1), &[], 1, (1, true));
     let (fault, _) = judged(&lines.text);
     assert!(
-        matches!(fault, Some((line, Fault::AppliedEarly { index: 2, .. })) if line == accused),
+        matches!(fault, Some((line, Fault::AppliedEarly { index: 2, .. })) if line == fault_line),
         "{fault:?}"
     );
 }
 
 #[test]
-fn a_server_that_refused_votes_keep_quiet() {
-    let mut lines = Lines::elected("nobody leads");
+fn a_voter_that_refuses_but_never_starts_an_election() {
+    let mut lines = TraceBuilder::elected("nobody leads");
     lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
-    let last_sign = lines.count();
+    let last_leader_line = lines.count();
     for term in 2..10 {
         lines.vote(2, 1, term, (0, 0), (term, false));
     }
     let (fault, _) = judged(&lines.text);
-    let Some((line, fault)) = fault else { panic!("nobody is accused") };
-    assert_eq!((line, fault.shown()), (last_sign, FaultPlace::Liveness));
+    let Some((line, fault)) = fault else { panic!("no fault found") };
+    assert_eq!((line, fault.place()), (last_leader_line, FaultPlace::Liveness));
 }
 
 #[test]
-fn what_comes_after_a_fault_may_follow_from_it() {
-    let mut lines = Lines::elected("two votes");
+fn later_faults_are_marked_as_consequences() {
+    let mut lines = TraceBuilder::elected("two votes");
     lines.vote(2, 1, 1, (0, 0), (1, true));
     lines.vote(0, 1, 1, (0, 0), (1, true));
     let trace = Trace::read(lines.text.as_bytes()).unwrap();

@@ -1,5 +1,7 @@
-//! Traces that were recorded elsewhere, with what is known of each. `RAFTGLASS_TRACES` names their folder, which is no part of
-//! the project: a file `truth.json` in it lists them.
+//! Tests against recorded traces of other implementations.
+//!
+//! `RAFTGLASS_TRACES` names their folder, which is outside the project. Its file `truth.json` lists the
+//! expected results.
 
 use raftglass_trace::{FaultPlace, File, Notes, Trace};
 use serde_json::Value;
@@ -7,19 +9,19 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, fs};
 
-/// Where the first wrong line is another one than in the table.
-const OTHERWISE: [(&str, Option<u64>); 2] = [
-    // A server begins to lead with the votes of 2 of 5, its own included: it counts one that was given in the term before, and
-    // arrived in the line above.
+/// Traces whose expected first faulty line differs from `truth.json`.
+const OVERRIDES: [(&str, Option<u64>); 2] = [
+    // A server acts as leader with 2 of 5 votes, including its own: it counts a vote of the previous term
+    // that arrived in the preceding line.
     ("passes/2024C-Figure8Unreliable.jsonl.gz", Some(2999)),
-    // A server that follows the new leader refuses it a late vote. It does so for a vote of the term before, but the messages are
-    // those of a server that may: etcd's do the same.
+    // A follower of the new leader refuses it a late vote. The real cause is a vote of the previous term, but
+    // a correct server could send the same messages, as etcd's do.
     ("passes/2022B-Figure8.jsonl.gz", None),
 ];
 
 #[test]
 #[ignore = "needs recorded traces: RAFTGLASS_TRACES"]
-fn the_first_line_that_is_accused_is_the_first_wrong_one() {
+fn first_fault_matches_ground_truth() {
     let folder = env::var_os("RAFTGLASS_TRACES").expect("RAFTGLASS_TRACES names a folder with traces");
     let folder = Path::new(&folder);
     let table = fs::read_to_string(folder.join("truth.json")).expect("a table of the traces");
@@ -35,16 +37,16 @@ fn difference(folder: &Path, row: &Value) -> Option<String> {
     let found = trace.tests.iter().find_map(|test| {
         let judgement = test.judge();
         let (event, fault) = judgement.fault()?;
-        Some((test.events[event].line as u64, fault.shown() == FaultPlace::Liveness))
+        Some((test.events[event].line as u64, fault.place() == FaultPlace::Liveness))
     });
     let is_liveness = row["shown_by"] == "liveness";
     let line = if is_liveness { &row["cause"] } else { &row["first"] }.as_u64();
-    let line = OTHERWISE.iter().find(|(name, _)| *name == file).map_or(line, |(_, line)| *line);
+    let line = OVERRIDES.iter().find(|(name, _)| *name == file).map_or(line, |(_, line)| *line);
     let expected = line.map(|line| (line, is_liveness));
     (found != expected).then(|| format!("{file}: {found:?} instead of {expected:?}"))
 }
 
-/// A page that the tester wrote, with the trace of the same test.
+/// Pairs of a tester's page and the trace of the same test.
 const PAGES: [(&str, &str); 4] = [
     ("go-test-fails", "prints/2025A-go-test-fails.txt.gz"),
     ("vote-ignores-log", "prints/2025A-vote-ignores-log.jsonl.gz"),
@@ -54,7 +56,7 @@ const PAGES: [(&str, &str); 4] = [
 
 #[test]
 #[ignore = "needs recorded traces: RAFTGLASS_TRACES"]
-fn cuts_are_found_without_their_times() {
+fn partitions_are_aligned_from_ranks() {
     let folder = env::var_os("RAFTGLASS_TRACES").expect("RAFTGLASS_TRACES names a folder with traces");
     let read = |file: &str| fs::read(Path::new(&folder).join(file)).expect("a file");
     for (page, trace) in PAGES {
@@ -66,19 +68,19 @@ fn cuts_are_found_without_their_times() {
         for (placed, note) in
             placed.unwrap_or_else(|| panic!("{page} is not placed")).iter().zip(&notes.notes)
         {
-            let ((from, _), (truly, _)) = placed.time.zip(note.time).expect("times");
-            let is_near = from.abs_diff(truly) < 1_000 || !note.text.starts_with("partition");
-            assert!(is_near, "{page}: {} is placed {} us off", note.text, from.abs_diff(truly));
+            let ((from, _), (actual, _)) = placed.time.zip(note.time).expect("times");
+            let is_near = from.abs_diff(actual) < 1_000 || !note.text.starts_with("partition");
+            assert!(is_near, "{page}: {} is placed {} us off", note.text, from.abs_diff(actual));
         }
     }
 }
 
-/// The same notes as a newer tester writes them.
+/// Converts the times of `notes` to ranks, as newer testers write them.
 fn ranked(notes: &Notes) -> Notes {
     let mut notes = notes.clone();
-    let moments = notes.notes.iter().filter_map(|note| note.time).flat_map(|(from, to)| [from, to]);
-    let moments: BTreeSet<u64> = moments.collect();
-    let rank = |moment: u64| moments.range(..moment).count() as u64 * 100;
+    let times = notes.notes.iter().filter_map(|note| note.time).flat_map(|(from, to)| [from, to]);
+    let times: BTreeSet<u64> = times.collect();
+    let rank = |timestamp: u64| times.range(..timestamp).count() as u64 * 100;
     notes.notes.iter_mut().for_each(|note| note.time = note.time.map(|(from, to)| (rank(from), rank(to))));
     notes.ranked = true;
     notes

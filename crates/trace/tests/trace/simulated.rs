@@ -1,5 +1,5 @@
-//! Servers of this project in a network that loses, delays and reorders, written down as the hook would: whatever happens to
-//! them, nobody may be accused; and where a rule is off, it shows.
+//! Tests with traces of this project's servers on a network that loses, delays and reorders messages. Correct
+//! servers must have no fault, and each disabled rule must be detected.
 
 use raftglass_raft::*;
 use raftglass_trace::write::{arguments, command, reply as reply_json};
@@ -10,8 +10,9 @@ use std::mem::take;
 struct Cluster {
     servers: Vec<Raft>,
     disks: Vec<Durable>,
-    /// Requests on their way, with the number and the time of each; replies, with the number of their request.
+    /// Requests in flight, each with its call number and send time.
     requests: Vec<(u64, u64, Message)>,
+    /// Replies in flight, each with its call number.
     replies: Vec<(u64, Message)>,
     rules: Rules,
     trace: String,
@@ -43,8 +44,8 @@ impl Cluster {
         cluster
     }
 
-    /// A number below this one.
-    fn any(&mut self, below: usize) -> usize {
+    /// Returns a pseudo-random number less than `below`.
+    fn random_below(&mut self, below: usize) -> usize {
         self.random =
             self.random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.random >> 33) as usize % below
@@ -59,8 +60,8 @@ impl Cluster {
         self.line(&format!("\"event\":\"{event}\",\"at\":{}", server + 1));
     }
 
-    /// What a server asks for is done at once; its reply to a request is returned.
-    fn carry_out(&mut self, server: usize, mut output: Output) -> Option<Message> {
+    /// Executes a server's output immediately, and returns its reply if there is one.
+    fn execute(&mut self, server: usize, mut output: Output) -> Option<Message> {
         for write in take(&mut output.writes) {
             self.disks[server].complete(&write);
             self.servers[server].written(&self.disks[server], &mut output);
@@ -86,39 +87,39 @@ impl Cluster {
     }
 
     fn step(&mut self) {
-        let server = self.any(self.servers.len());
+        let server = self.random_below(self.servers.len());
         let mut output = Output::default();
-        match self.any(100) {
+        match self.random_below(100) {
             0..3 => {
                 self.servers[server].timeout(Timer::Election, &mut output);
-                self.carry_out(server, output);
+                self.execute(server, output);
             }
             3..10 => {
                 self.servers[server].timeout(Timer::Heartbeat, &mut output);
-                self.carry_out(server, output);
+                self.execute(server, output);
             }
             10..16 => {
                 self.commands += 1;
                 let command = self.commands.to_string();
                 if self.servers[server].propose(command.as_bytes(), &mut output).is_ok() {
-                    self.carry_out(server, output);
+                    self.execute(server, output);
                 }
             }
             16 => self.restart(server),
             17..60 if !self.requests.is_empty() => {
-                let place = self.any(self.requests.len());
-                let request = self.requests.swap_remove(place);
+                let position = self.random_below(self.requests.len());
+                let request = self.requests.swap_remove(position);
                 self.deliver(request);
             }
             _ if !self.replies.is_empty() => {
-                let place = self.any(self.replies.len());
-                let (number, reply) = self.replies.swap_remove(place);
-                if self.any(5) == 0 {
+                let position = self.random_below(self.replies.len());
+                let (number, reply) = self.replies.swap_remove(position);
+                if self.random_below(5) == 0 {
                     return self.line(&format!("\"n\":{number},\"sent\":0,\"lost\":\"reply\",\"rpc\":\"\""));
                 }
                 let server = reply.to.position();
                 self.servers[server].receive(reply, &mut output);
-                self.carry_out(server, output);
+                self.execute(server, output);
             }
             _ => {}
         }
@@ -131,7 +132,7 @@ impl Cluster {
         let disk = &self.disks[server];
         self.servers[server] =
             Raft::start(id, members, Options::default(), self.rules, disk, &mut Output::default());
-        // Nobody hears what it was told before.
+        // Replies to the crashed instance are lost.
         self.replies.retain(|(_, reply)| reply.to != id);
     }
 
@@ -141,18 +142,18 @@ impl Cluster {
         let lost = format!(
             "\"n\":{number},\"sent\":{sent},\"from\":{from},\"to\":\"{to}\",\"lost\":\"request\",\"rpc\":\"{rpc}\",\"args\":{args}"
         );
-        if self.any(5) == 0 {
+        if self.random_below(5) == 0 {
             return self.line(&lost);
         }
         let began = self.time;
         let mut output = Output::default();
         self.servers[receiver].receive(message, &mut output);
-        let Some(reply) = self.carry_out(receiver, output) else { return self.line(&lost) };
-        let said = reply_json(&reply).expect("a reply of Figure 2");
+        let Some(reply) = self.execute(receiver, output) else { return self.line(&lost) };
+        let reply_json = reply_json(&reply).expect("a reply of Figure 2");
         let (way, us) = (began - sent, self.time - began);
         writeln!(
             self.trace,
-            "{{\"t\":{began},\"n\":{number},\"way\":{way},\"us\":{us},\"at\":{to},\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{said}}}"
+            "{{\"t\":{began},\"n\":{number},\"way\":{way},\"us\":{us},\"at\":{to},\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{reply_json}}}"
         )
         .unwrap();
         self.time += 10;
@@ -160,30 +161,30 @@ impl Cluster {
     }
 }
 
-/// What such servers write.
+/// Returns the trace of 1,500 random steps.
 pub fn trace_of(seed: u64, rules: Rules) -> String {
     let mut cluster = Cluster::new(seed, rules);
     (0..1_500).for_each(|_| cluster.step());
     cluster.trace
 }
 
-/// The first fault of a run. These servers have no clocks: which of them starts an election is left to chance, so that nothing
-/// is said of the time without a leader.
+/// Returns the first fault of a run. Liveness faults are ignored, because these servers start elections at
+/// random instead of by timer.
 fn first_fault(seed: u64, rules: Rules) -> Option<Fault> {
     let trace = Trace::read(trace_of(seed, rules).as_bytes()).expect("a trace");
     let judgement = trace.tests[0].judge();
-    judgement.fault().map(|(_, fault)| fault.clone()).filter(|fault| fault.shown() != FaultPlace::Liveness)
+    judgement.fault().map(|(_, fault)| fault.clone()).filter(|fault| fault.place() != FaultPlace::Liveness)
 }
 
 #[test]
-fn nobody_is_accused_who_does_what_the_paper_says() {
+fn correct_servers_have_no_fault() {
     for seed in 0..200 {
         assert_eq!(first_fault(seed, Rules::default()), None, "seed {seed}");
     }
 }
 
 #[test]
-fn each_rule_that_is_off_shows() {
+fn each_disabled_rule_is_detected() {
     let on = Rules::default();
     for (name, rules) in [
         ("adopt_higher_term", Rules { adopt_higher_term: false, ..on }),

@@ -43,7 +43,7 @@ fn mistake(
 ) -> Html {
     let Sentence { sentence, section } = words::fault(trace, fault);
     let numbers = comparisons(trace, fault);
-    let above = if fault.shown() == FaultPlace::Liveness { words::STEP_MISSING } else { words::FIRST_WRONG };
+    let above = if fault.place() == FaultPlace::Liveness { words::STEP_MISSING } else { words::FIRST_WRONG };
     // An earlier vote that was counted is what this lesson is about.
     let lesson = lesson(fault).filter(|_| old.is_some() || !matches!(fault, Fault::NotElected { .. }));
     html! {

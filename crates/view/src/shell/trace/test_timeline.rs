@@ -93,7 +93,7 @@ impl TestTimeline {
         let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = judgement.verdicts.get(event)? else {
             return None;
         };
-        page_id(&self.members, fault.server()).filter(|_| step_of(fault.shown()) == step)
+        page_id(&self.members, fault.server()).filter(|_| step_of(fault.place()) == step)
     }
 
     fn find_cuts(&self, test: &Test) -> Vec<(ServerId, Micros, Micros)> {

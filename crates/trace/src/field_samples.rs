@@ -1,0 +1,187 @@
+//! Tables of the field values in an RPC's calls. They are collected only if the field names differ from those
+//! of Figure 2, or an index is null.
+
+use super::json::{Field, Json};
+use super::name_heuristics::is_negated_result;
+use std::collections::BTreeSet;
+use xxhash_rust::xxh64::xxh64;
+
+/// Maximum number of calls sampled per RPC, and of entries sampled from them.
+const MAX_ROWS: usize = 50_000;
+/// Maximum number of fields sampled per struct.
+const MAX_FIELDS: usize = 64;
+
+/// A field value, reduced to what field inference needs.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(super) enum Cell {
+    /// The field is absent or null.
+    #[default]
+    Missing,
+    Bool(bool),
+    Number(i64),
+    /// Hash of a string or number that is not an integer.
+    Text(u64),
+    List,
+    Object(u64),
+}
+
+impl Cell {
+    pub(super) fn of(value: &Json<'_>, raw: &str) -> Cell {
+        let hash = || xxh64(raw.as_bytes(), 0);
+        match value {
+            Json::Null => Cell::Missing,
+            Json::Bool(yes) => Cell::Bool(*yes),
+            Json::List(_) => Cell::List,
+            Json::Object(_) => Cell::Object(hash()),
+            Json::Number(_) | Json::Text(_) => {
+                value.as_i64().map_or_else(|| Cell::Text(hash()), Cell::Number)
+            }
+        }
+    }
+
+    pub(super) fn number(self) -> Option<i64> {
+        if let Cell::Number(number) = self { Some(number) } else { None }
+    }
+
+    /// Returns the value as a boolean. Also accepts 1 as true, and 0 and −1 as false.
+    pub(super) fn as_bool(self) -> Option<bool> {
+        match self {
+            Cell::Bool(yes) => Some(yes),
+            Cell::Number(number @ -1..=1) => Some(number == 1),
+            _ => None,
+        }
+    }
+}
+
+/// Sampled values of one struct, with a column per field and a row per occurrence.
+#[derive(Debug, Default)]
+pub(super) struct Table {
+    pub(super) names: Vec<String>,
+    rows: Vec<Vec<Cell>>,
+}
+
+impl Table {
+    fn add(&mut self, fields: &[Field<'_>]) {
+        let mut row = vec![Cell::Missing; self.names.len()];
+        for field in fields {
+            let known = self.names.iter().position(|name| *name == field.name);
+            let column = known.unwrap_or_else(|| {
+                self.names.push(field.name.clone().into_owned());
+                self.names.len() - 1
+            });
+            if column < MAX_FIELDS {
+                row.resize(row.len().max(column + 1), Cell::Missing);
+                if let Some(cell) = row.get_mut(column) {
+                    *cell = Cell::of(&field.value, field.raw);
+                }
+            }
+        }
+        self.rows.push(row);
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.rows.len()
+    }
+
+    pub(super) fn columns(&self) -> usize {
+        self.names.len().min(MAX_FIELDS)
+    }
+
+    /// Returns a value, or `Cell::Missing` if the row or column does not exist.
+    pub(super) fn cell(&self, row: usize, column: Option<usize>) -> Cell {
+        let cell = || self.rows.get(row)?.get(column?).copied();
+        cell().unwrap_or_default()
+    }
+
+    /// Returns whether the result in a cell is positive, allowing for negated names such as `reject`; `None`
+    /// if it is not a boolean.
+    pub(super) fn agrees(&self, row: usize, column: Option<usize>) -> Option<bool> {
+        let yes = self.cell(row, column).as_bool()?;
+        Some(
+            yes != column
+                .and_then(|column| self.names.get(column))
+                .is_some_and(|name| is_negated_result(name)),
+        )
+    }
+
+    pub(super) fn column(&self, column: usize) -> impl Iterator<Item = Cell> {
+        (0..self.rows.len()).map(move |row| self.cell(row, Some(column)))
+    }
+
+    /// Returns whether every field in a row is absent or null.
+    pub(super) fn is_empty_at(&self, row: usize) -> bool {
+        self.rows.get(row).is_none_or(|row| row.iter().all(|cell| *cell == Cell::Missing))
+    }
+
+    /// Returns whether a column has the same value in every row.
+    pub(super) fn is_constant(&self, column: usize) -> bool {
+        let mut cells = self.column(column);
+        let first = cells.next().unwrap_or_default();
+        cells.all(|cell| cell == first)
+    }
+
+    /// Returns whether two columns have equal values in every row.
+    pub(super) fn are_equal(&self, one: Option<usize>, other: Option<usize>) -> bool {
+        one == other || (0..self.rows.len()).all(|row| self.cell(row, one) == self.cell(row, other))
+    }
+}
+
+/// The sampled calls of one RPC.
+#[derive(Debug, Default)]
+pub(super) struct RpcSamples {
+    pub(super) args: Table,
+    /// The reply to each call; an empty row if it was lost.
+    pub(super) replies: Table,
+    /// Whether some handled call has no field `from`, so that the sender must come from the arguments.
+    pub(super) lacks_sender: bool,
+    /// Receiver of each call, and an identifier of its test.
+    pub(super) receivers: Vec<(Cell, usize)>,
+    pub(super) entries: Table,
+    /// For each row of `entries`: the row of its call, and its position in the request, from 1.
+    pub(super) entry_positions: Vec<(usize, i64)>,
+    /// Column of `args` that holds the list of entries.
+    pub(super) entries_column: Option<usize>,
+}
+
+impl RpcSamples {
+    /// Returns the columns that always equal the receiver, and those that may hold the sender.
+    ///
+    /// A sender normally also appears as a receiver at some point. If no column has such a value, as with a
+    /// single leader, all other columns qualify.
+    pub(super) fn parties(&self) -> (BTreeSet<usize>, BTreeSet<usize>) {
+        let receiver_ids: BTreeSet<Cell> =
+            self.receivers.iter().map(|(at, _)| *at).filter(|at| *at != Cell::Missing).collect();
+        let is_receiver = |column: &usize| {
+            let mut all =
+                self.args.column(*column).zip(&self.receivers).filter(|(_, (at, _))| *at != Cell::Missing);
+            all.all(|(cell, (at, _))| cell == *at)
+        };
+        let (receivers, others): (BTreeSet<usize>, BTreeSet<usize>) =
+            (0..self.args.columns()).partition(is_receiver);
+        let is_ever_receiver =
+            |column: &&usize| self.args.column(**column).any(|cell| receiver_ids.contains(&cell));
+        let senders: BTreeSet<usize> = others.iter().filter(is_ever_receiver).copied().collect();
+        (receivers, if senders.is_empty() { others } else { senders })
+    }
+
+    pub(super) fn add(&mut self, at: Cell, test: usize, args: &[Field<'_>], reply: &[Field<'_>]) {
+        if self.args.len() >= MAX_ROWS {
+            return;
+        }
+        let call = self.args.len();
+        self.args.add(args);
+        self.replies.add(reply);
+        self.receivers.push((at, test));
+        let is_list = |field: &&Field<'_>| field.value.items().iter().any(|item| !item.fields().is_empty());
+        let Some(list) = args.iter().find(is_list) else { return };
+        self.entries_column =
+            self.entries_column.or_else(|| self.args.names.iter().position(|name| *name == list.name));
+        for (entry, position) in list.value.items().iter().zip(1..) {
+            if self.entries.len() >= MAX_ROWS {
+                return;
+            }
+            self.entries.add(entry.fields());
+            self.entry_positions.push((call, position));
+        }
+    }
+}

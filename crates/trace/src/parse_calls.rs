@@ -1,0 +1,471 @@
+//! Converts JSON objects to calls, using the field names and conventions of the traced implementation.
+
+use super::clock::CallTimes;
+use super::event::{Call, Misplaced, Outcome, Reply, Request};
+use super::field_inference::{FieldNames, Role, infer_field_names, roles};
+use super::field_samples::{Cell, RpcSamples};
+use super::index_base::number;
+use super::index_base::{IndexBase, is_null};
+use super::json::{Field, Json};
+use super::name_heuristics::{RpcKind, is_negated_result, is_pre_vote_flag, name_matches, rpc_kind};
+use raftglass_raft::{Body, Command, Entry, Message, ServerId, Term};
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// RPC name given to a RequestVote that is flagged as a pre-vote.
+const PRE_VOTE: &str = "PreVote";
+
+/// Raw field values of each RPC's calls, from which the meaning of the fields is inferred.
+#[derive(Default)]
+pub(super) struct Survey {
+    rpcs: BTreeMap<String, RpcSamples>,
+    /// Number of test boundaries seen so far. Samples with different values are never compared.
+    pub(super) tests: usize,
+}
+
+impl Survey {
+    /// Adds the call in `object` to the samples, unless it has no arguments or is a pre-vote.
+    pub(super) fn add_call(&mut self, object: &Json<'_>) {
+        let Some(rpc) = object.get("rpc").and_then(Json::as_str) else { return };
+        let (args, reply) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
+        if !args.is_empty() && !is_pre_vote(&args) {
+            let at = object.field("at").map_or(Cell::Missing, |at| Cell::of(&at.value, at.raw));
+            let calls = self.rpcs.entry(rpc.to_owned()).or_default();
+            let has_sender = object.get("from").is_some_and(|from| *from != Json::Null);
+            calls.lacks_sender |= !has_sender && object.get("lost").is_none();
+            calls.add(at, self.tests, &args, &reply);
+        }
+    }
+}
+
+/// Parser for calls, with the conventions inferred so far for the traced implementation.
+#[derive(Default)]
+pub(super) struct CallParser {
+    /// Inferred field names of each RPC that is understood. `None` before inference, when only the names of
+    /// Figure 2 are recognized.
+    rpcs: Option<BTreeMap<String, Rc<FieldNames>>>,
+    /// Whether a call cannot be parsed by the names of Figure 2 alone, so that the trace must be read again
+    /// after field inference.
+    pub(super) needs_inference: bool,
+    /// Names of the servers that are not identified by a small number.
+    pub(super) names: BTreeMap<ServerId, String>,
+    /// Field names of each RPC that is not understood.
+    pub(super) unknown: BTreeMap<String, Vec<String>>,
+    /// Whether the first entry has index 0 and `null` denotes an empty log.
+    from_zero: bool,
+    /// Index numbering inferred for the current test.
+    index_base: IndexBase,
+    /// Styles of the server names in the field `at`.
+    receiver_styles: BTreeSet<NameStyle>,
+    /// Styles of the server names in `candidateId` and `leaderId`.
+    sender_styles: BTreeSet<NameStyle>,
+}
+
+/// The form of a server name, used to detect incompatible naming schemes: a number up to 63, or a name
+/// reduced to its punctuation.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum NameStyle {
+    Number,
+    Name(String),
+}
+
+impl NameStyle {
+    fn of(server: &Json<'_>) -> Option<NameStyle> {
+        let punctuation =
+            |text: &str| text.chars().filter(|character| !character.is_alphanumeric()).collect();
+        Some(match server.as_i64() {
+            Some(0..=63) => NameStyle::Number,
+            Some(_) => NameStyle::Name(String::new()),
+            None => NameStyle::Name(punctuation(server.as_str()?)),
+        })
+    }
+}
+
+impl CallParser {
+    /// Creates a parser with the field names inferred from `survey`.
+    pub(super) fn from_survey(survey: &Survey) -> CallParser {
+        let understood = survey.rpcs.iter().filter_map(|(rpc, calls)| {
+            let fields = calls.args.names.iter().chain(&calls.replies.names).map(String::as_str);
+            Some((rpc.clone(), Rc::new(infer_field_names(rpc_kind(rpc, fields)?, calls)?)))
+        });
+        let rpcs: BTreeMap<String, Rc<FieldNames>> = understood.collect();
+        let from_zero = rpcs
+            .iter()
+            .any(|(rpc, names)| survey.rpcs.get(rpc).is_some_and(|calls| counts_from_zero(names, calls)));
+        CallParser {
+            rpcs: Some(rpcs),
+            from_zero,
+            index_base: IndexBase::new(from_zero),
+            ..CallParser::default()
+        }
+    }
+
+    /// Returns whether receivers and senders are named in entirely different styles, so that they cannot be
+    /// matched.
+    pub(super) fn mixes_names(&self) -> bool {
+        !self.sender_styles.is_empty()
+            && !self.receiver_styles.is_empty()
+            && self.sender_styles.is_disjoint(&self.receiver_styles)
+    }
+
+    /// Resets the inferred index numbering, since the next test may come from another implementation.
+    pub(super) fn begin_test(&mut self) {
+        self.index_base = IndexBase::new(self.from_zero);
+    }
+
+    /// Parses a call. Returns `None` if `object` has no `rpc` name. A call whose request or reply is not
+    /// understood becomes `Request::Other`.
+    pub(super) fn parse_call(&mut self, object: &Json<'_>, times: CallTimes) -> Option<Call> {
+        let name = object.get("rpc")?.as_str()?;
+        let to = object.get("at").or_else(|| object.get("to")).and_then(|to| self.server_id(to));
+        let from = object.get("from").and_then(|from| self.server_id(from));
+        let (args, reply_fields) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
+        // A lost request has no reply fields to identify its kind, so fall back on the inferred kind.
+        let surveyed = || self.rpcs.as_ref()?.get(name)?.kind;
+        let (name, kind) =
+            match rpc_kind(name, args.iter().chain(reply_fields.iter()).map(|field| &*field.name))
+                .or_else(surveyed)
+            {
+                Some(RpcKind::Vote) if is_pre_vote(&args) => (PRE_VOTE, Some(RpcKind::Stateless)),
+                kind => (name, kind),
+            };
+        if let Some(at) = object.get("at") {
+            self.receiver_styles.extend(NameStyle::of(at));
+        }
+        let request = to.zip(kind).and_then(|(to, kind)| self.parse_request(name, kind, &args, (from, to)));
+        let (request, misplaced) = request.unzip();
+        let (request, outcome) = match object.get("lost").and_then(Json::as_str) {
+            Some("reply") => (request, Outcome::ReplyLost),
+            Some(_) => (request, Outcome::NotDelivered),
+            None => {
+                let reply = kind
+                    .filter(|_| request.is_some())
+                    .and_then(|kind| self.parse_reply(name, kind, &reply_fields));
+                let reply = reply.map(|reply| match &request {
+                    // A bare heartbeat can be rejected only for its term, so derive success from the terms.
+                    Some(Request::Message(message)) if self.is_bare_heartbeat(name, kind) => {
+                        Reply { agreed: reply.term <= message.term, ..reply }
+                    }
+                    _ => reply,
+                });
+                // An unparsable reply makes the whole call unparsed.
+                (
+                    request.filter(|_| reply.is_some()),
+                    Outcome::Handled { end: times.end, reply: reply.unwrap_or_default() },
+                )
+            }
+        };
+        if request.is_none() && !args.is_empty() && kind != Some(RpcKind::Stateless) {
+            let known = self.unknown.entry(name.to_owned()).or_default();
+            for field in args.iter().chain(reply_fields.iter()) {
+                if !known.iter().any(|name| *name == field.name) {
+                    known.push(field.name.clone().into_owned());
+                }
+            }
+        }
+        let request = request.unwrap_or_else(|| Request::Other { from, to, name: name.to_owned() });
+        let number = object.get("n").and_then(Json::as_u64);
+        Some(Call { number, sent: times.sent, request, misplaced: misplaced.flatten(), outcome })
+    }
+
+    /// Returns the field for each role, by the inferred `names` or else by the names of Figure 2. In the
+    /// latter case, a missing field sets `needs_inference`.
+    ///
+    /// Callers treat a missing field as zero, because some serializers omit zeros.
+    fn select_fields<'f, 'a>(
+        &mut self,
+        fields: &'f [Field<'a>],
+        roles: &[Role],
+        names: Option<&[Option<String>]>,
+    ) -> Vec<Option<&'f Field<'a>>> {
+        let Some(names) = names else {
+            let exact = |role: &Role| fields.iter().find(|field| name_matches(&field.name, role.name));
+            let found: Vec<_> = roles.iter().map(exact).collect();
+            self.needs_inference |= found.iter().any(Option::is_none);
+            return found;
+        };
+        names.iter().map(|name| fields.iter().find(|field| Some(&*field.name) == name.as_deref())).collect()
+    }
+
+    /// Returns the inferred field names of `rpc`: `Some(None)` before inference, and `None` if the RPC is not
+    /// understood.
+    fn field_names(&self, rpc: &str) -> Option<Option<Rc<FieldNames>>> {
+        match &self.rpcs {
+            Some(rpcs) => rpcs.get(rpc).cloned().map(Some),
+            None => Some(None),
+        }
+    }
+
+    /// Returns whether `rpc` is an AppendEntries-like RPC with neither `prevLogIndex` nor `entries`.
+    fn is_bare_heartbeat(&self, rpc: &str, kind: Option<RpcKind>) -> bool {
+        let lacks =
+            |names: &FieldNames| [2, 4].iter().all(|role| names.args.get(*role).is_none_or(Option::is_none));
+        kind == Some(RpcKind::Append) && self.field_names(rpc).flatten().is_some_and(|names| lacks(&names))
+    }
+
+    /// Parses a request. `sender`, from the line's field `from`, overrides the sender in the arguments, which
+    /// some implementations omit or fill in wrongly.
+    fn parse_request(
+        &mut self,
+        rpc: &str,
+        kind: RpcKind,
+        args: &[Field<'_>],
+        (sender, to): (Option<ServerId>, ServerId),
+    ) -> Option<(Request, Option<Misplaced>)> {
+        if args.is_empty() || kind == RpcKind::Stateless {
+            return None;
+        }
+        let names = self.field_names(rpc)?;
+        let found =
+            self.select_fields(args, roles(kind).0, names.as_deref().map(|names| names.args.as_slice()));
+        let &[term, from, index, entry_term, ..] = found.as_slice() else { return None };
+        let from = match sender {
+            Some(sender) => sender,
+            None => match from {
+                Some(from) => {
+                    self.sender_styles.extend(NameStyle::of(&from.value));
+                    self.server_id(&from.value)?
+                }
+                // A serializer that omits zeros also omits server 0.
+                None if self.names.is_empty() => {
+                    names.as_ref()?.args.get(1)?.as_ref()?;
+                    ServerId::new(1)?
+                }
+                None => return None,
+            },
+        };
+        // A null index leaves the index of the first entry open. Only inference over all calls can determine
+        // it.
+        self.needs_inference |= names.is_none() && is_null(index);
+        let term = Term(unsigned(term)?);
+        let last = self.index_base.entry_id(index, entry_term)?;
+        let mut misplaced = None;
+        let body = match found.get(4..) {
+            Some(&[entries, commit]) => {
+                let carried = entries.map_or(Some(&[][..]), |entries| entry_list(&entries.value))?;
+                let first_term = carried.first().and_then(|first| number(term_of(first, names.as_deref())));
+                let entries;
+                (entries, misplaced) =
+                    self.index_base.new_entries(number(index)?, last.index, carried, first_term)?;
+                let leader_commit = self.index_base.commit_index(commit, last, entries.is_empty())?;
+                let entries = entries.iter().map(|entry| self.parse_entry(entry, names.as_deref()));
+                let entries = entries.collect::<Option<_>>()?;
+                Body::AppendEntries { prev_log: last, entries, leader_commit }
+            }
+            _ if kind == RpcKind::Snapshot => {
+                return Some((Request::Snapshot { from, to, term, last }, None));
+            }
+            _ => {
+                self.index_base.observe_candidate(last);
+                Body::RequestVote { last_log: last }
+            }
+        };
+        Some((Request::Message(Message { from, to, term, body }), misplaced))
+    }
+
+    /// Parses a log entry. A missing or null command is a no-op, and several command fields are joined with
+    /// spaces.
+    fn parse_entry(&mut self, parse_entry: &Json<'_>, names: Option<&FieldNames>) -> Option<Entry> {
+        let fields = parse_entry.fields();
+        let (term, commands): (_, Vec<&Field<'_>>) = match names {
+            Some(names) => {
+                let find_field = |name: &String| fields.iter().find(|field| field.name == *name);
+                (
+                    find_field(names.entry_term.as_ref()?),
+                    names.command.iter().filter_map(find_field).collect(),
+                )
+            }
+            None => {
+                let find_field = |name| fields.iter().find(|field| name_matches(&field.name, name));
+                self.needs_inference |= find_field("term").is_none() || find_field("command").is_none();
+                (find_field("term"), find_field("command").into_iter().collect())
+            }
+        };
+        let term = Term(unsigned(term)?);
+        Some(match commands.as_slice() {
+            [] => Entry::noop(term),
+            [one] if one.value == Json::Null => Entry::noop(term),
+            [one] => Entry::command(term, command(one.raw)),
+            all => Entry::command(
+                term,
+                command(&all.iter().map(|field| field.raw).collect::<Vec<_>>().join(" ")),
+            ),
+        })
+    }
+
+    /// Parses a reply. Returns `None` if its term or result cannot be identified. Replies to snapshots are
+    /// not read and yield the default.
+    fn parse_reply(&mut self, rpc: &str, kind: RpcKind, reply_fields: &[Field<'_>]) -> Option<Reply> {
+        let names = self.field_names(rpc)?;
+        let found = self.select_fields(
+            reply_fields,
+            roles(kind).1,
+            names.as_deref().map(|names| names.reply.as_slice()),
+        );
+        if kind == RpcKind::Snapshot {
+            return Some(Reply::default());
+        }
+        if names.as_ref().is_some_and(|names| names.reply.first().is_none_or(Option::is_none)) {
+            return None;
+        }
+        let term = Term(unsigned(found.first().copied().flatten())?);
+        // Without a result field only a bare heartbeat can be judged. If the RPC has such a field and this
+        // reply omits it, it means `false`.
+        if names.as_ref().is_some_and(|names| names.reply.get(1).is_none_or(Option::is_none)) {
+            return self.is_bare_heartbeat(rpc, Some(kind)).then_some(Reply { term, agreed: true });
+        }
+        let field = found.get(1).copied().flatten();
+        let yes = field.map_or(Some(false), |agreed| agreed.value.as_bool())?;
+        let name = names.as_ref().and_then(|names| names.reply.get(1)?.as_deref());
+        Some(Reply { term, agreed: yes != name.is_some_and(is_negated_result) })
+    }
+
+    /// Returns the ID for a server name. A small number `n` becomes ID `n + 1`. Other names get IDs from
+    /// `ServerId::MAX` downward, in order of appearance.
+    pub(super) fn server_id(&mut self, name: &Json<'_>) -> Option<ServerId> {
+        let digits = name.as_i64().map(|number| number.to_string());
+        let text = match name {
+            Json::Number(_) | Json::Text(_) => digits.as_deref().or_else(|| name.as_str())?,
+            _ => return None,
+        };
+        // The lab's network writes "2", or "server-0-2" if there are groups.
+        let number = text.strip_prefix("server-").and_then(|rest| rest.rsplit('-').next()).unwrap_or(text);
+        if let Some(server) = number.parse().ok().and_then(|number: u8| ServerId::new(number.checked_add(1)?))
+        {
+            return Some(server);
+        }
+        if let Some((known, _)) = self.names.iter().find(|(_, name)| *name == text) {
+            return Some(*known);
+        }
+        let server = ServerId::new(ServerId::MAX.checked_sub(u8::try_from(self.names.len()).ok()?)?)?;
+        self.names.insert(server, text.to_owned());
+        Some(server)
+    }
+}
+
+/// Returns whether the log starts at index 0: some call has a null or absent index, and some call has index 0
+/// with a positive term.
+fn counts_from_zero(names: &FieldNames, calls: &RpcSamples) -> bool {
+    let column = |role: usize| {
+        let name = names.args.get(role)?.as_ref()?;
+        calls.args.names.iter().position(|known| known == name)
+    };
+    let (Some(index), Some(term)) = (column(2), column(3)) else { return false };
+    let is_first = |(index, term): (Cell, Cell)| index == Cell::Number(0) && term.number() > Some(0);
+    calls.args.column(index).any(|cell| cell == Cell::Missing)
+        && calls.args.column(index).zip(calls.args.column(term)).any(is_first)
+}
+
+/// Returns the arguments of a call.
+fn args_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
+    ["args", "request", "req"].iter().find_map(|name| call.get(name))
+}
+
+/// Returns the reply of a call.
+fn reply_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
+    ["reply", "response", "resp"].iter().find_map(|name| call.get(name))
+}
+
+/// Returns the entries of a request, or `None` if their form is not understood. `null`, `""` and `{}` are
+/// empty lists.
+fn entry_list<'f, 'a>(entries: &'f Json<'a>) -> Option<&'f [Json<'a>]> {
+    match entries {
+        Json::List(items) => Some(items),
+        Json::Null => Some(&[]),
+        Json::Text(text) if text.is_empty() => Some(&[]),
+        Json::Object(fields) if fields.is_empty() => Some(&[]),
+        _ => None,
+    }
+}
+
+/// Returns whether the arguments have a pre-vote flag that is set. Some implementations use one RPC for votes
+/// and pre-votes.
+fn is_pre_vote(args: &[Field<'_>]) -> bool {
+    args.iter().any(|field| is_pre_vote_flag(&field.name) && field.value.as_bool() == Some(true))
+}
+
+/// Returns the fields of an object, flattened by one level: `Index` inside `LastLog` also appears as
+/// `LastLogIndex`. Entries written as tuples or inside wrappers become plain objects.
+fn flattened_fields<'f, 'a>(object: Option<&'f Json<'a>>) -> Cow<'f, [Field<'a>]> {
+    let own = object.map(Json::fields).unwrap_or_default();
+    let has_tuples = |field: &Field<'_>| matches!(field.value.items().first(), Some(Json::List(_)));
+    let has_wrappers = |field: &Field<'_>| field.value.items().first().and_then(unwrap_entry).is_some();
+    if own.iter().all(|field| field.value.fields().is_empty() && !has_tuples(field) && !has_wrappers(field)) {
+        return Cow::Borrowed(own);
+    }
+    let mut fields = Vec::new();
+    for field in own {
+        if has_tuples(field) {
+            let items = items(field.raw).into_iter().map(|(item, raw)| match item {
+                Json::List(_) => Json::Object(tuple(raw)),
+                item => item,
+            });
+            fields.push(Field { value: Json::List(items.collect()), ..field.clone() });
+            continue;
+        }
+        if has_wrappers(field) {
+            let items = field.value.items().iter().map(|item| unwrap_entry(item).unwrap_or(item).clone());
+            fields.push(Field { value: Json::List(items.collect()), ..field.clone() });
+            continue;
+        }
+        let mut inner = field.value.fields().iter();
+        // Some implementations nest the list in an object, together with the index of its first entry.
+        if name_matches(&field.name, "entries")
+            && let Some(list) = inner.find(|inner| matches!(inner.value, Json::List(_)))
+        {
+            fields.push(Field { name: field.name.clone(), ..list.clone() });
+            continue;
+        }
+        fields.push(field.clone());
+        for inner in field.value.fields() {
+            fields.push(Field { name: format!("{}{}", field.name, inner.name).into(), ..inner.clone() });
+        }
+    }
+    Cow::Owned(fields)
+}
+
+/// Returns the entry inside a wrapper that only adds its type name, as some serializers write it. An object
+/// with a numeric field is the entry itself, whatever its command contains.
+fn unwrap_entry<'f, 'a>(wrapper: &'f Json<'a>) -> Option<&'f Json<'a>> {
+    let values = || wrapper.fields().iter().map(|field| &field.value);
+    let entry =
+        values().find(|value| value.fields().iter().any(|field| name_matches(&field.name, "term")))?;
+    values().all(|value| value.as_i64().is_none()).then_some(entry)
+}
+
+/// Parses a JSON array as a struct whose field names are the positions, from 0.
+fn tuple(raw: &str) -> Vec<Field<'_>> {
+    let fields = items(raw).into_iter().zip(0..);
+    fields.map(|((value, raw), position)| Field { name: position.to_string().into(), value, raw }).collect()
+}
+
+/// Parses a JSON array into its items, each with its raw text.
+fn items(raw: &str) -> Vec<(Json<'_>, &str)> {
+    let mut items = Vec::new();
+    let mut rest = raw.trim_start().strip_prefix('[');
+    while let Some((value, length)) = rest.and_then(Json::read) {
+        let (raw, after) = rest.unwrap_or_default().split_at(length);
+        items.push((value, raw.trim()));
+        rest = after.trim_start().strip_prefix(',');
+    }
+    items
+}
+
+/// Returns the field that holds an entry's term.
+fn term_of<'f, 'a>(entry: &'f Json<'a>, names: Option<&FieldNames>) -> Option<&'f Field<'a>> {
+    let is_term = |field: &&Field<'_>| match names {
+        Some(names) => names.entry_term.as_deref() == Some(&*field.name),
+        None => name_matches(&field.name, "term"),
+    };
+    entry.fields().iter().find(is_term)
+}
+
+/// Returns a field as a non-negative integer. A missing or null field is 0.
+fn unsigned(field: Option<&Field<'_>>) -> Option<u64> {
+    number(field).and_then(|number| u64::try_from(number).ok())
+}
+
+pub(super) fn command(raw: &str) -> Command {
+    Command::from(raw.as_bytes())
+}

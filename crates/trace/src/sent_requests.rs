@@ -1,0 +1,63 @@
+//! Checks a RequestVote against its sender's state, and infers a sender's state from its requests.
+
+use super::event::last_entry_id;
+use super::facts::Facts;
+use super::possible_state::PossibleState;
+use super::verdict::Fault;
+use raftglass_raft::{Body, Message};
+
+/// Returns the fault, if any, in sending `message` from `state`. Only RequestVote is checked.
+///
+/// `SecondVote`: the sender has voted for another server in the request's term. `LostLog`: it starts a new
+/// term with a log less up-to-date than its known one, and all of its elections are recorded.
+pub(super) fn request_fault(facts: &Facts<'_>, state: &PossibleState, message: &Message) -> Option<Fault> {
+    let Body::RequestVote { last_log } = message.body else { return None };
+    let (server, term, had) = (message.from, message.term, state.server.log().last());
+    match state.server.voted_for() {
+        Some(voted_for) if state.server.term() == term && voted_for != server => {
+            Some(Fault::SecondVote { server, term, voted_for })
+        }
+        _ if state.server.term() < term && last_log < had && facts.all_elections_recorded(server) => {
+            Some(Fault::LostLog { server, had, says: last_log })
+        }
+        _ => None,
+    }
+}
+
+/// Returns the sender's state after it has sent `message`.
+///
+/// A request of an earlier term changes nothing. A later term implies that the sender started an election in
+/// it. If the log lacks the last entry that the request names, it is replaced by the reconstructed log that
+/// ends there. An AppendEntries makes unrecorded entries of its term possible; the first RequestVote of a
+/// term rules them out unless the sender may win.
+pub(super) fn state_after_sending(
+    facts: &Facts<'_>,
+    state: &PossibleState,
+    message: &Message,
+) -> PossibleState {
+    let (term, current) = (message.term, state.server.term());
+    if term < current {
+        return state.clone();
+    }
+    let sender = if term > current { state.as_candidate(facts, term) } else { state.clone() };
+    let (last, hidden_entries_term) = match &message.body {
+        Body::RequestVote { last_log } if term > current => {
+            (*last_log, sender.hidden_entries_term.filter(|_| facts.may_lead(message.from, term)))
+        }
+        Body::AppendEntries { prev_log, entries, .. } => (last_entry_id(*prev_log, entries), Some(term)),
+        _ => return sender,
+    };
+    let sender = PossibleState {
+        pending_snapshot: sender.pending_snapshot.filter(|snapshot_index| last.index < *snapshot_index),
+        ..sender
+    };
+    if sender.server.log().contains(last)
+        && (last == sender.server.log().last() || hidden_entries_term == sender.hidden_entries_term)
+    {
+        return PossibleState { hidden_entries_term, ..sender };
+    }
+    match facts.log_up_to(last).filter(|_| !sender.server.log().contains(last)) {
+        Some(log) => sender.with_log(facts, log, hidden_entries_term),
+        None => PossibleState { hidden_entries_term, ..sender },
+    }
+}

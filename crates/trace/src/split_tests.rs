@@ -1,0 +1,264 @@
+//! Splits a stream of events into tests, and finds the missing calls in each.
+//!
+//! Boundaries come from `test` and `end` events, from test names that `go test` prints or, if the tester
+//! records nothing, from servers that appear to have lost all state.
+
+use super::event::{Call, Event, EventKind, Hang, Outcome, Reply, Request, Test};
+use super::facts::is_unparsed_call;
+use raftglass_raft::{Body, EntryId, Message, ServerId, ServerSet, Term};
+use std::collections::BTreeMap;
+
+/// Assumed minimum time without calls before a new cluster's first election, in microseconds.
+const MIN_IDLE_BETWEEN_TESTS: u64 = 100_000;
+
+/// The finished tests, and the one being read.
+#[derive(Default)]
+pub(super) struct TestSplitter {
+    finished: Vec<Test>,
+    current: Test,
+    /// Whether a `test` event has been seen, in which case printed test names are ignored.
+    has_test_events: bool,
+    /// Whether a `test`, `end`, `connect` or `disconnect` event has been seen, in which case boundaries are
+    /// not guessed from calls.
+    has_tester_events: bool,
+    /// Start time of the current test, if the previous one had an `end` event.
+    start_time: Option<u64>,
+    /// Servers that have started in the current test.
+    started: ServerSet,
+    /// Call number and send time of the previous test's calls that were recorded after the current one began.
+    late: Vec<(u64, u64)>,
+    /// Number of events in the current test at its `end` event, if there was one.
+    len_at_end: Option<usize>,
+    /// Highest term observed for each server in the current test.
+    max_terms: BTreeMap<ServerId, Term>,
+    /// Latest end time of a handled call, tracked from the first AppendEntries on.
+    last_call_end: Option<u64>,
+    /// Highest call number in the finished tests.
+    last_number: u64,
+}
+
+impl TestSplitter {
+    pub(super) fn add(&mut self, event: Event) {
+        match event.what {
+            // Only a tester changes connectivity.
+            EventKind::Connect(_) | EventKind::Disconnect(_) => self.has_tester_events = true,
+            // The first server start after an `end` event begins a new test, named or not.
+            EventKind::Start(server) => {
+                if let Some(end) = self.len_at_end {
+                    self.finish_test(end, Some(event.time));
+                } else if self.start_time.is_some() && self.current.calls().next().is_none() {
+                    self.start_time = self.start_time.max(Some(event.time));
+                }
+                self.started.insert(server);
+            }
+            _ if self.belongs_to_previous_test(&event) => return,
+            _ => {}
+        }
+        if !self.has_tester_events
+            && let EventKind::Call(call) = &event.what
+        {
+            if self.indicates_new_cluster(&event, call) {
+                self.finish_test(self.current.events.len(), None);
+            }
+            self.observe_call(call);
+        }
+        self.current.events.push(event);
+    }
+
+    /// Returns whether `event` comes from a server of the previous test that is still running, and so must be
+    /// dropped. Records the number of such a call, so that it does not count as missing.
+    fn belongs_to_previous_test(&mut self, event: &Event) -> bool {
+        let Some(start_time) = self.start_time else { return false };
+        match &event.what {
+            EventKind::Call(call) if call.sent < start_time => {
+                self.late.extend(call.number.map(|number| (number, call.sent)));
+                true
+            }
+            EventKind::Late { .. } | EventKind::Save(_) => event.time < start_time,
+            EventKind::Apply { server, .. } => !self.started.contains(*server),
+            _ => false,
+        }
+    }
+
+    /// Adds a hang to the current test, unless it occurs before its start or after its end.
+    pub(super) fn hang(&mut self, hang: Hang, time: u64) {
+        if self.len_at_end.is_none() && self.start_time.is_none_or(|start_time| time >= start_time) {
+            self.current.hangs.push(hang);
+        }
+    }
+
+    /// Records a torn line as a gap at the time of the last event.
+    pub(super) fn add_torn_line(&mut self) {
+        self.current.torn += 1;
+        let time = self.current.events.last().map_or(0, |event| event.time);
+        self.current.gaps.push(time);
+    }
+
+    /// Handles a `test` event.
+    pub(super) fn begin(&mut self, name: &str, time: u64) {
+        (self.has_test_events, self.has_tester_events) = (true, true);
+        self.name(name, Some(time));
+    }
+
+    /// Names the current test, after finishing the previous one if needed. The test's servers may already
+    /// have started and, if they are separate processes, even begun an election.
+    fn name(&mut self, name: &str, time: Option<u64>) {
+        let is_setup = |event: &&Event| {
+            matches!(
+                event.what,
+                EventKind::Start(_) | EventKind::Crash(_) | EventKind::Connect(_) | EventKind::Disconnect(_)
+            )
+        };
+        let events = &self.current.events;
+        let setup_len = events.iter().rev().take_while(is_setup).count();
+        let starts = |events: &[Event]| -> ServerSet {
+            let started =
+                |event: &Event| if let EventKind::Start(server) = event.what { Some(server) } else { None };
+            events.iter().filter_map(started).collect()
+        };
+        let before = events.len() - setup_len;
+        let all = starts(events);
+        // Earlier events belong to this test, unless all servers have just been started again.
+        let all_just_started =
+            self.start_time.is_none() && !all.is_empty() && all == starts(&events[before..]);
+        if let Some(end) = self.len_at_end {
+            self.finish_test(end, time.max(events.last().map(|event| event.time)));
+        } else if !self.current.name.is_empty() || all_just_started {
+            self.finish_test(before, None);
+        }
+        name.clone_into(&mut self.current.name);
+    }
+
+    pub(super) fn end(&mut self, time: u64, failed: Option<bool>) {
+        self.has_tester_events = true;
+        (self.current.end, self.current.failed) = (Some(time), failed);
+        self.len_at_end = Some(self.current.events.len());
+    }
+
+    /// Handles a line of program output. The lab's `go test` prints the name of each test.
+    pub(super) fn add_printed_line(&mut self, line: &str) {
+        if !self.has_test_events && (line.starts_with("Test (") || line.starts_with("Test: ")) {
+            self.name(line.split(" ...").next().unwrap_or(line).trim_end(), None);
+        }
+    }
+
+    /// Finishes the current test after its first `length` events. The remaining events go to the next test,
+    /// which starts at `start_time` or else with its first server start; those that predate it are dropped.
+    fn finish_test(&mut self, length: usize, start_time: Option<u64>) {
+        let mut next: Vec<Event> = self.current.events.split_off(length.min(self.current.events.len()));
+        // Calls of the old servers may end after the new servers have started.
+        let start =
+            next.iter().find(|event| matches!(event.what, EventKind::Start(_))).map(|event| event.time);
+        let start = start_time.or(start).unwrap_or(0);
+        self.current.events.extend(next.iter().filter_map(|event| late_vote_request(event, start)));
+        let mut late = Vec::new();
+        next.retain(|event| match &event.what {
+            EventKind::Call(call) => {
+                late.extend(call.number.filter(|_| call.sent < start).map(|number| (number, call.sent)));
+                call.sent >= start
+            }
+            EventKind::Late { .. } | EventKind::Apply { .. } | EventKind::Save(_) => event.time >= start,
+            _ => true,
+        });
+        let mut test = std::mem::replace(&mut self.current, Test { events: next, ..Test::default() });
+        if !test.events.is_empty() {
+            self.last_number = find_gaps(&mut test, self.last_number, &self.late);
+            // A call that is not understood may have had any effect, so it counts as a gap.
+            let unparsed = test.events.iter().filter(|event| is_unparsed_call(event)).map(|event| event.time);
+            test.gaps = test.gaps.iter().copied().chain(unparsed).collect();
+            test.gaps.sort_unstable();
+            self.finished.push(test);
+        }
+        *self = TestSplitter {
+            finished: std::mem::take(&mut self.finished),
+            current: std::mem::take(&mut self.current),
+            has_test_events: self.has_test_events,
+            has_tester_events: self.has_tester_events,
+            last_number: self.last_number,
+            start_time,
+            late,
+            ..TestSplitter::default()
+        };
+    }
+
+    /// Updates `max_terms` and `last_call_end` from a handled call.
+    fn observe_call(&mut self, call: &Call) {
+        let Some((from, to, term)) = call.parties() else { return };
+        let Some((end, reply)) = call.handled() else { return };
+        for (server, term) in [(from, term), (to, reply.term)] {
+            let max_term = self.max_terms.entry(server).or_default();
+            *max_term = term.max(*max_term);
+        }
+        let is_append =
+            matches!(&call.request, Request::Message(Message { body: Body::AppendEntries { .. }, .. }));
+        if is_append || self.last_call_end.is_some() {
+            self.last_call_end = self.last_call_end.max(Some(end));
+        }
+    }
+
+    /// Returns whether `call` indicates a new cluster in a trace without test boundaries.
+    ///
+    /// It must be a RequestVote with an empty log, at least `MIN_IDLE_BETWEEN_TESTS` after the last call of a
+    /// cluster that had a leader. Its term must be one that the sender, or a receiver that grants the vote,
+    /// had already reached.
+    fn indicates_new_cluster(&self, event: &Event, call: &Call) -> bool {
+        let Request::Message(Message { from, to, term, body: Body::RequestVote { last_log } }) =
+            &call.request
+        else {
+            return false;
+        };
+        let is_after_idle = |time: u64| {
+            self.last_call_end.is_some_and(|last| time >= last.saturating_add(MIN_IDLE_BETWEEN_TESTS))
+        };
+        let had_reached_term = |server| self.max_terms.get(server).is_some_and(|max_term| max_term >= term);
+        let is_granted =
+            call.handled().is_some_and(|(_, reply)| reply == Reply { term: *term, agreed: true });
+        *last_log == EntryId::default()
+            && (is_after_idle(event.time) && is_granted && had_reached_term(to)
+                || is_after_idle(call.sent) && had_reached_term(from))
+    }
+
+    pub(super) fn finish(mut self) -> Vec<Test> {
+        self.finish_test(usize::MAX, None);
+        self.finished
+    }
+}
+
+/// Returns a copy of a RequestVote sent before `next_test`, with its reply marked as lost. The request proves
+/// that its sender voted for itself; the reply belongs to no test.
+fn late_vote_request(event: &Event, next_test: u64) -> Option<Event> {
+    let call = event.call().filter(|call| call.sent < next_test)?;
+    let Request::Message(Message { body: Body::RequestVote { .. }, .. }) = call.request else { return None };
+    let call = Box::new(Call { outcome: Outcome::ReplyLost, ..call.clone() });
+    Some(Event { what: EventKind::Call(call), ..event.clone() })
+}
+
+/// Sets `missing` and `gaps` from the call numbers absent between `before` and the test's highest number, and
+/// returns that number.
+///
+/// Higher numbers may still have been in flight, and those in `late` are not missing. Does nothing and
+/// returns `before` unless a handled call is numbered.
+fn find_gaps(test: &mut Test, before: u64, late: &[(u64, u64)]) -> u64 {
+    let mut sent: BTreeMap<u64, u64> = late.iter().copied().collect();
+    let mut handled = false;
+    for (_, call) in test.calls() {
+        if let Some(number) = call.number {
+            sent.entry(number).or_insert(call.sent);
+            handled |= call.handled().is_some();
+        }
+    }
+    let Some((last, _)) = sent.last_key_value().filter(|_| handled) else { return before };
+    let last = *last;
+    test.missing = last.saturating_sub(before).saturating_sub(sent.len() as u64);
+    // Call numbers supersede the gaps recorded for torn lines. A missing call was sent before the next
+    // recorded one.
+    test.gaps.clear();
+    let mut expected = before.saturating_add(1);
+    for (number, time) in sent {
+        if number > expected {
+            test.gaps.push(time);
+        }
+        expected = expected.max(number.saturating_add(1));
+    }
+    last
+}

@@ -1,0 +1,79 @@
+//! Tests of splitting a trace into tests, each with fresh servers.
+
+use super::builder::TraceBuilder;
+use raftglass_trace::{Fault, Judgement, Trace};
+
+const END: &str = "{\"t\":1500000,\"event\":\"end\",\"failed\":false}\n";
+
+/// Shifts the timestamps one second later.
+fn later(text: &str) -> String {
+    text.replace("\"t\":10", "\"t\":20")
+}
+
+fn without_lines_containing(text: &str, word: &str) -> String {
+    text.lines().filter(|line| !line.contains(word)).map(|line| format!("{line}\n")).collect()
+}
+
+fn judge(text: &str) -> Vec<(String, Judgement)> {
+    let trace = Trace::read(text.as_bytes()).expect("a trace");
+    trace.tests.iter().map(|test| (test.name.clone(), test.judge())).collect()
+}
+
+fn assert_correct_tests(text: &str, names: &[&str]) {
+    let judged = judge(text);
+    assert_eq!(judged.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(), names, "{text}");
+    assert!(judged.iter().all(|(_, judgement)| judgement.first.is_none() && judgement.judged > 0), "{text}");
+}
+
+#[test]
+fn testers_need_not_name_their_tests() {
+    let first = without_lines_containing(&TraceBuilder::replicated("", 2).text, "\"test\"");
+    let text = format!("{first}{END}{}", later(&first));
+    assert_correct_tests(&text, &["", ""]);
+    let printed = format!("Test: election ...\n{first}{END}  ... Passed\n{}", later(&first));
+    assert_correct_tests(&printed, &["Test: election", ""]);
+}
+
+#[test]
+fn late_line_of_previous_test_is_ignored() {
+    let mut first = TraceBuilder::replicated("first", 2);
+    first.append((0, 1, 1), (2, 1), &[], 0, (1, true));
+    let (before, late) = first.text.trim_end().rsplit_once('\n').unwrap();
+    let second = later(&TraceBuilder::replicated("second", 1).text);
+    for line in 2..6 {
+        let mut lines: Vec<&str> = second.lines().collect();
+        lines.insert(line, late);
+        let text = format!("{before}\n{END}{}\n", lines.join("\n"));
+        assert_correct_tests(&text, &["first", "second"]);
+    }
+}
+
+/// The labs used this order until 2017.
+#[test]
+fn a_test_may_have_its_name_before_its_servers_start() {
+    let mut first = TraceBuilder::replicated("first", 2);
+    first.append((0, 1, 1), (2, 1), &[], 0, (1, true));
+    let (before, late) = first.text.trim_end().rsplit_once('\n').unwrap();
+    let second = later(&TraceBuilder::replicated("second", 1).text);
+    let mut lines: Vec<&str> = second.lines().collect();
+    lines[..4].rotate_right(1);
+    for line in 1..6 {
+        let mut lines = lines.clone();
+        lines.insert(line, late);
+        assert_correct_tests(&format!("{before}\n{END}{}\n", lines.join("\n")), &["first", "second"]);
+    }
+}
+
+#[test]
+fn calls_may_precede_test_name() {
+    // This occurs if the servers are separate processes that start one after another.
+    let mut lines = TraceBuilder::new("votes");
+    lines.vote(0, 1, 1, (0, 0), (1, true));
+    lines.vote(2, 1, 1, (0, 0), (1, true));
+    let all: Vec<&str> = lines.text.lines().collect();
+    let text = [all[0], all[1], all[4], all[2], all[3], all[5]].join("\n");
+    let judged = judge(&text);
+    let [(name, judgement)] = judged.as_slice() else { panic!("{} tests", judged.len()) };
+    assert_eq!(name, "votes");
+    assert!(matches!(judgement.fault(), Some((_, Fault::Answer { vote: true, .. }))));
+}
