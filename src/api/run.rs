@@ -142,7 +142,10 @@ impl Run {
         let record = self.world.record().clone();
         let setup = record.setup().clone();
         let mut world = World::new(setup).map_err(|error| Backwards::Replay(ReplayError::Setup(error)))?;
-        while !record.lead(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Backwards::Replay)? {}
+        while !record
+            .advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX)
+            .map_err(Backwards::Replay)?
+        {}
         *self = Run::from_world(world);
         Ok(())
     }

@@ -109,8 +109,8 @@ impl Order {
         let cut = Clip { from, to, speed, title: self.title.clone() };
         cut.frames().map_err(|refusal| refusal.message())?;
         let record = end.record().clone();
-        let there =
-            end.now() >= to || record.lead(&mut end, ReplayEnd::Time(to), check::MOST_EVENTS) == Ok(true);
+        let there = end.now() >= to
+            || record.advance_world(&mut end, ReplayEnd::Time(to), check::MOST_EVENTS) == Ok(true);
         if !there {
             return Err(words::endless(check::MOST_EVENTS));
         }

@@ -173,7 +173,7 @@ fn who_comes_too_late_is_told_why_and_finds_the_way_back() {
     assert_eq!(*hindrance, Hindrance::Settled(Fate::Answered("ok".to_owned())));
     // From there it can still be done.
     let mut back = World::new(world.record().setup().clone()).expect("a cluster");
-    assert!(world.record().lead(&mut back, *before, u64::MAX).expect("a place"));
+    assert!(world.record().advance_world(&mut back, *before, u64::MAX).expect("a place"));
     do_all(&mut back, "crash S1\nwait 1s");
     let judgement = challenge.judge(back.record(), back.events()).expect("a run");
     assert!(judgement.solved.is_some(), "{judgement:?}");

@@ -65,7 +65,7 @@ impl Scenario {
     pub(super) fn with(servers: u8, options: Options) -> Scenario {
         let disks = (0..servers).map(|_| Durable::default());
         let cluster = Cluster::of(disks, options);
-        let lines = vec![header(servers, options, Setup::LONGEST)];
+        let lines = vec![header(servers, options, Setup::MAX_DURATION)];
         Scenario { cluster, lines, commands: 0, rest: REST, proposed: Vec::new() }
     }
 

@@ -151,7 +151,7 @@ impl Scene {
         let crashes = down.map(|server| Step::Act(Action::Crash { server: server.id }));
         let steps = self.servers.iter().map(disk).chain(crashes).map(|step| Line::Step { place: None, step });
         // At most nine.
-        [header(self.servers.len() as u8, Options::default(), Setup::LONGEST)]
+        [header(self.servers.len() as u8, Options::default(), Setup::MAX_DURATION)]
             .into_iter()
             .chain(steps)
             .collect()
@@ -169,7 +169,7 @@ pub(super) fn letters(number: usize) -> String {
 /// the same state as servers that hear each other at once.
 pub(super) fn header(servers: u8, options: Options, heartbeat: Micros) -> Line {
     let mut setup = Setup { options, ..Setup::new(1, servers) };
-    setup.dials.election_timeout = Span::always(Setup::LONGEST);
+    setup.dials.election_timeout = Span::always(Setup::MAX_DURATION);
     setup.dials.heartbeat = heartbeat;
     setup.dials.latency = Span::always(Micros::from_millis(10));
     setup.dials.disk = Span::always(Micros::from_millis(2));

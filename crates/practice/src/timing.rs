@@ -160,8 +160,8 @@ impl Timing {
         let servers = u8::try_from(self.members().len()).unwrap_or(u8::MAX);
         let shortest = timing.delays.iter().map(|(_, _, delay)| *delay).min().unwrap_or_default();
         let mut setup = Setup { options: Options::default(), ..Setup::new(1, servers) };
-        setup.dials.election_timeout = Span::always(Setup::LONGEST);
-        setup.dials.heartbeat = Setup::LONGEST;
+        setup.dials.election_timeout = Span::always(Setup::MAX_DURATION);
+        setup.dials.heartbeat = Setup::MAX_DURATION;
         setup.dials.latency = Span::always(Micros::from_millis(shortest));
         setup.dials.disk = Span::always(Micros::ZERO);
         let mut lines = vec![

@@ -1,5 +1,6 @@
-//! A range of the swarm's seeds: one line of JSON on standard output, and each run that fails, shrunk to a record, on
-//! standard error. `docs/dev/tests.md` says what is run, and how to share many seeds among machines.
+//! Runs the swarm test for a range of seeds. Prints one line of JSON to standard output, and the shrunk
+//! record of each failing run to standard error. `docs/dev/tests.md` describes the runs, and how to
+//! distribute seeds among machines.
 //!
 //! ```sh
 //! cargo run --release --example swarm -- 0..100000
@@ -9,11 +10,11 @@
 #![allow(dead_code, reason = "the swarm's own tests use the rest")]
 
 #[cfg(not(target_arch = "wasm32"))]
-#[path = "../tests/swarm/eye.rs"]
-mod eye;
-#[cfg(not(target_arch = "wasm32"))]
 #[path = "../../lab/tests/linearizability/history.rs"]
 mod history;
+#[cfg(not(target_arch = "wasm32"))]
+#[path = "../tests/swarm/observer.rs"]
+mod observer;
 #[cfg(not(target_arch = "wasm32"))]
 #[path = "../tests/swarm/plan.rs"]
 mod plan;
@@ -38,20 +39,20 @@ fn main() {}
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    use plan::{Kind, Plan};
+    use plan::{FaultModel, Plan};
     use std::process::ExitCode;
 
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let (range, kind) = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        [range] | [range, "promised"] => (range, Kind::Promised),
-        [range, "lying"] => (range, Kind::Lying),
-        _ => ("", Kind::Promised),
+        [range] | [range, "promised"] => (range, FaultModel::Tolerated),
+        [range, "lying"] => (range, FaultModel::Lying),
+        _ => ("", FaultModel::Tolerated),
     };
     let Some(seeds) = seeds::parse(range) else {
         eprintln!("swarm START..END [promised|lying]");
         return ExitCode::from(2);
     };
-    let report = report::of_range(kind, seeds);
+    let report = report::run_seeds(kind, seeds);
     println!("{}", report.json());
     for (seed, failure) in &report.failures {
         eprintln!("{}\n", report::explain(&Plan::of(kind, *seed), failure));

@@ -1,4 +1,4 @@
-//! Actions: all that can be done to a world. Time and these are all that ever changes it.
+//! Actions (commands and faults applied to the simulated cluster), their outcomes and their errors.
 
 use super::network::MessageId;
 use super::request::RequestId;
@@ -8,323 +8,337 @@ use raftglass_node::kv::{ClientId, RequestTag};
 use raftglass_raft::{EntryId, ReadId, ServerId, ServerSet};
 use std::fmt;
 
-/// Something done to a world from outside: by a click, a script or a test.
+/// An input to the simulated cluster from the page, a script or a test: a client request, a fault or a
+/// repair.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Action {
-    /// A client asks a server to replicate a command (§5.3, §8).
+    /// Proposes a command directly to a leader, without retries (§5.3, §8).
     Propose {
-        /// The server asked, which has to be a leader.
+        /// Server that receives the command. Must be a leader.
         server: ServerId,
-        /// The command, at most [`Action::LONGEST_COMMAND`] bytes.
+        /// The command, at most [`Action::MAX_COMMAND_BYTES`] long.
         command: String,
     },
-    /// A client is given a command. It puts its name and a number in front of it, and asks until it is answered or
-    /// gives up; where and when goes by [`ClientSettings`](super::ClientSettings) (§8).
+    /// Submits a command through a simulated client (§8). The client prefixes its ID and a serial number, and
+    /// retries according to [`ClientSettings`](super::ClientSettings) until it gets a reply or gives up.
     Ask {
-        /// The client, which waits for nothing else. A name that is new is a new client.
+        /// Client that sends the command. Must have no command outstanding. An unknown ID creates a new
+        /// client.
         client: ClientId,
-        /// The command, at most [`Action::LONGEST_COMMAND`] bytes.
+        /// The command, at most [`Action::MAX_COMMAND_BYTES`] long.
         command: String,
     },
-    /// A server's timer fires now: a leader's heartbeat timer, another's election timer.
+    /// Fires a server's timer immediately: the heartbeat timer of a leader, otherwise the election timer.
     Timeout {
-        /// The server.
+        /// Server whose timer fires.
         server: ServerId,
     },
-    /// A server stops at once: what it had in memory is gone, and of the write under way some part is done.
+    /// Crashes a server. Its volatile state is lost, and a random part of the write in progress reaches the
+    /// disk.
     Crash {
-        /// The server.
+        /// Server to crash.
         server: ServerId,
     },
-    /// A stopped server is made anew from its disk.
+    /// Restarts a stopped server from its disk.
     Restart {
-        /// The server.
+        /// Server to restart.
         server: ServerId,
     },
-    /// A running server crashes and is made anew from its disk at the same instant.
+    /// Crashes a running server and immediately restarts it from its disk.
     Reload {
-        /// The server.
+        /// Server to crash and restart.
         server: ServerId,
     },
-    /// The page is loaded again. All memory is gone: messages on their way, writes not yet durable. Servers that
-    /// ran are made anew from their disks; stopped ones stay stopped.
+    /// Simulates a page reload: discards all volatile state, messages in flight and pending writes. Running
+    /// servers restart from their disks; stopped servers stay stopped.
     ReloadAll,
-    /// A message on its way is taken off the network.
+    /// Drops a message in flight.
     Drop {
-        /// The message.
+        /// Message to drop.
         message: MessageId,
     },
-    /// A server is cut off: from now on nothing gets from it to any other, or from any other to it. What is on its
-    /// way is lost.
+    /// Disconnects a server from all other servers, in both directions. Messages in flight to or from it are
+    /// lost.
     Disconnect {
-        /// The server.
+        /// Server to disconnect.
         server: ServerId,
     },
-    /// A server is connected to all others again.
+    /// Reconnects a server, undoing [`Action::Disconnect`].
     Connect {
-        /// The server.
+        /// Server to reconnect.
         server: ServerId,
     },
-    /// A cell of a server's disk holds something else: what was found where the disk is kept. A running server
-    /// does not notice before it is made anew.
+    /// Overwrites or removes a cell (a key-value pair) of a server's disk, as an external edit of the storage
+    /// would. A running server is unaffected until it restarts.
     SetCell {
-        /// The server.
+        /// Server whose disk is edited.
         server: ServerId,
-        /// The cell.
+        /// Key of the cell.
         key: String,
-        /// Its text from now on; `None` if there is no such cell.
+        /// New contents of the cell, or `None` to remove it.
         value: Option<String>,
     },
-    /// A server's disk is empty from now on. The server has to be stopped.
+    /// Erases the disk of a stopped server.
     Wipe {
-        /// The server.
+        /// Server whose disk is erased.
         server: ServerId,
     },
-    /// What is intact on a stopped server's disk is made readable: its term and vote, and its log up to the first
-    /// entry that is not as it was written.
+    /// Repairs the corrupt disk of a stopped server. Keeps the term, the vote and the log up to the first
+    /// damaged entry.
     Repair {
-        /// The server.
+        /// Server whose disk is repaired.
         server: ServerId,
     },
-    /// A server's disk is full: the write under way fails at once, if there is one, and else the next one; then the
-    /// server stops.
+    /// Makes a server's disk full. The write in progress fails immediately (if there is none, the next write
+    /// fails), which stops the server.
     FillDisk {
-        /// The server.
+        /// Server whose disk becomes full.
         server: ServerId,
     },
-    /// A server's disk has room again, and is not about to fail.
+    /// Lets a server's disk accept writes again, undoing [`Action::FillDisk`] and a pending
+    /// [`Action::FailDisk`].
     FreeDisk {
-        /// The server.
+        /// Server whose disk accepts writes again.
         server: ServerId,
     },
-    /// One direction of a link is cut: what a server sends to another is lost from now on, and what is on its way.
+    /// Cuts one direction of a link. Messages in that direction are lost, including those in flight.
     Cut {
-        /// Who is not heard.
+        /// Sending end of the link.
         from: ServerId,
-        /// By whom.
+        /// Receiving end of the link.
         to: ServerId,
     },
-    /// One direction of a link is whole again: neither cut nor slow.
+    /// Restores one direction of a link that is cut or slow.
     Heal {
-        /// Who is heard again.
+        /// Sending end of the link.
         from: ServerId,
-        /// By whom.
+        /// Receiving end of the link.
         to: ServerId,
     },
-    /// All links are whole again, and all servers connected.
+    /// Restores all cut and slow links, and reconnects all disconnected servers.
     HealAll,
-    /// The network falls into groups: from now on two servers hear each other, as before, if they are in a group
-    /// together, and else not at all. A server may be in several groups; those in none are one more.
+    /// Partitions the network, replacing all earlier cuts. Two servers can communicate only if they share a
+    /// group. A server may be in several groups; the servers that are in none form an additional group.
     Partition {
         /// The groups, each with at least one server.
         groups: Vec<ServerSet>,
     },
-    /// One direction of a link is slow: what is sent there takes so much longer. A very long time makes a clogged
-    /// link, none a usual one.
+    /// Adds latency to one direction of a link. A very large value simulates congestion; zero restores the
+    /// normal latency.
     SlowLink {
-        /// The sender.
+        /// Sending end of the link.
         from: ServerId,
-        /// The receiver.
+        /// Receiving end of the link.
         to: ServerId,
-        /// What comes on top of the latency, at most [`Setup::LONGEST`](super::Setup::LONGEST).
+        /// Additional latency, at most [`Setup::MAX_DURATION`](super::Setup::MAX_DURATION).
         extra: Span,
     },
-    /// A message on its way is doubled: the copy sets out now, with a latency and a fate of its own.
+    /// Duplicates a message in flight. The copy is sent now, and is delayed or lost independently of the
+    /// original.
     Duplicate {
-        /// The message.
+        /// Message to duplicate.
         message: MessageId,
     },
-    /// A message on its way stays where it is.
+    /// Holds a message in flight until [`Action::Release`].
     Hold {
-        /// The message.
+        /// Message to hold.
         message: MessageId,
     },
-    /// A message that was held goes the rest of its way.
+    /// Releases a held message, which arrives after its remaining latency.
     Release {
-        /// The message.
+        /// Message to release.
         message: MessageId,
     },
-    /// A server is paused, as a process is that gets no time to run: timers, messages and its disk's reports wait.
+    /// Pauses a server, like a process that is not scheduled. Its timeouts, incoming messages and write
+    /// completions are deferred.
     Pause {
-        /// The server.
+        /// Server to pause.
         server: ServerId,
     },
-    /// A paused server goes on: all that has waited comes at once, in its order.
+    /// Resumes a paused server. All deferred events are scheduled for the current time, in their original
+    /// order.
     Resume {
-        /// The server.
+        /// Server to resume.
         server: ServerId,
     },
-    /// A server's timers stand still, those too that are started later: none runs out by itself.
+    /// Freezes a server's timers, including those started later, so that none expires until [`Action::Thaw`].
     Freeze {
-        /// The server.
+        /// Server whose timers are frozen.
         server: ServerId,
     },
-    /// A server's timers run again, with what was left of each.
+    /// Unfreezes a server's timers, each with the time that it had left.
     Thaw {
-        /// The server.
+        /// Server whose timers are unfrozen.
         server: ServerId,
     },
-    /// The timer of a running server is set: a leader's heartbeat timer, another's election timer.
+    /// Reschedules a running server's timer: the heartbeat timer of a leader, otherwise the election timer.
     SetTimer {
-        /// The server.
+        /// Server whose timer is rescheduled.
         server: ServerId,
-        /// When it will run out, from now on; at most [`Setup::LONGEST`](super::Setup::LONGEST).
+        /// Time from now until the timer expires, at most
+        /// [`Setup::MAX_DURATION`](super::Setup::MAX_DURATION).
         after: Micros,
     },
-    /// A server's disk fails once: the write under way is in error at once, if there is one, and else the next one;
-    /// then the server stops.
+    /// Injects one I/O error into a server's disk. The write in progress fails immediately (if there is none,
+    /// the next write fails), which stops the server.
     FailDisk {
-        /// The server.
+        /// Server whose disk fails.
         server: ServerId,
     },
-    /// A server's disk lies from now on: what it says is durable is lost in the server's next crash, and the write
-    /// under way then without a trace. Raft promises nothing about such disks.
+    /// Makes a server's disk report writes as durable without persisting them. A crash then loses all those
+    /// writes, and the entire write in progress. Raft guarantees nothing with such disks.
     Lie {
-        /// The server.
+        /// Server whose disk stops persisting writes.
         server: ServerId,
     },
-    /// A server's disk is honest again, and what it had said was durable is.
+    /// Undoes [`Action::Lie`], and persists all writes that the disk has reported as durable.
     Sync {
-        /// The server.
+        /// Server whose disk persists writes again.
         server: ServerId,
     },
-    /// A server's disk is slow: each write takes so much longer.
+    /// Adds latency to every write of a server's disk.
     SlowDisk {
-        /// The server.
+        /// Server whose disk is slowed down.
         server: ServerId,
-        /// What comes on top of the dial, at most [`Setup::LONGEST`](super::Setup::LONGEST).
+        /// Latency in addition to [`Dials::disk`](super::Dials::disk), at most
+        /// [`Setup::MAX_DURATION`](super::Setup::MAX_DURATION).
         extra: Span,
     },
-    /// A dial is turned. It goes for what is sent, written or started from now on.
+    /// Changes a timing or network setting (one of the [`Dials`](super::Dials)). Affects only messages,
+    /// writes and timers that start afterwards.
     Turn {
-        /// The dial and its new value.
+        /// The setting and its new value.
         dial: DialValue,
     },
-    /// A leader hands its leadership over (Ongaro's thesis, §3.10).
+    /// Starts a leadership transfer (Ongaro's thesis, §3.10).
     Transfer {
-        /// The leader.
+        /// The current leader.
         server: ServerId,
-        /// Who is to lead.
+        /// Server that should become leader.
         to: ServerId,
     },
-    /// A client reads a key's value from a leader, without an entry in the log (§8; ReadIndex).
+    /// Reads the value of a key from a leader, without appending a log entry (§8; ReadIndex).
     Read {
-        /// The server asked, which has to be a leader.
+        /// Server that receives the read. Must be a leader.
         server: ServerId,
-        /// The key, at most [`Action::LONGEST_COMMAND`] bytes.
+        /// Key to read, at most [`Action::MAX_COMMAND_BYTES`] long.
         key: String,
     },
 }
 
 impl Action {
-    /// The longest command that a client may send, in bytes.
-    pub const LONGEST_COMMAND: usize = 1 << 16;
+    /// Maximum length of a client's command or of a key to read, in bytes.
+    pub const MAX_COMMAND_BYTES: usize = 1 << 16;
 }
 
-/// What came of an action.
+/// Result of an accepted [`Action`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Outcome {
-    /// It is done.
+    /// The action is complete.
     Done,
-    /// The command is in the leader's log; the answer comes later.
+    /// The leader appended the command to its log. The reply follows later.
     Proposed {
-        /// Under which name the answer will be found.
+        /// ID of the request in [`World::requests`](super::World::requests), where the reply will appear.
         request: RequestId,
-        /// The entry that has to be committed.
+        /// Log entry that holds the command.
         entry: EntryId,
     },
-    /// The client asks; [`HappeningKind::Client`](super::HappeningKind::Client) will say what becomes of it.
+    /// The client sent the command. Its progress is reported as
+    /// [`HappeningKind::Client`](super::HappeningKind::Client).
     Asked {
-        /// Its name and the number of the command.
+        /// Client ID and serial number of the command.
         tag: RequestTag,
     },
-    /// The server was to start, but refuses to with what its disk holds.
+    /// The server did not start, because its disk is corrupt.
     RefusedToStart,
-    /// The leader makes sure that it still leads; the answer comes later.
+    /// The leader accepted the read, and replies once it has confirmed its leadership.
     Reading {
-        /// Under which name the answer will be found.
+        /// ID of the read in [`World::reads`](super::World::reads), where the reply will appear.
         read: ReadId,
     },
 }
 
-/// Why an action is not possible now. The world is unchanged, and its record too.
+/// Reason for rejecting an [`Action`]. A rejected action changes neither the simulated cluster nor its
+/// record.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ActionError {
-    /// There is no such server.
+    /// The server is not a member of the cluster.
     NoSuchServer {
-        /// The server asked for.
+        /// The unknown server.
         server: ServerId,
     },
-    /// The server has to run for this.
+    /// The action requires a running server, but the server is stopped.
     Stopped {
-        /// The server.
+        /// The stopped server.
         server: ServerId,
     },
-    /// The server has to be stopped for this.
+    /// The action requires a stopped server, but the server is running.
     Running {
-        /// The server.
+        /// The running server.
         server: ServerId,
     },
-    /// Only a leader takes commands (§8).
+    /// The action requires a leader, but the server is not one (§8).
     NotLeader {
-        /// The server asked.
+        /// Server that rejected the request.
         server: ServerId,
-        /// The leader that it knows of.
+        /// Current leader, if the rejecting server knows it.
         leader: Option<ServerId>,
     },
-    /// The leader takes no commands now: too many are uncommitted.
+    /// The leader rejected the command because too many entries are uncommitted.
     Busy {
-        /// The leader.
+        /// Leader that rejected the command.
         server: ServerId,
     },
-    /// The leader takes no commands now: it is handing its leadership over.
+    /// The leader rejected the request because a leadership transfer is in progress.
     HandingOver {
-        /// The leader.
+        /// The current leader.
         server: ServerId,
-        /// Who is to lead next.
+        /// Target of the leadership transfer.
         to: ServerId,
     },
-    /// The client waits for an answer already.
+    /// The client is still waiting for the reply to its previous command.
     ClientWaits {
-        /// The client.
+        /// Client with an outstanding command.
         client: ClientId,
     },
-    /// No such message is on its way.
+    /// No message with this ID is in flight.
     NoSuchMessage {
-        /// The message asked for.
+        /// The unknown message ID.
         message: MessageId,
     },
-    /// The command is longer than [`Action::LONGEST_COMMAND`].
+    /// The command or key is longer than [`Action::MAX_COMMAND_BYTES`].
     CommandTooLong {
-        /// Its length in bytes.
+        /// Actual length in bytes.
         bytes: usize,
     },
-    /// Its disk's term and vote cannot be read, and are never guessed.
+    /// The disk cannot be repaired, because its term and vote are unreadable and guessing them would be
+    /// unsafe.
     Irreparable {
-        /// The server.
+        /// Server whose disk cannot be repaired.
         server: ServerId,
     },
-    /// It is as wanted already.
+    /// The server or its disk is already in the requested state.
     NothingToDo {
-        /// The server.
+        /// Server that the action targets.
         server: ServerId,
     },
-    /// The server is paused, and does nothing.
+    /// The server is paused and cannot process the request.
     Paused {
-        /// The server.
+        /// The paused server.
         server: ServerId,
     },
-    /// There is no link from a server to itself, and nothing to hand over.
+    /// A link was given the same server at both ends, or the target of a leadership transfer is not a peer of
+    /// the leader.
     NotAPeer {
-        /// The server.
+        /// The invalid target.
         server: ServerId,
     },
     /// Never returned.
     #[deprecated = "every build can do every action"]
     NotHere,
-    /// The links, the message, or the disk are as wanted already.
+    /// The links or the message are already in the requested state.
     AsBefore,
-    /// A length of time or a share is out of its bounds.
+    /// A duration or a rate is out of range.
     OutOfBounds(SetupError),
 }
 
@@ -349,7 +363,7 @@ impl fmt::Display for ActionError {
             }
             ActionError::NoSuchMessage { message } => write!(f, "no message {message} is in flight"),
             ActionError::CommandTooLong { bytes } => {
-                write!(f, "command too large: {bytes} bytes (limit {})", Action::LONGEST_COMMAND)
+                write!(f, "command too large: {bytes} bytes (limit {})", Action::MAX_COMMAND_BYTES)
             }
             ActionError::Irreparable { server } => write!(f, "the term and vote of {server} are unreadable"),
             ActionError::NothingToDo { server } => {
@@ -368,3 +382,9 @@ impl fmt::Display for ActionError {
 }
 
 impl std::error::Error for ActionError {}
+
+// Names from earlier releases.
+impl Action {
+    #[doc(hidden)]
+    pub const LONGEST_COMMAND: usize = Self::MAX_COMMAND_BYTES;
+}

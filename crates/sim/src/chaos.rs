@@ -1,16 +1,16 @@
-//! Seeded trouble: worlds of many kinds, and somebody who crashes, cuts, fills and asks all the time.
+//! Seeded fault injection: random setups, and random faults, repairs and client requests.
 //!
-//! Faults are of two kinds: those that Raft promises to survive ([`Fault::PROMISED`]), and those that no promise covers
-//! ([`Fault::BEYOND`]): disks that lie about what is durable, or are emptied. What is not told otherwise makes trouble
-//! of the first kind only.
+//! Faults are either tolerated by Raft ([`Fault::TOLERATED`]) or outside its fault model
+//! ([`Fault::NOT_TOLERATED`]: disks that lose durable writes or are wiped). By default, only tolerated faults
+//! are injected.
 
-mod dose;
 mod fault;
-mod remedy;
+mod healing;
+mod injector;
 
-pub use dose::{Dose, Unrest};
 pub use fault::Fault;
-pub use remedy::{heal, healing};
+pub use healing::{heal, healing_actions};
+pub use injector::{Dose, FaultInjector};
 
 use super::action::Action;
 use super::random::Generator;
@@ -20,27 +20,27 @@ use super::time::{Micros, Span};
 use super::world::World;
 use raftglass_raft::{Backtracking, Options, Role, Rules, ServerId, ServerSet};
 
-/// A setup that no other seed has: from one to nine servers, networks that lose nothing or a fifth, disks that take
-/// no time or long, some of the options on.
+/// Returns a random setup derived from `seed`: 1 to 9 servers, up to 20% message loss and duplication, and
+/// random latencies and Raft options.
 #[must_use]
 pub fn setup(seed: u64) -> Setup {
-    let mut chance = Generator::new(seed, b"chaos setup", 0);
-    // From 1 to 9, so it is a u8.
-    let servers = 1 + chance.below(u64::from(Setup::MAX_SERVERS)) as u8;
-    let noop_on_election = chance.below(4) > 0;
-    let backtracking = if chance.below(4) > 0 { Backtracking::ByTerm } else { Backtracking::OneByOne };
-    let loss_ppm = some_loss(&mut chance);
+    let mut rng = Generator::new(seed, b"chaos setup", 0);
+    // At most 9, so the cast is lossless.
+    let servers = 1 + rng.below(u64::from(Setup::MAX_SERVERS)) as u8;
+    let noop_on_election = rng.below(4) > 0;
+    let backtracking = if rng.below(4) > 0 { Backtracking::ByTerm } else { Backtracking::OneByOne };
+    let loss_ppm = random_loss_ppm(&mut rng);
     let dials = Dials {
-        latency: drawn(&mut chance, 40),
-        disk: drawn(&mut chance, 20),
+        latency: random_span(&mut rng, 40),
+        disk: random_span(&mut rng, 20),
         loss_ppm,
-        duplicate_ppm: some_duplication(&mut chance),
+        duplicate_ppm: random_duplication_ppm(&mut rng),
         ..Dials::default()
     };
-    let check_quorum = chance.below(3) == 0;
-    // Not the one without the other: a leader that hears nobody would keep all others quiet.
-    let pre_vote = check_quorum && chance.below(2) == 0;
-    let max_uncommitted_entries = if chance.below(4) == 0 { 8 } else { 0 };
+    let check_quorum = rng.below(3) == 0;
+    // Pre-vote needs check-quorum: otherwise a leader that receives no messages would block all elections.
+    let pre_vote = check_quorum && rng.below(2) == 0;
+    let max_uncommitted_entries = if rng.below(4) == 0 { 8 } else { 0 };
     let options = Options {
         noop_on_election,
         backtracking,
@@ -52,90 +52,94 @@ pub fn setup(seed: u64) -> Setup {
     Setup { servers, options, rules: Rules::default(), dials, ..Setup::new(seed, servers) }
 }
 
-fn some_loss(chance: &mut Generator) -> u32 {
-    *pick(&[0, 0, 10_000, 100_000, 200_000], chance).unwrap_or(&0)
+fn random_loss_ppm(rng: &mut Generator) -> u32 {
+    *pick(&[0, 0, 10_000, 100_000, 200_000], rng).unwrap_or(&0)
 }
 
-fn some_duplication(chance: &mut Generator) -> u32 {
-    *pick(&[0, 0, 10_000, 200_000], chance).unwrap_or(&0)
+fn random_duplication_ppm(rng: &mut Generator) -> u32 {
+    *pick(&[0, 0, 10_000, 200_000], rng).unwrap_or(&0)
 }
 
-/// A span somewhere between nothing and `longest` milliseconds.
-fn drawn(chance: &mut Generator, longest: u64) -> Span {
-    let (one, other) = (chance.below(longest + 1), chance.below(longest + 1));
+/// Returns a random range within 0 to `max_millis` milliseconds.
+fn random_span(rng: &mut Generator, max_millis: u64) -> Span {
+    let (one, other) = (rng.below(max_millis + 1), rng.below(max_millis + 1));
     Span::millis(one.min(other), one.max(other))
 }
 
-/// Somebody who makes trouble, each in a way of its own: at some pace, and some things more than others.
+/// Seeded generator of random faults, repairs and client requests. The seed determines their rate and
+/// relative frequencies.
 #[derive(Clone, Debug)]
 pub struct Chaos {
-    chance: Generator,
-    pace: Span,
-    /// What is done, with how likely each is beside the others.
-    weights: Vec<(Trouble, u64)>,
-    /// Whose disks may lie or be wiped.
-    liars: ServerSet,
-    commands: u64,
+    rng: Generator,
+    /// Range of the delay between two actions.
+    interval: Span,
+    /// Kinds of action, with their relative probabilities.
+    weights: Vec<(ActionKind, u64)>,
+    /// Servers whose disks may lose durable writes or be wiped.
+    unreliable_disks: ServerSet,
+    command_count: u64,
 }
 
-/// What is done to the world; clients are part of it.
+/// Kind of action that [`Chaos`] generates.
 #[derive(Clone, Copy, Debug)]
-enum Trouble {
+enum ActionKind {
     Propose,
     Read,
     Fault(Fault),
-    Remedy(Fault),
+    Repair(Fault),
 }
 
 impl Chaos {
-    /// The same seed makes the same trouble in the same world: all faults that Raft promises to survive.
+    /// Creates a generator of all faults that Raft tolerates. The same seed produces the same actions in the
+    /// same simulated cluster.
     #[must_use]
     pub fn new(seed: u64) -> Chaos {
-        Chaos::with(seed, Fault::PROMISED, ServerSet::EMPTY)
+        Chaos::with(seed, Fault::TOLERATED, ServerSet::EMPTY)
     }
 
-    /// Only these faults, each at a rate of this seed, and those beyond Raft's promises only at `liars`.
+    /// Creates a generator limited to `faults`, each at a rate derived from `seed`. Faults that Raft does not
+    /// tolerate affect only the servers in `unreliable_disks`.
     #[must_use]
-    pub fn with(seed: u64, faults: &[Fault], liars: ServerSet) -> Chaos {
-        let mut chance = Generator::new(seed, b"chaos", 0);
-        let longest = *pick(&[10, 100, 100, 400], &mut chance).unwrap_or(&100);
+    pub fn with(seed: u64, faults: &[Fault], unreliable_disks: ServerSet) -> Chaos {
+        let mut rng = Generator::new(seed, b"chaos", 0);
+        let max_millis = *pick(&[10, 100, 100, 400], &mut rng).unwrap_or(&100);
         let mut weights = Vec::new();
-        let mut add = |trouble, mean: u64| weights.push((trouble, 1 + mean * chance.below(9)));
-        add(Trouble::Propose, 60);
-        add(Trouble::Read, 6);
+        let mut add = |kind, mean: u64| weights.push((kind, 1 + mean * rng.below(9)));
+        add(ActionKind::Propose, 60);
+        add(ActionKind::Read, 6);
         for fault in faults {
-            let (often, mended) = fault.weights();
-            add(Trouble::Fault(*fault), often);
-            add(Trouble::Remedy(*fault), mended);
+            let (fault_weight, repair_weight) = fault.weights();
+            add(ActionKind::Fault(*fault), fault_weight);
+            add(ActionKind::Repair(*fault), repair_weight);
         }
-        Chaos { chance, pace: Span::millis(0, longest), weights, liars, commands: 0 }
+        Chaos { rng, interval: Span::millis(0, max_millis), weights, unreliable_disks, command_count: 0 }
     }
 
-    /// The same, but what goes wrong stays so.
+    /// Disables repairs, so that injected faults persist.
     #[must_use]
     pub fn without_remedies(mut self) -> Chaos {
-        self.weights.retain(|(trouble, _)| !matches!(trouble, Trouble::Remedy(_)));
+        self.weights.retain(|(kind, _)| !matches!(kind, ActionKind::Repair(_)));
         self
     }
 
-    /// The same, but nobody asks for anything, and something happens as often as this.
+    /// Disables client commands and reads, and sets the range of the delay between two actions to `pace`.
     #[must_use]
     pub fn without_clients(mut self, pace: Span) -> Chaos {
-        self.weights.retain(|(trouble, _)| !matches!(trouble, Trouble::Propose | Trouble::Read));
-        self.pace = pace;
+        self.weights.retain(|(kind, _)| !matches!(kind, ActionKind::Propose | ActionKind::Read));
+        self.interval = pace;
         self
     }
 
-    /// How long to wait until something else is done.
-    fn rest(&mut self) -> Micros {
-        self.chance.within(self.pace)
+    /// Returns a random delay until the next action.
+    fn next_delay(&mut self) -> Micros {
+        self.rng.within(self.interval)
     }
 
-    /// Lets a world run until a moment, with trouble all the time. `watch` sees the world after each event and each
-    /// action.
+    /// Advances `world` to the virtual time `until` while applying random actions. Calls `watch` after each
+    /// event and each accepted action.
     pub fn run(&mut self, world: &mut World, until: Micros, mut watch: impl FnMut(&World)) {
         while world.now() < until {
-            let next = world.now().plus(self.rest());
+            let next = world.now().plus(self.next_delay());
             run_until(world, next.min(until), &mut watch);
             if let Some(action) = self.action(world)
                 && world.act(action).is_ok()
@@ -145,76 +149,83 @@ impl Chaos {
         }
     }
 
-    /// What to do to this world now; it may turn out not to be possible.
+    /// Returns a random action for the current state of `world`, or `None` if the chosen kind of action has
+    /// no target. [`World::act`] may still reject the action.
     pub fn action(&mut self, world: &World) -> Option<Action> {
-        match self.trouble()? {
-            Trouble::Propose => {
-                Some(Action::Propose { server: self.leader(world)?, command: self.command() })
+        match self.pick_kind()? {
+            ActionKind::Propose => {
+                Some(Action::Propose { server: self.pick_leader(world)?, command: self.random_command() })
             }
-            Trouble::Read => Some(Action::Read { server: self.leader(world)?, key: self.key().to_owned() }),
-            Trouble::Fault(fault) => self.fault(fault, world),
-            Trouble::Remedy(fault) => self.remedy(fault, world),
+            ActionKind::Read => {
+                Some(Action::Read { server: self.pick_leader(world)?, key: self.random_key().to_owned() })
+            }
+            ActionKind::Fault(fault) => self.random_fault(fault, world),
+            ActionKind::Repair(fault) => self.random_repair(fault, world),
         }
     }
 
-    fn trouble(&mut self) -> Option<Trouble> {
-        let mut drawn = self.chance.below(self.weights.iter().map(|(_, weight)| weight).sum());
+    fn pick_kind(&mut self) -> Option<ActionKind> {
+        let mut remaining = self.rng.below(self.weights.iter().map(|(_, weight)| weight).sum());
         let chosen = self.weights.iter().find(|(_, weight)| {
-            let here = drawn < *weight;
-            drawn = drawn.saturating_sub(*weight);
-            here
+            let selected = remaining < *weight;
+            remaining = remaining.saturating_sub(*weight);
+            selected
         });
-        chosen.map(|(trouble, _)| *trouble)
+        chosen.map(|(kind, _)| *kind)
     }
 
-    fn key(&mut self) -> &'static str {
-        pick(&["x", "y", "z"], &mut self.chance).unwrap_or(&"x")
+    fn random_key(&mut self) -> &'static str {
+        pick(&["x", "y", "z"], &mut self.rng).unwrap_or(&"x")
     }
 
-    fn command(&mut self) -> String {
-        self.commands += 1;
-        let key = self.key();
-        match self.chance.below(5) {
+    fn random_command(&mut self) -> String {
+        self.command_count += 1;
+        let key = self.random_key();
+        match self.rng.below(5) {
             0 => format!("get {key}"),
             1 => format!("incr {key}"),
             2 => format!("del {key}"),
-            3 => format!("cas {key} {} {}", self.commands.saturating_sub(1), self.commands),
-            _ => format!("set {key} {}", self.commands),
+            3 => format!("cas {key} {} {}", self.command_count.saturating_sub(1), self.command_count),
+            _ => format!("set {key} {}", self.command_count),
         }
     }
 
-    /// A dial and a value that it may have.
-    fn dial(&mut self) -> DialValue {
-        let chance = &mut self.chance;
-        let patience = [Span::millis(150, 300), Span::millis(30, 60), Span::millis(500, 1000)];
-        match chance.below(6) {
-            0 => DialValue::ElectionTimeout(*pick(&patience, chance).unwrap_or(&Span::millis(150, 300))),
-            1 => DialValue::Heartbeat(Micros::from_millis(10 + chance.below(100))),
-            2 => DialValue::Latency(drawn(chance, 40)),
-            3 => DialValue::Disk(drawn(chance, 20)),
-            4 => DialValue::Loss(some_loss(chance)),
-            _ => DialValue::Duplication(some_duplication(chance)),
+    /// Returns a random setting with a valid random value.
+    fn random_dial(&mut self) -> DialValue {
+        let rng = &mut self.rng;
+        let timeouts = [Span::millis(150, 300), Span::millis(30, 60), Span::millis(500, 1000)];
+        match rng.below(6) {
+            0 => DialValue::ElectionTimeout(*pick(&timeouts, rng).unwrap_or(&Span::millis(150, 300))),
+            1 => DialValue::Heartbeat(Micros::from_millis(10 + rng.below(100))),
+            2 => DialValue::Latency(random_span(rng, 40)),
+            3 => DialValue::Disk(random_span(rng, 20)),
+            4 => DialValue::Loss(random_loss_ppm(rng)),
+            _ => DialValue::Duplication(random_duplication_ppm(rng)),
         }
     }
 
-    /// One of those that think they lead: the newest may not be the only one.
-    fn leader(&mut self, world: &World) -> Option<ServerId> {
-        self.one(world, |server| server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_))))
+    /// Picks a random server in the leader role, which may be a stale leader.
+    fn pick_leader(&mut self, world: &World) -> Option<ServerId> {
+        self.pick_server(world, |server| {
+            server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)))
+        })
     }
 
-    /// Half of the time a leader, if there is one: what happens to others matters less.
-    fn victim(&mut self, world: &World) -> Option<ServerId> {
-        let leader = if self.chance.below(2) == 0 { self.leader(world) } else { None };
-        leader.or_else(|| self.one(world, |_| true))
+    /// Picks the target of a fault. Prefers a leader half of the time, because faults on leaders have more
+    /// effect.
+    fn pick_target(&mut self, world: &World) -> Option<ServerId> {
+        let leader = if self.rng.below(2) == 0 { self.pick_leader(world) } else { None };
+        leader.or_else(|| self.pick_server(world, |_| true))
     }
 
-    fn one(&mut self, world: &World, which: impl Fn(&Server) -> bool) -> Option<ServerId> {
-        let servers: Vec<ServerId> = world.servers().filter(|server| which(server)).map(Server::id).collect();
-        pick(&servers, &mut self.chance).copied()
+    fn pick_server(&mut self, world: &World, filter: impl Fn(&Server) -> bool) -> Option<ServerId> {
+        let servers: Vec<ServerId> =
+            world.servers().filter(|server| filter(server)).map(Server::id).collect();
+        pick(&servers, &mut self.rng).copied()
     }
 }
 
-/// Lets a world run without trouble, and looks at it after each event.
+/// Advances `world` to the virtual time `until` without injecting faults, and calls `watch` after each event.
 pub fn run_until(world: &mut World, until: Micros, mut watch: impl FnMut(&World)) {
     while world.next_event_at().is_some_and(|at| at <= until) {
         world.step();
@@ -223,7 +234,11 @@ pub fn run_until(world: &mut World, until: Micros, mut watch: impl FnMut(&World)
     world.advance_to(until);
 }
 
-fn pick<'a, T>(from: &'a [T], chance: &mut Generator) -> Option<&'a T> {
-    // Below the length, which is a usize.
-    from.get(chance.below(from.len() as u64) as usize)
+fn pick<'a, T>(from: &'a [T], rng: &mut Generator) -> Option<&'a T> {
+    // The result is below the length, so the cast is lossless.
+    from.get(rng.below(from.len() as u64) as usize)
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{FaultInjector as Unrest, healing_actions as healing};

@@ -1,12 +1,11 @@
-//! Clients that ask until they are answered (§8).
+//! Simulated clients that retry commands until they get a reply (§8).
 //!
-//! A client has one command at a time. It puts its name and a serial number in front of it, asks the server that it
-//! takes for the leader, and goes where it is sent by one that is not. If it hears nothing for a while, it asks the
-//! next server, with the same number. In the end it is answered, or gives up and cannot know.
+//! A client has one outstanding command at a time. It prefixes the command with its ID and a serial number,
+//! sends it to the presumed leader, and follows redirects. After a timeout it sends the command to the next
+//! server, with the same serial number. If it gives up, the outcome of the command is unknown.
 //!
-//! What goes between clients and servers takes as long as what goes between servers and is lost as often, drawn from
-//! a generator of each client's own. Clients stand beside the servers: whoever is cut off from other servers is not
-//! cut off from them. A server that is stopped hears nothing.
+//! Client messages have the same latency and loss rate as messages between servers, drawn from each client's
+//! own generator. Disconnections and partitions do not affect them. Messages to a stopped server are lost.
 
 mod digest;
 mod journey;
@@ -14,7 +13,7 @@ mod settings;
 mod workload;
 
 pub(super) use journey::Journeys;
-pub use journey::{Fate, Journey, JourneyEnd, Leg};
+pub use journey::{Journey, JourneyEnd, Leg, LegOutcome};
 pub use settings::ClientSettings;
 
 use super::network::MessageId;
@@ -24,159 +23,161 @@ use super::time::Micros;
 use raftglass_node::kv::{Answer, ClientId, RequestTag};
 use raftglass_raft::{EntryId, ServerId, ServerSet};
 
-/// A client.
+/// A simulated client, which retries each command until it gets a reply or gives up (§8).
 #[derive(Clone, Debug)]
 pub struct Client {
     pub(super) id: ClientId,
-    /// The number of its newest command.
+    /// Serial number of the latest command.
     pub(super) serial: u64,
-    /// The server that it takes for the leader.
+    /// The presumed leader.
     pub(super) contact: ServerId,
     pub(super) call: Option<Call>,
     pub(super) generator: Generator,
-    /// Until it asks again, or asks for something new.
+    /// Timer for the next retry, or for the next generated command.
     pub(super) timer: Option<EventKey>,
 }
 
-/// A command that a client waits for.
+/// A client's outstanding command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Call {
-    /// Its client and its number.
+    /// Client ID and serial number of the command.
     pub tag: RequestTag,
     /// The command, without the tag.
     pub command: String,
-    /// When the client was given it.
+    /// Virtual time at which the command was submitted to the client.
     pub since: Micros,
-    /// How often the client has begun to ask: 1 from the beginning on.
+    /// Number of the current attempt, starting at 1. Each timeout starts a new attempt.
     pub attempt: u32,
-    /// How often it was sent elsewhere in this attempt.
-    pub(super) hops: u32,
+    /// Number of redirects received in the current attempt.
+    pub(super) redirects: u32,
 }
 
-/// Something that a client does, or that is done for it.
+/// A step in the processing of a client's command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientStep {
-    /// The client was given the command.
+    /// The command was submitted to the client.
     Began {
         /// The command, without the tag.
         command: String,
     },
-    /// It asks a server.
+    /// The client sent the command to a server.
     Asks {
-        /// Which.
+        /// Server to which the command was sent.
         server: ServerId,
-        /// The how manieth attempt this is, from 1 on; several servers may be asked in one.
+        /// Number of the attempt, starting at 1. Redirects can lead to several servers in one attempt.
         attempt: u32,
     },
-    /// A leader has taken the command into its log.
+    /// A leader appended the command to its log.
     Taken {
-        /// The leader.
+        /// Leader that accepted the command.
         server: ServerId,
-        /// The entry made of it.
+        /// Log entry that holds the command.
         entry: EntryId,
     },
-    /// The client is answered.
+    /// The client received the reply.
     Answered {
-        /// With what.
+        /// Result of the command.
         answer: Answer,
     },
-    /// The client waits no longer: the command may have been done, or may yet be, or not.
+    /// The client stopped waiting for a reply. The command may or may not be executed.
     GaveUp {
-        /// Why.
+        /// Reason for giving up.
         why: WhyGaveUp,
     },
 }
 
-/// Why a client waits no longer for an answer.
+/// Reason why a client stopped waiting for a reply.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum WhyGaveUp {
-    /// It has asked as often as it does.
+    /// All attempts ([`ClientSettings::attempts`]) timed out.
     NoAnswer,
-    /// The page was reloaded, and the client with it.
+    /// The page was reloaded, which reset the client.
     Reloaded,
 }
 
-/// Something on its way between a client and a server.
+/// A message in flight between a client and a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientMessage {
-    /// Its name, by which it can be dropped.
+    /// ID of the message, for use with [`Action::Drop`](crate::Action::Drop).
     pub id: MessageId,
-    /// Whose command it is about.
+    /// Client ID and serial number of the command that the message belongs to.
     pub tag: RequestTag,
-    /// The server that it goes to or comes from.
+    /// Server that receives or sent the message.
     pub server: ServerId,
-    /// What it says.
-    pub says: Says,
-    /// When it arrives, or would if it were not lost.
+    /// Contents of the message: a request, a redirect or a reply.
+    pub says: ClientMessageBody,
+    /// Virtual time at which the message arrives or is lost.
     pub arrives: Micros,
-    /// Whether the network will lose it.
+    /// Whether the network will lose the message.
     pub lost: bool,
     pub(super) attempt: u32,
     pub(super) key: EventKey,
 }
 
-/// What clients and servers say to each other.
+/// Contents of a message between a client and a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Says {
-    /// A client asks for a command.
+pub enum ClientMessageBody {
+    /// A client's request to execute a command.
     Ask {
         /// The command, without the tag.
         command: String,
     },
-    /// A server has not done it and will not: it is not the leader, or was not for long enough.
+    /// A server's rejection of the command: the server is not the leader, is transferring its leadership, or
+    /// committed a different entry at the command's index.
     NotLeader {
-        /// The leader that it knows of.
+        /// Leader to try next, if the server knows one.
         leader: Option<ServerId>,
     },
-    /// A server has done it.
+    /// A server's reply with the result of the executed command.
     Answer(Answer),
 }
 
-/// A server that took a command and owes its answer.
+/// A reply that a server must send once it applies the index of a client's command.
 #[derive(Clone, Debug)]
-pub(super) struct Owed {
+pub(super) struct PendingReply {
     pub(super) server: ServerId,
     pub(super) entry: EntryId,
     pub(super) tag: RequestTag,
     pub(super) attempt: u32,
 }
 
-/// All clients, what is on its way to and from them, and who owes them what.
+/// State of all clients, their messages in flight and their pending replies.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
     pub(super) all: Vec<Client>,
-    /// In order of their names.
+    /// Sorted by ID.
     pub(super) messages: Vec<ClientMessage>,
-    /// At most one for each entry that is not applied yet.
-    pub(super) owed: Vec<Owed>,
-    /// To be shown.
+    /// At most one per unapplied entry.
+    pub(super) pending_replies: Vec<PendingReply>,
+    /// For display only.
     pub(super) journeys: Journeys,
 }
 
 impl Client {
-    /// Its name.
+    /// Returns the ID of the client.
     #[must_use]
     pub fn id(&self) -> ClientId {
         self.id
     }
 
-    /// The command that it waits for, if it does.
+    /// Returns the command that the client is awaiting a reply to, or `None` if it is idle.
     #[must_use]
     pub fn call(&self) -> Option<&Call> {
         self.call.as_ref()
     }
 
-    /// The server that it asked last, or will ask first.
+    /// Returns the presumed leader: the server that the client contacted last, or will contact first.
     #[must_use]
     pub fn contact(&self) -> ServerId {
         self.contact
     }
 
-    /// A new one: it begins with any server (§8: "a randomly chosen server"). `None` if there is no server.
+    /// Creates a client whose first contact is "a randomly chosen server" (§8). Returns `None` if `servers`
+    /// is empty.
     pub(super) fn new(id: ClientId, seed: u64, servers: ServerSet) -> Option<Client> {
         let mut generator = Generator::new(seed, b"client", id.0);
         let servers: Vec<ServerId> = servers.iter().collect();
-        // Below the length, which is a usize.
+        // The result is below the length, so the cast is lossless.
         let contact = *servers.get(generator.below(servers.len() as u64) as usize)?;
         Some(Client { id, serial: 0, contact, call: None, generator, timer: None })
     }
@@ -192,16 +193,19 @@ impl Clients {
     }
 
     pub(super) fn take_message(&mut self, id: MessageId) -> Option<ClientMessage> {
-        let place = self.messages.binary_search_by_key(&id, |message| message.id).ok()?;
-        Some(self.messages.remove(place))
+        let index = self.messages.binary_search_by_key(&id, |message| message.id).ok()?;
+        Some(self.messages.remove(index))
     }
 
-    /// Takes out what a server owes.
-    pub(super) fn take_owed(&mut self, concerned: impl Fn(&Owed) -> bool) -> Vec<Owed> {
-        if self.owed.is_empty() {
+    /// Removes and returns the pending replies that match a predicate.
+    pub(super) fn take_pending_replies(
+        &mut self,
+        matches: impl Fn(&PendingReply) -> bool,
+    ) -> Vec<PendingReply> {
+        if self.pending_replies.is_empty() {
             Vec::new()
         } else {
-            self.owed.extract_if(.., |owed| concerned(owed)).collect()
+            self.pending_replies.extract_if(.., |pending| matches(pending)).collect()
         }
     }
 }

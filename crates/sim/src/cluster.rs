@@ -1,7 +1,8 @@
-//! A service of one's own on the simulated cluster: its tests need no processes, no ports and no real time.
+//! Test harness that runs a user's state machine on the simulated cluster, without processes, ports or real
+//! time.
 
 use super::action::{Action, ActionError, Outcome};
-use super::chaos::{Dose, Unrest, healing};
+use super::chaos::{Dose, FaultInjector, healing_actions};
 use super::client::ClientStep;
 use super::happening::HappeningKind;
 use super::read::ReadResult;
@@ -15,19 +16,20 @@ use raftglass_raft::{Apply, Index, Payload, Role, ServerId};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// How long a reader asks, and a client for its name.
-const PATIENCE: Micros = Micros::from_millis(20_000);
+/// Total time allowed for a read or for the registration of a client.
+const TOTAL_TIMEOUT: Micros = Micros::from_millis(20_000);
 
-/// How long one server may take.
-const ATTEMPT: Micros = Micros::from_millis(1_000);
+/// Time allowed for one attempt on one server.
+const ATTEMPT_TIMEOUT: Micros = Micros::from_millis(1_000);
 
-/// How long to wait while nobody leads.
-const PAUSE: Micros = Micros::from_millis(20);
+/// Delay before retrying when no leader accepts a request.
+const RETRY_DELAY: Micros = Micros::from_millis(20);
 
-/// A [`StateMachine`] that is replicated by simulated servers: for tests of a service, with every fault of a [`World`].
+/// A [`StateMachine`] replicated on simulated servers, for testing a service under all faults of a [`World`].
 ///
-/// Each server runs the commands that it commits, once, as one over TCP does, and begins again with a new state machine when it is
-/// restarted. Time passes only while a client waits, or in [`pass`](Cluster::pass). The same setup and the same calls give the same run.
+/// As with the TCP host, each server executes each committed command once, and starts with a new state
+/// machine after a restart. Virtual time advances only in calls that wait for a reply, and in
+/// [`pass`](Cluster::pass). The same setup and the same calls produce the same run.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_node::node; pub use raftglass_sim as sim; }
@@ -57,63 +59,65 @@ const PAUSE: Micros = Micros::from_millis(20);
 ///
 /// # Panics
 ///
-/// Where the service panics, and where two servers answer the same command differently: [`StateMachine::run`] has then used something else than the
-/// command and its state.
+/// Panics if the state machine panics, or if two servers return different results for the same command, which
+/// means that [`StateMachine::run`] is not deterministic.
 pub struct Cluster<M: StateMachine> {
     world: World,
-    make: Box<dyn Fn(ServerId) -> (M, Index)>,
-    /// The services of all servers, and up to which index each had applied the log before it started.
+    factory: Box<dyn Fn(ServerId) -> (M, Index)>,
+    /// Each server's state machine, and the index that it had already applied when it started.
     services: BTreeMap<ServerId, (Replicated<M>, Index)>,
-    /// What came of each entry on the first server that applied it.
+    /// Outcome of each log entry on the first server that applied it.
     outcomes: Vec<(ServerId, node::Outcome<M::Answer>)>,
-    /// The answer to each client's newest command that was done.
-    done: BTreeMap<ClientId, (u64, M::Answer)>,
-    /// What clients were told and have not been asked for.
-    told: BTreeMap<ClientId, Result<M::Answer, NoAnswer>>,
-    unrest: Option<Unrest>,
-    /// The last happening that was looked at.
-    seen: u64,
+    /// Serial number and result of each client's latest executed command.
+    latest_results: BTreeMap<ClientId, (u64, M::Answer)>,
+    /// Replies that clients have received and that `answer` has not returned yet.
+    replies: BTreeMap<ClientId, Result<M::Answer, NoAnswer>>,
+    injector: Option<FaultInjector>,
+    /// Number of the last processed happening.
+    last_happening: u64,
 }
 
 impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
-    /// A cluster whose servers have just started. `make` makes the state machine of each, at each start.
+    /// Creates a cluster whose servers have just started. `make` creates a server's state machine each time
+    /// the server starts.
     ///
     /// # Errors
-    /// [`SetupError`] when a value of the setup is out of its bounds.
+    /// Returns [`SetupError`] if a value in `setup` is out of range.
     pub fn new(setup: Setup, make: impl Fn() -> M + 'static) -> Result<Cluster<M>, SetupError> {
         Cluster::resuming(setup, move |_| (make(), Index::ZERO))
     }
 
-    /// The same for a state machine that keeps its state itself: `make` opens that of a server, and says up to which index it had
-    /// applied the log, as [`Node::resume`](node::Node::resume) is told.
+    /// Creates a cluster for a state machine that persists its own state. Each time a server starts, `make`
+    /// opens its state machine and returns it with the last applied index, as for
+    /// [`Node::resume`](node::Node::resume).
     ///
     /// # Errors
-    /// As [`new`](Cluster::new).
+    /// Returns [`SetupError`] if a value in `setup` is out of range.
     pub fn resuming(
         setup: Setup,
         make: impl Fn(ServerId) -> (M, Index) + 'static,
     ) -> Result<Cluster<M>, SetupError> {
         let mut cluster = Cluster {
             world: World::new(setup)?,
-            make: Box::new(make),
+            factory: Box::new(make),
             services: BTreeMap::new(),
             outcomes: Vec::new(),
-            done: BTreeMap::new(),
-            told: BTreeMap::new(),
-            unrest: None,
-            seen: 0,
+            latest_results: BTreeMap::new(),
+            replies: BTreeMap::new(),
+            injector: None,
+            last_happening: 0,
         };
-        cluster.catch_up();
+        cluster.process_happenings();
         Ok(cluster)
     }
 
-    /// The simulated cluster: servers, network, disks, and what was done to them.
+    /// Returns the underlying simulated cluster: servers, network, disks and the record of actions.
     #[must_use]
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// The server that leads in the newest term.
+    /// Returns the running leader with the highest term, if any.
     #[must_use]
     pub fn leader(&self) -> Option<ServerId> {
         let rafts = self.world.servers().filter_map(|server| server.raft());
@@ -121,56 +125,57 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
         leaders.max_by_key(|raft| raft.term()).map(|raft| raft.id())
     }
 
-    /// The state machine of a server that runs.
+    /// Returns the state machine of `server`, or `None` if the server is stopped or unknown.
     #[must_use]
     pub fn machine(&self, server: ServerId) -> Option<&M> {
         self.world.server(server)?.running()?;
         self.services.get(&server).map(|(service, _)| service.machine())
     }
 
-    /// Does something to the cluster, such as a crash, a restart or a partition.
+    /// Applies an action, such as a crash, a restart or a partition.
     ///
     /// # Errors
-    /// [`ActionError`] when it is not possible now.
+    /// Returns [`ActionError`] if the action is not possible in the current state.
     pub fn act(&mut self, action: Action) -> Result<Outcome, ActionError> {
         let outcome = self.world.act(action);
-        self.catch_up();
+        self.process_happenings();
         outcome
     }
 
-    /// Lets time pass.
+    /// Advances virtual time by `time`.
     pub fn pass(&mut self, time: Micros) {
         self.pass_until(time, |_| false);
     }
 
-    /// Has random faults happen from now on while time passes, only such as Raft survives. They depend on the setup's seed.
+    /// Starts injecting random faults that Raft tolerates, until [`heal`](Cluster::heal) is called. The
+    /// faults are derived from the setup's seed.
     pub fn disturb(&mut self, dose: Dose) {
-        self.unrest = Some(Unrest::new(self.world.setup().seed, dose, self.world.now()));
+        self.injector = Some(FaultInjector::new(self.world.setup().seed, dose, self.world.now()));
     }
 
-    /// Ends all faults: every server runs and reaches the others.
+    /// Stops injecting faults and repairs the existing ones, so that all servers run and are connected.
     pub fn heal(&mut self) {
-        self.unrest = None;
-        for action in healing(&self.world) {
-            // Only a server whose disk cannot be read refuses.
+        self.injector = None;
+        for action in healing_actions(&self.world) {
+            // Errors are ignored: healing is best effort.
             let _ = self.act(action);
         }
     }
 
-    /// A new client.
+    /// Registers a new client through the log, and returns its ID.
     ///
     /// # Errors
-    /// [`NoAnswer::NotDone`] if the cluster commits nothing.
+    /// Returns [`NoAnswer::NotDone`] if the registration is not committed within 20 virtual seconds.
     pub fn client(&mut self) -> Result<ClientId, NoAnswer> {
-        let until = self.world.now().plus(PATIENCE);
+        let until = self.world.now().plus(TOTAL_TIMEOUT);
         while self.world.now() < until {
             let command = String::from_utf8_lossy(REGISTER).into_owned();
-            let registers = self.leader().map(|server| self.act(Action::Propose { server, command }));
-            let Some(Ok(Outcome::Proposed { entry, .. })) = registers else {
-                self.pass(PAUSE);
+            let proposal = self.leader().map(|server| self.act(Action::Propose { server, command }));
+            let Some(Ok(Outcome::Proposed { entry, .. })) = proposal else {
+                self.pass(RETRY_DELAY);
                 continue;
             };
-            self.pass_until(ATTEMPT, |world| world.committed(entry).is_some());
+            self.pass_until(ATTEMPT_TIMEOUT, |world| world.committed(entry).is_some());
             if self.world.committed(entry).is_some() {
                 return Ok(ClientId(entry.index.0));
             }
@@ -178,53 +183,62 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
         Err(NoAnswer::NotDone(None))
     }
 
-    /// Asks for a command, as often as it takes, and waits for the answer.
+    /// Sends a command with retries, and advances virtual time until the reply arrives.
     ///
     /// # Errors
-    /// [`NoAnswer`].
+    /// Returns the errors of [`send`](Cluster::send) and [`answer`](Cluster::answer).
     pub fn ask(&mut self, client: ClientId, command: &str) -> Result<M::Answer, NoAnswer> {
         self.send(client, command)?;
         self.answer(client)
     }
 
-    /// The first half of [`ask`](Cluster::ask), for what happens while a command is under way.
+    /// Sends a command without waiting for the reply, so that a test can inject faults while it is in
+    /// progress. [`answer`](Cluster::answer) returns the reply.
     ///
     /// # Errors
-    /// [`NoAnswer::Refused`] by [`StateMachine::check`], or if the client still waits for an answer.
+    /// Returns [`NoAnswer::Refused`] if [`StateMachine::check`] rejects the command, the command is too long,
+    /// or the client has a command outstanding.
     pub fn send(&mut self, client: ClientId, command: &str) -> Result<(), NoAnswer> {
         M::check(command.as_bytes()).map_err(NoAnswer::Refused)?;
-        self.told.remove(&client);
+        self.replies.remove(&client);
         let asked = self.act(Action::Ask { client, command: command.into() });
         asked.map(drop).map_err(|error| NoAnswer::Refused(error.to_string()))
     }
 
-    /// The other half: waits for the answer.
+    /// Advances virtual time until the command passed to [`send`](Cluster::send) completes, and returns its
+    /// reply.
     ///
     /// # Errors
-    /// [`NoAnswer`].
+    /// Returns [`NoAnswer::Maybe`] if the client gave up, or [`NoAnswer::Refused`] if it is not registered or
+    /// has sent no command.
     pub fn answer(&mut self, client: ClientId) -> Result<M::Answer, NoAnswer> {
-        let waits = |world: &World| world.clients().iter().any(|it| it.id() == client && it.call().is_some());
-        while waits(&self.world) {
-            self.pass_until(ATTEMPT, |world| !waits(world));
+        let is_waiting = |world: &World| {
+            world.clients().iter().any(|other| other.id() == client && other.call().is_some())
+        };
+        while is_waiting(&self.world) {
+            self.pass_until(ATTEMPT_TIMEOUT, |world| !is_waiting(world));
         }
-        self.told.remove(&client).unwrap_or_else(|| Err(NoAnswer::Refused("no request is pending".into())))
+        self.replies.remove(&client).unwrap_or_else(|| Err(NoAnswer::Refused("no request is pending".into())))
     }
 
-    /// Asks a question, which changes nothing. The answer has all that was acknowledged before.
+    /// Runs a linearizable read-only query on the leader. The result reflects all previously acknowledged
+    /// commands.
     ///
     /// # Errors
-    /// [`NoAnswer`].
+    /// Returns [`NoAnswer::NotDone`] if no leader serves the read within 20 virtual seconds, or
+    /// [`NoAnswer::Refused`] if [`StateMachine::read`] returns `None`.
     pub fn read(&mut self, question: &str) -> Result<M::Answer, NoAnswer> {
-        let until = self.world.now().plus(PATIENCE);
+        let until = self.world.now().plus(TOTAL_TIMEOUT);
         while self.world.now() < until {
             let leader = self.leader();
-            let reads = leader.map(|server| self.act(Action::Read { server, key: question.into() }));
-            let (Some(server), Some(Ok(Outcome::Reading { read }))) = (leader, reads) else {
-                self.pass(PAUSE);
+            let outcome = leader.map(|server| self.act(Action::Read { server, key: question.into() }));
+            let (Some(server), Some(Ok(Outcome::Reading { read }))) = (leader, outcome) else {
+                self.pass(RETRY_DELAY);
                 continue;
             };
-            let result = |world: &World| Some(world.reads().iter().find(|it| it.id == read)?.result.clone());
-            self.pass_until(ATTEMPT, |world| result(world) != Some(ReadResult::Pending));
+            let result =
+                |world: &World| Some(world.reads().iter().find(|other| other.id == read)?.result.clone());
+            self.pass_until(ATTEMPT_TIMEOUT, |world| result(world) != Some(ReadResult::Pending));
             if let (Some(ReadResult::Answered { .. }), Some(machine)) =
                 (result(&self.world), self.machine(server))
             {
@@ -235,44 +249,46 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
         Err(NoAnswer::NotDone(None))
     }
 
-    /// Lets time pass until something is so, and at most this long.
-    fn pass_until(&mut self, most: Micros, is_over: impl Fn(&World) -> bool) {
-        let until = self.world.now().plus(most);
-        while self.world.now() < until && !is_over(&self.world) {
-            let due = self.unrest.as_ref().map_or(until, |unrest| unrest.due().min(until));
+    /// Advances virtual time until `is_done` returns `true` or `timeout` has elapsed.
+    fn pass_until(&mut self, timeout: Micros, is_done: impl Fn(&World) -> bool) {
+        let until = self.world.now().plus(timeout);
+        while self.world.now() < until && !is_done(&self.world) {
+            let due = self.injector.as_ref().map_or(until, |injector| injector.due().min(until));
             if self.world.next_event_at().is_some_and(|at| at <= due) {
                 self.world.step();
             } else {
                 self.world.advance_to(due);
-                let fault = self.unrest.as_mut().filter(|unrest| unrest.due() <= due);
-                if let Some(action) = fault.and_then(|unrest| unrest.action(&self.world)) {
-                    // It may turn out to be impossible.
+                let fault = self.injector.as_mut().filter(|injector| injector.due() <= due);
+                if let Some(action) = fault.and_then(|injector| injector.action(&self.world)) {
+                    // A random fault may be rejected.
                     let _ = self.world.act(action);
                 }
             }
-            self.catch_up();
+            self.process_happenings();
         }
     }
 
-    /// Does on the services what has happened on the servers: to be called after each event and action.
-    fn catch_up(&mut self) {
+    /// Forwards new happenings to the state machines and clients. Must be called after each event and action.
+    fn process_happenings(&mut self) {
         let happenings: Vec<HappeningKind> =
-            self.world.since(self.seen).map(|happening| happening.what.clone()).collect();
-        self.seen = self.world.happened();
-        for what in happenings {
-            match what {
+            self.world.since(self.last_happening).map(|happening| happening.what.clone()).collect();
+        self.last_happening = self.world.happening_count();
+        for kind in happenings {
+            match kind {
                 HappeningKind::Started { server, .. } => {
-                    let (machine, applied) = (self.make)(server);
+                    let (machine, applied) = (self.factory)(server);
                     self.services.insert(server, (Replicated::new(machine), applied));
                 }
                 HappeningKind::Applied { server, apply, .. } => self.apply(server, &apply),
                 HappeningKind::Client { tag, step: ClientStep::Answered { .. } } => {
-                    let done = self.done.get(&tag.client).filter(|(serial, _)| *serial == tag.serial);
+                    let latest =
+                        self.latest_results.get(&tag.client).filter(|(serial, _)| *serial == tag.serial);
                     let unknown = || NoAnswer::Refused(format!("unknown client {}", tag.client));
-                    self.told.insert(tag.client, done.map(|(_, answer)| answer.clone()).ok_or_else(unknown));
+                    self.replies
+                        .insert(tag.client, latest.map(|(_, answer)| answer.clone()).ok_or_else(unknown));
                 }
                 HappeningKind::Client { tag, step: ClientStep::GaveUp { .. } } => {
-                    self.told.insert(tag.client, Err(NoAnswer::Maybe));
+                    self.replies.insert(tag.client, Err(NoAnswer::Maybe));
                 }
                 _ => {}
             }
@@ -285,9 +301,9 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
             return service.recall(apply);
         }
         let outcome = service.apply(apply);
-        let place = usize::try_from(apply.index.0).unwrap_or(usize::MAX) - 1;
-        if let Some((first, expected)) = self.outcomes.get(place) {
-            // An answer from before a restart may not be known any more.
+        let position = usize::try_from(apply.index.0).unwrap_or(usize::MAX) - 1;
+        if let Some((first, expected)) = self.outcomes.get(position) {
+            // A reply from before a restart may no longer be cached.
             let is_stale = |outcome: &node::Outcome<_>| matches!(outcome, node::Outcome::Stale(_));
             assert!(
                 outcome == *expected || is_stale(&outcome) || is_stale(expected),
@@ -300,7 +316,7 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
         if let (Payload::Command(command), node::Outcome::Done(answer)) = (&apply.entry.payload, outcome)
             && let Some((RequestTag { client, serial }, _)) = RequestTag::split(command)
         {
-            self.done.insert(client, (serial, answer));
+            self.latest_results.insert(client, (serial, answer));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Digests: one number for a history, one for a world; the same on every target.
+//! Platform-independent hashes of the state and the event history of a simulated cluster.
 
 use super::links::Direction;
 use super::time::{Micros, Span};
@@ -8,7 +8,7 @@ use raftglass_raft::{DurableId, EntryId, Index, Message, ServerId, Term};
 use std::fmt;
 use xxhash_rust::xxh64::xxh64;
 
-/// A digest: xxh64 over bytes that do not depend on the target.
+/// Hash (xxh64) of the state or the event history of a simulated cluster. Identical on every target.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Digest(pub u64);
 
@@ -18,8 +18,8 @@ impl fmt::Display for Digest {
     }
 }
 
-/// Bytes on their way into a digest. Every part has a fixed or a stated length, so that different parts never
-/// make the same bytes.
+/// Buffer of bytes to hash. Every part has a fixed length or a length prefix, so that the encoding is
+/// unambiguous.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DigestInput(Vec<u8>);
 
@@ -42,7 +42,7 @@ impl DigestInput {
         self.time(span.min).time(span.max)
     }
 
-    pub(super) fn way(&mut self, (from, to): Direction) -> &mut DigestInput {
+    pub(super) fn direction(&mut self, (from, to): Direction) -> &mut DigestInput {
         self.server(from).server(to)
     }
 
@@ -50,7 +50,7 @@ impl DigestInput {
         self.tag(server.number())
     }
 
-    /// 0 for none.
+    /// Appends a vote, with 0 for `None`.
     pub(super) fn vote(&mut self, vote: Option<ServerId>) -> &mut DigestInput {
         self.tag(vote.map_or(0, ServerId::number))
     }
@@ -67,8 +67,8 @@ impl DigestInput {
         self.term(entry.term).index(entry.index)
     }
 
-    pub(super) fn write(&mut self, name: DurableId) -> &mut DigestInput {
-        self.term(name.term).vote(name.vote).entry(name.last)
+    pub(super) fn durable_id(&mut self, id: DurableId) -> &mut DigestInput {
+        self.term(id.term).vote(id.vote).entry(id.last)
     }
 
     pub(super) fn bytes(&mut self, bytes: &[u8]) -> &mut DigestInput {
@@ -84,13 +84,13 @@ impl DigestInput {
         }
     }
 
-    /// A message's bytes say themselves where they end.
+    /// Appends a message in its wire format, which is self-delimiting.
     pub(super) fn message(&mut self, message: &Message) -> &mut DigestInput {
         wire::encode_into(message, &mut self.0);
         self
     }
 
-    /// How many bytes there are.
+    /// Returns the number of buffered bytes.
     pub(super) fn len(&self) -> usize {
         self.0.len()
     }
@@ -100,27 +100,26 @@ impl DigestInput {
     }
 }
 
-/// The running digest: every event and action is folded into it with all that it brought, so that equal ones mean
-/// equal histories.
+/// Incremental hash of every event and action with its effects. Equal digests imply equal event histories.
 #[derive(Clone, Debug)]
-pub(super) struct Chronicle {
+pub(super) struct RunningDigest {
     digest: Digest,
-    ink: DigestInput,
+    input: DigestInput,
 }
 
-impl Chronicle {
-    pub(super) fn new() -> Chronicle {
-        Chronicle { digest: Digest(0), ink: DigestInput::default() }
+impl RunningDigest {
+    pub(super) fn new() -> RunningDigest {
+        RunningDigest { digest: Digest(0), input: DigestInput::default() }
     }
 
-    pub(super) fn ink(&mut self) -> &mut DigestInput {
-        &mut self.ink
+    pub(super) fn input(&mut self) -> &mut DigestInput {
+        &mut self.input
     }
 
-    /// Ends an event or action.
-    pub(super) fn seal(&mut self) {
-        self.digest = self.ink.digest(self.digest.0);
-        self.ink.0.clear();
+    /// Folds the buffered bytes into the digest, at the end of an event or action.
+    pub(super) fn finish_step(&mut self) {
+        self.digest = self.input.digest(self.digest.0);
+        self.input.0.clear();
     }
 
     pub(super) fn digest(&self) -> Digest {

@@ -1,5 +1,4 @@
-//! A server's disk: cells of text, which are the truth of a run. Writes take their time and are done one after the
-//! other.
+//! The simulated disk of a server: key-value cells of text, written sequentially with latency.
 
 use super::queue::EventKey;
 use super::random::Generator;
@@ -10,228 +9,251 @@ use std::collections::VecDeque;
 use std::mem;
 use std::sync::Arc;
 
-/// A server's disk. It outlives its server.
+/// The simulated disk of a server. Its contents survive crashes.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     cells: KeyValues,
-    /// What the cells say, kept beside them so that they are read only when a server starts.
+    /// Decoded contents of `cells`, cached so that they need not be parsed after each write.
     durable: Durable,
-    /// Each has a log, which copies of the disk share.
+    /// Queued writes. Each contains a log, so clones of the disk share them.
     pending: VecDeque<Arc<PendingWrite>>,
     full: bool,
-    fails: bool,
-    extra: Span,
-    /// While the disk lies: what is left of its cells after a crash.
-    truth: Option<KeyValues>,
-    /// What that says.
-    left: Durable,
-    /// What has changed since somebody looked; `None` while nobody does.
-    watched: Option<Vec<Change>>,
+    fail_next_write: bool,
+    extra_latency: Span,
+    /// Cells that survive a crash. `Some` only while the disk reports writes as durable without persisting
+    /// them.
+    cells_after_crash: Option<KeyValues>,
+    /// Decoded contents of `cells_after_crash`.
+    crash_state: Durable,
+    /// Changes since the last call to `take_changes`, or `None` if tracking is off.
+    change_log: Option<Vec<Change>>,
 }
 
-/// A cell operation on a server's disk.
+/// A change to one cell (key-value pair) of a server's disk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DiskChange {
-    /// Whose disk.
+    /// Server whose disk changed.
     pub server: ServerId,
-    /// What has been done to it.
+    /// The cell that was set or removed.
     pub change: Change,
 }
 
 /// A write that is not durable yet.
 #[derive(Clone, Debug)]
 pub struct PendingWrite {
-    /// What it will make durable.
+    /// Term, vote and log that are being written.
     pub write: Write,
-    /// When the disk begins with it: now or earlier for the first, later for those that queue.
+    /// Virtual time at which the disk starts the write. In the future for a queued write.
     pub begun: Micros,
-    /// When it will be durable.
+    /// Virtual time at which the write becomes durable.
     pub done: Micros,
     pub(super) key: EventKey,
 }
 
-/// Why a write is not done.
+/// Reason for a failed write.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum WriteError {
-    /// There is no room for it.
-    NoRoom,
-    /// The disk has failed.
+    /// The disk is full.
+    Full,
+    /// An injected I/O error.
     Failed,
 }
 
 impl Disk {
-    /// What the disk really holds.
+    /// Returns the raw key-value contents of the disk.
     #[must_use]
     pub fn cells(&self) -> &KeyValues {
         &self.cells
     }
 
-    /// What the cells say, as far as the server knows that has written them. Where they were changed behind its
-    /// back or make no sense, it is what they said before.
+    /// Returns the term, vote and log stored on the disk. If the cells are corrupt, or were edited while the
+    /// server was running, returns the last state that was written or read successfully.
     #[must_use]
     pub fn durable(&self) -> &Durable {
         &self.durable
     }
 
-    /// The writes under way: the one that the disk is at first, then those that queue.
+    /// Returns the pending writes in order, starting with the one in progress.
     pub fn pending(&self) -> impl ExactSizeIterator<Item = &PendingWrite> {
         self.pending.iter().map(|pending| &**pending)
     }
 
-    /// Whether the next write will fail.
+    /// Returns whether the disk is full, so that every write fails.
     #[must_use]
     pub fn full(&self) -> bool {
         self.full
     }
 
-    /// Whether the next write will be in error.
+    /// Returns whether the next write will fail with an injected I/O error.
     #[must_use]
     pub fn failing(&self) -> bool {
-        self.fails
+        self.fail_next_write
     }
 
-    /// What each write takes on top of the dial.
+    /// Returns the latency added to each write by [`Action::SlowDisk`](crate::Action::SlowDisk).
     #[must_use]
-    pub fn extra(&self) -> Span {
-        self.extra
+    pub fn extra_latency(&self) -> Span {
+        self.extra_latency
     }
 
-    /// What the cells will hold after a crash, if the disk lies about what is durable.
+    /// Returns the cells that would survive a crash while [`Action::Lie`](crate::Action::Lie) is in effect,
+    /// or `None` if the disk persists its writes.
     #[must_use]
-    pub fn truth(&self) -> Option<&KeyValues> {
-        self.truth.as_ref()
+    pub fn cells_after_crash(&self) -> Option<&KeyValues> {
+        self.cells_after_crash.as_ref()
     }
 
-    /// What a crash now would leave: less than what is [durable](Disk::durable) if the disk lies.
+    /// Returns the term, vote and log that would survive a crash now. Equal to [`durable`](Disk::durable)
+    /// unless [`Action::Lie`](crate::Action::Lie) is in effect.
     #[must_use]
-    pub fn safe(&self) -> &Durable {
-        if self.truth.is_some() { &self.left } else { &self.durable }
+    pub fn durable_after_crash(&self) -> &Durable {
+        if self.cells_after_crash.is_some() { &self.crash_state } else { &self.durable }
     }
 
-    /// When a write that is handed over now begins: after those before it.
-    pub(super) fn free_at(&self, now: Micros) -> Micros {
+    /// Returns the time at which a write submitted at `now` would start, after all pending writes.
+    pub(super) fn next_write_start(&self, now: Micros) -> Micros {
         self.pending.back().map_or(now, |last| last.done)
     }
 
-    pub(super) fn queue(&mut self, write: PendingWrite) {
+    pub(super) fn enqueue(&mut self, write: PendingWrite) {
         self.pending.push_back(Arc::new(write));
     }
 
-    /// The write that the disk is at is done.
-    pub(super) fn finish(&mut self) -> Option<Result<DurableId, WriteError>> {
-        let fails = mem::take(&mut self.fails);
+    /// Completes or fails the write in progress. Returns `None` if there is none.
+    pub(super) fn finish_write(&mut self) -> Option<Result<DurableId, WriteError>> {
+        let fails = mem::take(&mut self.fail_next_write);
         if self.full || fails {
-            let error = if fails { WriteError::Failed } else { WriteError::NoRoom };
+            let error = if fails { WriteError::Failed } else { WriteError::Full };
             return self.pending.front().map(|_| Err(error));
         }
         let pending = self.pending.pop_front()?;
         let write = &pending.write;
         let changes = store::changes(&self.cells, write);
-        self.put(&changes);
+        self.apply_changes(&changes);
         self.durable.complete(write);
         Some(Ok(write.id()))
     }
 
-    /// The server is gone. The write under way is left somewhere between nothing and all of it; none of those that
-    /// queue has begun. Returns what was being written, and the events that will not come.
-    pub(super) fn tear(&mut self, generator: &mut Generator) -> (Option<DurableId>, Vec<EventKey>) {
+    /// Simulates a crash: applies a random prefix of the write in progress, and discards all pending writes.
+    /// Returns the ID of the interrupted write and the events to cancel.
+    pub(super) fn crash(&mut self, generator: &mut Generator) -> (Option<DurableId>, Vec<EventKey>) {
         let torn = self.pending.front().map(|pending| pending.write.clone());
-        if let Some(write) = torn.as_ref().filter(|_| self.truth.is_none()) {
+        if let Some(write) = torn.as_ref().filter(|_| self.cells_after_crash.is_none()) {
             let changes = store::changes(&self.cells, write);
-            // A disk without room for all of it has room for less.
-            let most = changes.len() + usize::from(!self.full);
-            let done = generator.below(most as u64) as usize;
-            self.change(changes.get(..done).unwrap_or_default(), true);
+            // A full disk never completes the write.
+            let bound = changes.len() + usize::from(!self.full);
+            let done = generator.below(bound as u64) as usize;
+            self.edit(changes.get(..done).unwrap_or_default(), true);
         }
-        (torn.map(|write| write.id()), self.abandon())
+        (torn.map(|write| write.id()), self.discard_pending())
     }
 
-    /// All that is under way is lost without a trace, and what the disk has lied about. Returns the events that will
-    /// not come.
-    pub(super) fn abandon(&mut self) -> Vec<EventKey> {
-        if let Some(truth) = self.truth.as_ref() {
-            let changes = differences(&self.cells, truth);
-            self.put(&changes);
-            // What makes no sense is found again when a server is to start.
-            let _ = self.read();
+    /// Discards all pending writes, and all writes that were reported as durable but not persisted. Returns
+    /// the events to cancel.
+    pub(super) fn discard_pending(&mut self) -> Vec<EventKey> {
+        if let Some(cells_after_crash) = self.cells_after_crash.as_ref() {
+            let changes = diff(&self.cells, cells_after_crash);
+            self.apply_changes(&changes);
+            // Corruption is detected again when the server starts.
+            let _ = self.load();
         }
         mem::take(&mut self.pending).into_iter().map(|pending| pending.key).collect()
     }
 
-    /// Changes cells without a write, and if nobody runs on them, looks at what they say.
-    pub(super) fn change(&mut self, changes: &[Change], look: bool) {
-        self.put(changes);
-        if let Some(truth) = self.truth.as_mut() {
-            truth.apply(changes);
-            self.left = store::recover(truth).unwrap_or_default();
+    /// Changes cells directly, bypassing the write queue. If `reload` is set, also refreshes `durable` from
+    /// the cells.
+    pub(super) fn edit(&mut self, changes: &[Change], reload: bool) {
+        self.apply_changes(changes);
+        if let Some(cells_after_crash) = self.cells_after_crash.as_mut() {
+            cells_after_crash.apply(changes);
+            self.crash_state = store::recover(cells_after_crash).unwrap_or_default();
         }
-        if look && store::may_be_whole(&self.cells) {
-            // What makes no sense is found again, and refused, when a server is to start.
-            let _ = self.read();
+        if reload && store::may_be_whole(&self.cells) {
+            // Corruption is detected again, and reported, when the server starts.
+            let _ = self.load();
         }
     }
 
-    fn put(&mut self, changes: &[Change]) {
+    fn apply_changes(&mut self, changes: &[Change]) {
         self.cells.apply(changes);
-        if let Some(watched) = &mut self.watched {
-            watched.extend_from_slice(changes);
+        if let Some(change_log) = &mut self.change_log {
+            change_log.extend_from_slice(changes);
         }
     }
 
     pub(super) fn watch(&mut self, on: bool) {
-        self.watched = on.then(Vec::new);
+        self.change_log = on.then(Vec::new);
     }
 
     pub(super) fn take_changes(&mut self) -> Vec<Change> {
-        self.watched.as_mut().map(mem::take).unwrap_or_default()
+        self.change_log.as_mut().map(mem::take).unwrap_or_default()
     }
 
-    /// Reads the cells.
-    pub(super) fn read(&mut self) -> Result<(), Corruption> {
+    /// Parses the cells into `durable`.
+    pub(super) fn load(&mut self) -> Result<(), Corruption> {
         self.durable = store::recover(&self.cells)?;
         Ok(())
     }
 
-    /// There is no room; `false` if there was none.
+    /// Marks the disk as full. Returns `false` if it already was.
     pub(super) fn fill(&mut self) -> bool {
         !mem::replace(&mut self.full, true)
     }
 
-    /// Nothing stands in the way of a write any more; `false` if nothing did.
+    /// Clears the full flag and a pending I/O error. Returns `false` if neither was set.
     pub(super) fn free(&mut self) -> bool {
-        let (full, fails) = (mem::take(&mut self.full), mem::take(&mut self.fails));
+        let (full, fails) = (mem::take(&mut self.full), mem::take(&mut self.fail_next_write));
         full || fails
     }
 
-    /// The next write will be in error; `false` if that was so.
+    /// Makes the next write fail. Returns `false` if that was already the case.
     pub(super) fn set_failing(&mut self) -> bool {
-        !mem::replace(&mut self.fails, true)
+        !mem::replace(&mut self.fail_next_write, true)
     }
 
-    /// Sets what each write takes on top of the dial; `false` if nothing has changed.
-    pub(super) fn set_extra(&mut self, extra: Span) -> bool {
-        mem::replace(&mut self.extra, extra) != extra
+    /// Sets the additional write latency. Returns whether it changed.
+    pub(super) fn set_extra_latency(&mut self, extra: Span) -> bool {
+        mem::replace(&mut self.extra_latency, extra) != extra
     }
 
-    /// Sets whether it lies; `false` if nothing has changed.
+    /// Sets whether the disk reports writes as durable without persisting them. Returns whether the mode
+    /// changed.
     pub(super) fn set_lying(&mut self, lies: bool) -> bool {
-        let changed = self.truth.is_some() != lies;
+        let changed = self.cells_after_crash.is_some() != lies;
         if changed {
-            self.truth = lies.then(|| self.cells.clone());
-            self.left = if lies { self.durable.clone() } else { Durable::default() };
+            self.cells_after_crash = lies.then(|| self.cells.clone());
+            self.crash_state = if lies { self.durable.clone() } else { Durable::default() };
         }
         changed
     }
 
-    pub(super) fn pending_mut(&mut self, place: usize) -> Option<&mut PendingWrite> {
-        self.pending.get_mut(place).map(Arc::make_mut)
+    pub(super) fn pending_mut(&mut self, index: usize) -> Option<&mut PendingWrite> {
+        self.pending.get_mut(index).map(Arc::make_mut)
     }
 }
 
-/// What makes one disk's cells another's.
-fn differences(from: &KeyValues, to: &KeyValues) -> Vec<Change> {
-    let gone = from.iter().filter(|(key, _)| to.get(key).is_none());
-    let gone = gone.map(|(key, _)| Change::Remove { key: key.into() });
-    let other = to.iter().filter(|(key, text)| from.get(key).as_ref() != Some(text));
-    gone.chain(other.map(|(key, text)| Change::Set { key: key.into(), value: text.clone() })).collect()
+/// Returns the changes that turn `from` into `to`.
+fn diff(from: &KeyValues, to: &KeyValues) -> Vec<Change> {
+    let removed = from.iter().filter(|(key, _)| to.get(key).is_none());
+    let removed = removed.map(|(key, _)| Change::Remove { key: key.into() });
+    let changed = to.iter().filter(|(key, text)| from.get(key).as_ref() != Some(text));
+    removed.chain(changed.map(|(key, text)| Change::Set { key: key.into(), value: text.clone() })).collect()
+}
+
+// Names from earlier releases.
+impl Disk {
+    #[doc(hidden)]
+    pub fn extra(&self) -> Span {
+        self.extra_latency()
+    }
+
+    #[doc(hidden)]
+    pub fn truth(&self) -> Option<&KeyValues> {
+        self.cells_after_crash()
+    }
+
+    #[doc(hidden)]
+    pub fn safe(&self) -> &Durable {
+        self.durable_after_crash()
+    }
 }

@@ -1,11 +1,11 @@
-//! What has happened lately, to be shown. Nothing in the world depends on it.
+//! Happenings: numbered notifications that describe a run to observers. They do not affect the simulation.
 
 use super::action::Action;
 use super::client::ClientStep;
+use super::importance::{Weight, weight};
 use super::network::{LossReason, MessageId};
 use super::request::RequestId;
 use super::time::Micros;
-use super::weight::{Weight, weight};
 use raftglass_node::kv::{Answer, RequestTag};
 use raftglass_raft::{
     AppendReply, Apply, Body, Decision, DurableId, EntryId, Kind, ServerId, ServerSet, Term, Timer,
@@ -13,37 +13,38 @@ use raftglass_raft::{
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Something that happened.
+/// A numbered notification for observers of a run, such as a sent message or a crash. An event or action can
+/// produce several.
 #[derive(Clone, Debug)]
 pub struct Happening {
-    /// 1 for the first of a world, without gaps.
+    /// Sequence number within the run, starting at 1, without gaps.
     pub number: u64,
-    /// How many events had been processed when it happened, its own included.
+    /// Number of events processed at that time, including the event that produced this happening.
     pub event: u64,
-    /// When.
+    /// Virtual time of the happening.
     pub at: Micros,
-    /// What.
+    /// Kind and details of the happening.
     pub what: HappeningKind,
 }
 
 impl Happening {
-    /// Whether it is no routine.
+    /// Returns whether the happening is more important than [`Weight::Routine`].
     #[must_use]
     pub fn is_notable(&self) -> bool {
         weight(&self.what) > Weight::Routine
     }
 }
 
-/// What a message says, in a word.
+/// Coarse classification of a Raft message: request, heartbeat, positive reply or negative reply.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Gist {
-    /// It asks for something, or brings entries.
+    /// A request: RequestVote, PreVote, TimeoutNow, or AppendEntries with entries.
     Asks,
-    /// It only says that its sender leads: an AppendEntries without entries, or a ConfirmTerm.
+    /// A heartbeat: AppendEntries without entries, or ConfirmTerm.
     Heartbeat,
-    /// It says yes: the vote is given, the log matches.
+    /// A positive reply: the vote is granted or the log matches. Also any reply to ConfirmTerm.
     Agrees,
-    /// It says no.
+    /// A negative reply: the vote is denied or the entries are rejected.
     Refuses,
 }
 
@@ -64,211 +65,214 @@ impl From<&Body> for Gist {
     }
 }
 
-/// The ends of a message, for telling about one that is gone.
+/// Metadata of a Raft message without its body, which stays available after delivery or loss.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Trip {
-    /// The message.
+pub struct MessageSummary {
+    /// ID of the message.
     pub id: MessageId,
-    /// Its kind.
+    /// Type of the message.
     pub kind: Kind,
-    /// What it says.
+    /// Classification as request, heartbeat, positive reply or negative reply.
     pub gist: Gist,
-    /// Its sender's term.
+    /// Term of the sender.
     pub term: Term,
-    /// Its sender.
+    /// Sender of the message.
     pub from: ServerId,
-    /// Its receiver.
+    /// Receiver of the message.
     pub to: ServerId,
-    /// When it arrives if nothing comes between.
+    /// Scheduled virtual time of arrival.
     pub arrives: Micros,
 }
 
-impl Trip {
-    /// Whether it is an AppendEntries without entries.
+impl MessageSummary {
+    /// Returns whether the message is an AppendEntries without entries.
     #[must_use]
     pub fn is_heartbeat(&self) -> bool {
         self.kind == Kind::AppendEntries && self.gist == Gist::Heartbeat
     }
 }
 
-/// What happened.
+/// Kind and details of a [`Happening`].
 #[derive(Clone, Debug)]
 pub enum HappeningKind {
-    /// A server decided something.
+    /// A server's Raft core made a decision, such as granting a vote or committing entries.
     Decided {
-        /// The server.
+        /// Server that made the decision.
         server: ServerId,
-        /// What, and why.
+        /// The decision and its reason.
         decision: Decision,
     },
-    /// A candidate was refused a vote, or a follower that asks before an election was refused the promise of one: the core
-    /// ignores it, but it is news for those who watch.
+    /// A server's request for a vote or pre-vote was denied. The Raft core ignores such replies, but
+    /// observers show them.
     VoteRefused {
-        /// Who wanted it.
+        /// Server that requested the vote.
         candidate: ServerId,
-        /// Who has refused it.
+        /// Server that denied the vote.
         voter: ServerId,
-        /// The votes, or promises, that the candidate has.
+        /// Votes or pre-votes that the candidate has received so far.
         votes: ServerSet,
-        /// How many it needs.
+        /// Number of votes needed to win.
         majority: usize,
-        /// Whether it was only asked for a promise.
+        /// Whether the request was for a pre-vote.
         pre_vote: bool,
     },
-    /// A message left its sender.
-    Sent(Trip),
+    /// A message was sent.
+    Sent(MessageSummary),
     /// A message was received.
-    Delivered(Trip),
-    /// A message will not arrive.
+    Delivered(MessageSummary),
+    /// A message was lost.
     Lost {
-        /// The message.
-        trip: Trip,
-        /// Why.
+        /// The lost message.
+        trip: MessageSummary,
+        /// Reason for the loss.
         why: LossReason,
     },
-    /// A message never left: what it claims cannot become durable any more.
+    /// A message was discarded before it was sent, because the state that it depends on can no longer become
+    /// durable.
     Withheld {
-        /// Its kind.
+        /// Type of the discarded message.
         kind: Kind,
-        /// Its sender.
+        /// Sender of the discarded message.
         from: ServerId,
-        /// Its receiver.
+        /// Intended receiver of the discarded message.
         to: ServerId,
     },
-    /// A timer ran out, or was made to.
+    /// A timer expired, or was fired by [`Action::Timeout`].
     Fired {
-        /// The server.
+        /// Server whose timer fired.
         server: ServerId,
-        /// Which timer.
+        /// Timer that fired: election or heartbeat.
         timer: Timer,
     },
     /// A write became durable.
     Durable {
-        /// The server.
+        /// Server whose write completed.
         server: ServerId,
-        /// What it made durable.
+        /// Term, vote and last log entry that are now durable.
         name: DurableId,
     },
-    /// A committed entry was handed to the server's key-value store.
+    /// A server applied a committed entry to its key-value store.
     Applied {
-        /// The server.
+        /// Server that applied the entry.
         server: ServerId,
-        /// The entry.
+        /// The applied entry and its index.
         apply: Apply,
-        /// What the store answered; `None` for a no-op.
+        /// Result from the key-value store, or `None` for a no-op.
         answer: Option<Answer>,
     },
-    /// A leader took a client's command.
+    /// A leader accepted the command of an [`Action::Propose`].
     Proposed {
-        /// The request.
+        /// ID assigned to the request.
         request: RequestId,
-        /// The server.
+        /// Leader that accepted the command.
         server: ServerId,
-        /// The entry made of it.
+        /// Log entry that holds the command.
         entry: EntryId,
     },
-    /// A client that asks until it is answered did something, or something was done for it.
+    /// A command submitted through a simulated client made progress.
     Client {
-        /// Whose command it is about.
+        /// Client ID and serial number of the command.
         tag: RequestTag,
-        /// What.
+        /// Step that the command reached.
         step: ClientStep,
     },
     /// A server crashed.
     Crashed {
-        /// The server.
+        /// The crashed server.
         server: ServerId,
     },
     /// A server stopped because its disk is full.
     DiskFull {
-        /// The server.
+        /// The stopped server.
         server: ServerId,
     },
-    /// A crash came in the middle of a write.
+    /// A server stopped during a write, which may have been applied partially.
     Torn {
-        /// The server.
+        /// Server whose write was interrupted.
         server: ServerId,
-        /// The write.
+        /// Term, vote and last log entry of the interrupted write.
         name: DurableId,
     },
-    /// A server did not start: what its disk holds makes no sense.
+    /// A server did not start, because its disk is corrupt.
     RefusedToStart {
-        /// The server.
+        /// Server with the corrupt disk.
         server: ServerId,
     },
-    /// A server was made from its disk.
+    /// A server started or restarted from its disk.
     Started {
-        /// The server.
+        /// The started server.
         server: ServerId,
-        /// How often it has been made, this time included.
+        /// Number of times that the server has started, including this one.
         incarnation: u32,
-        /// The term that it found there.
+        /// Term recovered from the disk.
         term: Term,
     },
-    /// A server was cut off.
+    /// A server was disconnected from all others.
     Disconnected {
-        /// The server.
+        /// The disconnected server.
         server: ServerId,
     },
-    /// A server was connected again.
+    /// A server was reconnected.
     Connected {
-        /// The server.
+        /// The reconnected server.
         server: ServerId,
     },
-    /// A disk was changed from outside: a cell changed, wiped, repaired, filled or freed.
+    /// An action edited, wiped, repaired, filled or freed a disk.
     DiskChanged {
-        /// The server.
+        /// Server whose disk changed.
         server: ServerId,
     },
-    /// A server stopped because its disk failed.
+    /// A server stopped because a write failed with an I/O error.
     DiskFailed {
-        /// The server.
+        /// The stopped server.
         server: ServerId,
     },
-    /// Something was done to the network, a message, a server or a disk that says by itself what it is.
+    /// An action without a more specific kind of happening was applied, such as a partition or a pause.
     Done(Arc<Action>),
-    /// The page was loaded again.
+    /// The page was reloaded ([`Action::ReloadAll`]).
     Reloaded,
 }
 
-/// The last happenings.
+/// Bounded buffer of the most recent happenings.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Happenings {
+pub(super) struct HappeningBuffer {
     ring: VecDeque<Happening>,
-    /// Of those before them the last that are no routine.
+    /// The most recent notable happenings that were evicted from `ring`.
     notable: VecDeque<Happening>,
     number: u64,
     event: u64,
     at: Micros,
 }
 
-impl Happenings {
-    /// How many are kept from one event to the next.
-    const KEPT: usize = 256;
+impl HappeningBuffer {
+    /// Number of happenings retained from earlier events.
+    const CAPACITY: usize = 256;
 
-    /// How many are kept for longer because they matter: an election of nine servers, to its last commitIndex.
-    const NOTABLE: usize = 32;
+    /// Number of evicted notable happenings that are retained: enough for an election among nine servers, up
+    /// to the last commitIndex update.
+    const NOTABLE_CAPACITY: usize = 32;
 
-    /// An event or action begins. What it brings all stays until the next one.
+    /// Starts an event or action. Old happenings are evicted only here, so all that it produces are retained
+    /// until the next call.
     pub(super) fn begin(&mut self, event: u64, at: Micros) {
         (self.event, self.at) = (event, at);
-        while self.ring.len() > Happenings::KEPT {
+        while self.ring.len() > HappeningBuffer::CAPACITY {
             self.notable.extend(self.ring.pop_front().filter(Happening::is_notable));
         }
-        while self.notable.len() > Happenings::NOTABLE {
+        while self.notable.len() > HappeningBuffer::NOTABLE_CAPACITY {
             self.notable.pop_front();
         }
     }
 
-    pub(super) fn add(&mut self, what: HappeningKind) {
+    pub(super) fn add(&mut self, kind: HappeningKind) {
         self.number += 1;
-        self.ring.push_back(Happening { number: self.number, event: self.event, at: self.at, what });
+        self.ring.push_back(Happening { number: self.number, event: self.event, at: self.at, what: kind });
     }
 
-    /// What happened last is better told as something else.
-    pub(super) fn tell_last_as(&mut self, what: HappeningKind) {
+    /// Replaces the kind of the latest happening.
+    pub(super) fn replace_last(&mut self, kind: HappeningKind) {
         if let Some(last) = self.ring.back_mut() {
-            last.what = what;
+            last.what = kind;
         }
     }
 

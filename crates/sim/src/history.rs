@@ -1,8 +1,8 @@
-//! The past of a run, and its branches.
+//! The branches of a run, and seeking to any position in them.
 //!
-//! A branch is a record: all of it can be made again. Now and then a copy of the world is kept, a keyframe, which shares
-//! logs and disks with the others, so that no place is far from one. Going back and doing something else begins a branch
-//! of its own; nothing is ever lost but by [`History::delete`].
+//! Each branch has a record from which it can be replayed. Periodic snapshots of the simulated cluster
+//! (keyframes), which share logs and disks, keep replays short. An action at an earlier position starts a new
+//! branch. Only [`History::delete`] discards a branch.
 
 mod comparison;
 mod keyframes;
@@ -15,23 +15,24 @@ use super::world::World;
 use keyframes::Keyframes;
 use std::fmt;
 
-/// The name of a branch for programs: 1 for the one that a run begins with.
+/// Identifier of a branch within a [`History`]. The initial branch has ID 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BranchId(pub u32);
 
-/// One way in which a run went on.
+/// One timeline of a run: its record, its latest state and its keyframes.
 #[derive(Clone, Debug)]
 pub struct Branch {
     id: BranchId,
     name: String,
-    /// The branch that it has left, and where.
+    /// Parent branch and the position of the fork.
     parent: Option<(BranchId, Place)>,
-    /// As far as it has come.
+    /// Latest state of the branch.
     head: World,
     keyframes: Keyframes,
 }
 
-/// All branches of a run, of which one is active: the one that goes on.
+/// All branches of a run, with keyframes for seeking. One branch is active, and is extended as the run
+/// continues.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; pub use raftglass_sim as sim; }
@@ -47,7 +48,7 @@ pub struct Branch {
 /// history.set_head(&world);
 /// let there = Place::of(&world);
 ///
-/// // Back to an earlier place, and on from there in another way.
+/// // Seek to an earlier position, and continue from there with a different action.
 /// let until = Until::Steps { events: 100, actions: 0 };
 /// let mut earlier = history.seek(history.active(), until).ok_or("a branch")?;
 /// while !earlier.advance(1_000)? {}
@@ -63,44 +64,44 @@ pub struct Branch {
 /// ```
 #[derive(Clone, Debug)]
 pub struct History {
-    /// In the order in which they began. There is always one.
+    /// In order of creation. Never empty.
     branches: Vec<Branch>,
     active: BranchId,
-    made: u32,
+    last_id: u32,
 }
 
 impl Branch {
-    /// Its name for programs.
+    /// Returns the ID of the branch.
     #[must_use]
     pub fn id(&self) -> BranchId {
         self.id
     }
 
-    /// Its name for people; empty until it is given one.
+    /// Returns the display name of the branch, which is empty until set with [`History::rename`].
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// The branch that it has left, and where; `None` for one that began with the world.
+    /// Returns the parent branch and the position of the fork, or `None` for a root branch.
     #[must_use]
     pub fn parent(&self) -> Option<(BranchId, Place)> {
         self.parent
     }
 
-    /// The world as far as the branch has come.
+    /// Returns the latest stored state of the simulated cluster in this branch.
     #[must_use]
     pub fn head(&self) -> &World {
         &self.head
     }
 
-    /// All that was done in it, from the beginning of the world on.
+    /// Returns the record of the branch, including the actions that it shares with its parent.
     #[must_use]
     pub fn record(&self) -> &Record {
         self.head.record()
     }
 
-    /// How many copies of the world are kept for it.
+    /// Returns the number of keyframes (snapshots of the simulated cluster) stored for the branch.
     #[must_use]
     pub fn keyframes(&self) -> usize {
         self.keyframes.len()
@@ -108,34 +109,34 @@ impl Branch {
 }
 
 impl History {
-    /// The history of a world that has just been made or opened.
+    /// Creates a history with a single branch, whose head and first keyframe are `world`.
     #[must_use]
     pub fn new(world: &World) -> History {
         let id = BranchId(1);
         let keyframes = Keyframes::new(world);
         let first = Branch { id, name: String::new(), parent: None, head: world.clone(), keyframes };
-        History { branches: vec![first], active: id, made: 1 }
+        History { branches: vec![first], active: id, last_id: 1 }
     }
 
-    /// The branch that a run began with, or the oldest that is left.
+    /// Returns the ID of the initial branch or, if that was deleted, of the oldest remaining one.
     #[must_use]
     pub fn root(&self) -> BranchId {
-        // There is always one.
+        // `branches` is never empty.
         self.branches.first().map_or(self.active, Branch::id)
     }
 
-    /// The branch that goes on.
+    /// Returns the ID of the active branch, which is extended as the run continues.
     #[must_use]
     pub fn active(&self) -> BranchId {
         self.active
     }
 
-    /// All branches, in the order in which they began.
+    /// Returns all branches, in order of creation.
     pub fn branches(&self) -> impl ExactSizeIterator<Item = &Branch> {
         self.branches.iter()
     }
 
-    /// One of them.
+    /// Returns the branch with this ID, if it exists.
     #[must_use]
     pub fn branch(&self, id: BranchId) -> Option<&Branch> {
         self.branches.iter().find(|branch| branch.id == id)
@@ -145,131 +146,143 @@ impl History {
         self.branches.iter_mut().find(|branch| branch.id == id)
     }
 
-    /// The active branch has gone on to this world. To be called after events, as often as one likes: it costs next to
-    /// nothing unless a keyframe is due.
+    /// Stores `world` as a keyframe of the active branch if one is due. Cheap otherwise, so it can be called
+    /// after every event.
     pub fn note(&mut self, world: &World) {
         if let Some(branch) = self.branch_mut(self.active) {
-            branch.keyframes.note(world);
+            branch.keyframes.insert_if_due(world);
         }
     }
 
-    /// The active branch stands at this world for now: before somebody looks at the past.
+    /// Stores `world` as the latest state of the active branch. Call this before seeking.
     pub fn set_head(&mut self, world: &World) {
         if let Some(branch) = self.branch_mut(self.active) {
-            branch.keyframes.note(world);
+            branch.keyframes.insert_if_due(world);
             branch.head = world.clone();
         }
     }
 
-    /// A replay to a place of a branch has come by this world: if no copy is kept that is near, this one is.
-    pub fn pass_by(&mut self, branch: BranchId, world: &World) {
+    /// Stores `world`, an intermediate state of a replay of `branch`, as a keyframe if no other is nearby.
+    /// This speeds up later seeks.
+    pub fn note_replayed(&mut self, branch: BranchId, world: &World) {
         if let Some(branch) = self.branch_mut(branch) {
-            branch.keyframes.note(world);
+            branch.keyframes.insert_if_due(world);
         }
     }
 
-    /// Goes to a place of a branch; to its head for what is past it. The replay begins at the keyframe before, and so
-    /// takes few events. `None` if there is no such branch.
+    /// Returns a replay of `branch` from the nearest earlier keyframe to `until`, or to the branch's head if
+    /// `until` is beyond it. Returns `None` if the branch does not exist.
     #[must_use]
     pub fn seek(&self, branch: BranchId, until: ReplayEnd) -> Option<Replay> {
         let branch = self.branch(branch)?;
         let (head, record) = (&branch.head, branch.record().clone());
-        Some(if until.covers(head) {
+        Some(if until.is_at_or_after(head) {
             Replay::from_world(head.clone(), record, ReplayEnd::Place(Place::of(head)))
         } else {
             Replay::from_world(branch.keyframes.before(until).clone(), record, until)
         })
     }
 
-    /// The nearest copy that is kept of a branch's world from before a place, or of its beginning: to set out from with a
-    /// record that leads further than the branch's own does as yet. `None` if there is no such branch.
+    /// Returns the latest keyframe or head of `branch` that is not past `until`, or the first keyframe if all
+    /// are. It can be the starting point for replaying a record that extends the branch's own. Returns `None`
+    /// if the branch does not exist.
     #[must_use]
-    pub fn before(&self, branch: BranchId, until: ReplayEnd) -> Option<&World> {
+    pub fn snapshot_before(&self, branch: BranchId, until: ReplayEnd) -> Option<&World> {
         let branch = self.branch(branch)?;
-        let kept = branch.keyframes.before(until);
-        let head = Some(&branch.head).filter(|head| until.covers(head) && head.events() > kept.events());
-        Some(head.unwrap_or(kept))
+        let keyframe = branch.keyframes.before(until);
+        let head =
+            Some(&branch.head).filter(|head| until.is_at_or_after(head) && head.events() > keyframe.events());
+        Some(head.unwrap_or(keyframe))
     }
 
-    /// The nearest copy that is kept of a branch's world from before something happened, by its number, or of its beginning.
-    /// `None` if there is no such branch.
+    /// Returns the latest keyframe of `branch` that precedes the happening with this number, or the first
+    /// keyframe if none does. Returns `None` if the branch does not exist.
     #[must_use]
-    pub fn before_happening(&self, branch: BranchId, number: u64) -> Option<&World> {
+    pub fn snapshot_before_happening(&self, branch: BranchId, number: u64) -> Option<&World> {
         Some(self.branch(branch)?.keyframes.before_happening(number))
     }
 
-    /// Leads a world of a branch on to a place after it, by at most this many events; see [`Record::lead`]. `None` if
-    /// there is no such branch.
+    /// Replays the record of `branch` on `world` towards `until`, for at most `max_events` events; see
+    /// [`Record::advance_world`]. Returns whether the end was reached, or `None` if the branch does not
+    /// exist.
     ///
     /// # Errors
-    /// [`ReplayError`] for a world that is not of this branch.
-    pub fn lead(
+    /// Returns [`ReplayError`] if `world` does not belong to this branch.
+    pub fn advance_world(
         &self,
         branch: BranchId,
         world: &mut World,
         until: ReplayEnd,
         max_events: u64,
     ) -> Option<Result<bool, ReplayError>> {
-        Some(self.branch(branch)?.record().lead(world, until, max_events))
+        Some(self.branch(branch)?.record().advance_world(world, until, max_events))
     }
 
-    /// Begins a branch with a world of the active one's past in which something else was just done, or which is to go
-    /// on; it is active from now on.
+    /// Creates a child of the active branch with `world` as its head, activates it and returns its ID.
+    /// `world` is an earlier state of the active branch, to which a new action may have been applied.
     pub fn fork(&mut self, world: &World) -> BranchId {
         self.fork_from(self.active, world)
     }
 
-    /// As [`History::fork`], with a world of any branch's past.
+    /// Creates a child of `parent` with `world` as its head, activates it and returns its ID. See
+    /// [`History::fork`].
     pub fn fork_from(&mut self, parent: BranchId, world: &World) -> BranchId {
-        self.made += 1;
-        let id = BranchId(self.made);
-        let here = Place::of(world);
-        let (left, keyframes) = match self.branch(parent) {
+        self.last_id += 1;
+        let id = BranchId(self.last_id);
+        let position = Place::of(world);
+        let (fork_point, keyframes) = match self.branch(parent) {
             None => (None, Keyframes::new(world)),
             Some(branch) => {
                 let difference = Difference::of(branch.record(), world.record());
-                let (actions, place) =
-                    difference.map_or((usize::MAX, here), |first| (first.number, first.place.min(here)));
+                let (actions, place) = difference
+                    .map_or((usize::MAX, position), |first| (first.index, first.place.min(position)));
                 (Some((parent, place)), branch.keyframes.up_to(place, actions, world))
             }
         };
-        self.branches.push(Branch { id, name: String::new(), parent: left, head: world.clone(), keyframes });
+        self.branches.push(Branch {
+            id,
+            name: String::new(),
+            parent: fork_point,
+            head: world.clone(),
+            keyframes,
+        });
         self.active = id;
         id
     }
 
-    /// Makes a branch the active one; `false` if there is none.
+    /// Makes a branch the active one. Returns `false` if it does not exist.
     pub fn activate(&mut self, id: BranchId) -> bool {
-        let known = self.branch(id).is_some();
-        if known {
+        let exists = self.branch(id).is_some();
+        if exists {
             self.active = id;
         }
-        known
+        exists
     }
 
-    /// Gives a branch a name; `false` if there is none.
+    /// Sets the display name of a branch. Returns `false` if the branch does not exist.
     pub fn rename(&mut self, id: BranchId, name: &str) -> bool {
         self.branch_mut(id).map(|branch| name.clone_into(&mut branch.name)).is_some()
     }
 
-    /// Forgets a branch. Those that have left it stay whole, and have left its parent then; when it has none, the first
-    /// of them takes its place. `false` for the active one, which stays.
+    /// Deletes a branch. Its children stay complete and are attached to its parent; if it has no parent, its
+    /// first child takes its place. Returns `false` and does nothing if the branch is active or does not
+    /// exist.
     pub fn delete(&mut self, id: BranchId) -> bool {
         if id == self.active {
             return false;
         }
-        let Some(place) = self.branches.iter().position(|branch| branch.id == id) else { return false };
-        let mut heir = self.branches.remove(place).parent;
+        let Some(index) = self.branches.iter().position(|branch| branch.id == id) else { return false };
+        let mut new_parent = self.branches.remove(index).parent;
         for branch in &mut self.branches {
-            let Some((_, left)) = branch.parent.filter(|(parent, _)| *parent == id) else { continue };
-            branch.parent = heir.map(|(parent, place)| (parent, place.min(left)));
-            heir = heir.or(Some((branch.id, left)));
+            let Some((_, fork_point)) = branch.parent.filter(|(parent, _)| *parent == id) else { continue };
+            branch.parent = new_parent.map(|(parent, place)| (parent, place.min(fork_point)));
+            new_parent = new_parent.or(Some((branch.id, fork_point)));
         }
         true
     }
 
-    /// The first place at which something was done in one of two branches that was not done in the other; `None` if all
-    /// that was done in one was done in the other.
+    /// Returns the position of the first action in which two branches differ, or `None` if their actions are
+    /// identical or a branch does not exist.
     #[must_use]
     pub fn first_difference(&self, one: BranchId, other: BranchId) -> Option<Place> {
         let difference = Difference::of(self.branch(one)?.record(), self.branch(other)?.record());
@@ -277,26 +290,55 @@ impl History {
     }
 }
 
-/// The first difference of two records.
+/// The first action in which two records differ.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Difference {
-    /// The number of the action that only one of them has, or that they have differently, from 0.
-    number: usize,
-    /// Where it is done; the earlier place if both have one.
+    /// Zero-based index of the action.
+    index: usize,
+    /// Position of the action in the run; the earlier one if both records have an action at this index.
     place: Place,
 }
 
 impl Difference {
     fn of(one: &Record, other: &Record) -> Option<Difference> {
         let (one, other) = (one.actions(), other.actions());
-        let number = one.first_difference(other)?;
-        let places = [one.get(number), other.get(number)].into_iter().flatten().map(Placed::place);
-        places.min().map(|place| Difference { number, place })
+        let index = one.first_difference(other)?;
+        let places = [one.get(index), other.get(index)].into_iter().flatten().map(Placed::place);
+        places.min().map(|place| Difference { index, place })
     }
 }
 
 impl fmt::Display for BranchId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "b{}", self.0)
+    }
+}
+
+// Names from earlier releases.
+impl History {
+    #[doc(hidden)]
+    pub fn pass_by(&mut self, branch: BranchId, world: &World) {
+        self.note_replayed(branch, world)
+    }
+
+    #[doc(hidden)]
+    pub fn before(&self, branch: BranchId, until: ReplayEnd) -> Option<&World> {
+        self.snapshot_before(branch, until)
+    }
+
+    #[doc(hidden)]
+    pub fn before_happening(&self, branch: BranchId, number: u64) -> Option<&World> {
+        self.snapshot_before_happening(branch, number)
+    }
+
+    #[doc(hidden)]
+    pub fn lead(
+        &self,
+        branch: BranchId,
+        world: &mut World,
+        until: ReplayEnd,
+        max_events: u64,
+    ) -> Option<Result<bool, ReplayError>> {
+        self.advance_world(branch, world, until, max_events)
     }
 }

@@ -1,29 +1,28 @@
-//! What Raft promises, checked after every event.
+//! The invariant checker, which verifies Raft's safety properties after every event and action.
 //!
-//! The checker is told what an event touches: which server stepped, from which index on its log or its disk changed,
-//! what was handed to a service. It compares that with what it remembers, and looks at nothing else: its cost follows
-//! the change, not the length of the logs. Only a crash, a restart and an edited disk have a server's log looked at
-//! whole, as they have it read whole. It never changes a run, and what it finds is in no digest.
+//! The checker is notified of what each event changes: which server stepped, from which index its log or disk
+//! changed, and which entries were applied. It compares only these with its shadow state, so its cost depends
+//! on the size of the change, not on the length of the logs. A whole log is scanned only after a crash, a
+//! restart or a disk edit. The checker affects neither the run nor its digests.
 //!
-//! | family | invariants |
-//! |---|---|
-//! | `elections.rs` | one leader a term, one vote a term, a majority, the candidate's log (§5.2, §5.4.1) |
-//! | `logs.rs` | Leader Append-Only, Log Matching, the order of terms (§5.3) |
-//! | `commitment.rs` | what is committed: on a majority of disks, in every later leader, for good (§5.3, §5.4) |
-//! | `durability.rs` | what is said is durable first, and there again after a restart (Figure 2) |
-//! | `state_machines.rs` | State Machine Safety; entries applied in order (§5.3) |
-//! | `servers.rs` | a server by itself: what only grows, and roles (Figures 2 and 4) |
-//! | `leaders.rs` | nextIndex and matchIndex (Figure 2, Volatile state on leaders) |
+//! * `elections.rs`: one leader and one vote per term, majorities, the election restriction (§5.2, §5.4.1)
+//! * `logs.rs`: Leader Append-Only, Log Matching, the order of terms (§5.3)
+//! * `commitment.rs`: committed entries are on a majority of disks, in every later leader, and never change
+//!   (§5.3, §5.4)
+//! * `durability.rs`: state is durable before a message depends on it, and survives restarts (Figure 2)
+//! * `state_machines.rs`: State Machine Safety, entries are applied in order (§5.3)
+//! * `server_state.rs`: monotonic variables and role transitions of a single server (Figures 2 and 4)
+//! * `leader_indexes.rs`: nextIndex and matchIndex (Figure 2, Volatile state on leaders)
 
 mod commitment;
 mod durability;
 mod elections;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
-mod forged;
-mod leaders;
+mod forged_state_tests;
+mod leader_indexes;
 mod logs;
-mod servers;
+mod server_state;
 mod shadow;
 mod state_machines;
 mod violation;
@@ -33,33 +32,34 @@ pub use violation::{Invariant, Violation};
 use super::network::{MessageId, Network};
 use super::server::Server;
 use super::time::Micros;
-use commitment::Prefix;
+use commitment::AgreedPrefix;
 use elections::Elections;
 use raftglass_raft::{Apply, Body, Index, Log, Message, Raft, Role, ServerId, ServerSet};
-use shadow::{Memory, Note, Part, Shadow};
+use shadow::{RaftSnapshot, RoleKind, Shadow, StepChanges};
 use std::mem;
 use violation::Violations;
 
-/// The checker of one world.
+/// Incremental invariant checker for one simulated cluster.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Invariants {
-    /// One for each server in order.
+pub(super) struct InvariantChecker {
+    /// Shadow state of each server, indexed by position.
     shadows: Vec<Shadow>,
-    /// The servers that the event has touched, a bit for each position.
+    /// Bit set of the positions of the servers that the current event affected.
     touched: u16,
     elections: Elections,
-    /// What leaders have committed.
-    committed: Prefix,
-    /// What servers have applied.
-    applied: Prefix,
-    /// Whether a disk may have lost what is committed, or more is committed.
-    recount: bool,
-    /// The newest message that has been looked at.
-    sent: MessageId,
+    /// Longest log prefix that a leader has committed.
+    committed: AgreedPrefix,
+    /// Longest log prefix that a server has applied.
+    applied: AgreedPrefix,
+    /// Whether `CommittedOnMajority` must be rechecked, because the committed prefix grew or a disk changed
+    /// within it.
+    needs_disk_count: bool,
+    /// ID of the latest message that was checked.
+    last_checked_message: MessageId,
     found: Violations,
 }
 
-/// What the checker sees of the world.
+/// Read-only view of the simulated cluster for the checker.
 #[derive(Clone, Copy)]
 struct WorldView<'a> {
     servers: &'a [Server],
@@ -71,11 +71,11 @@ impl<'a> WorldView<'a> {
     }
 }
 
-impl Invariants {
-    /// A checker of these servers, from their beginning on.
-    pub(super) fn of(servers: ServerSet) -> Invariants {
+impl InvariantChecker {
+    /// Creates a checker for servers in their initial state.
+    pub(super) fn new(servers: ServerSet) -> InvariantChecker {
         let shadows = servers.iter().map(|id| Shadow::new(id, servers.len())).collect();
-        Invariants { shadows, ..Invariants::default() }
+        InvariantChecker { shadows, ..InvariantChecker::default() }
     }
 
     fn touched_shadow(&mut self, id: ServerId) -> Option<&mut Shadow> {
@@ -85,75 +85,75 @@ impl Invariants {
     }
 }
 
-/// What the world tells while an event goes on, and what is looked at when it is over.
-impl Invariants {
-    /// An event or action begins.
+/// Notifications during an event, and the check at its end.
+impl InvariantChecker {
+    /// Sets the event number and virtual time for the violations of the next event or action.
     pub(super) fn begin(&mut self, event: u64, at: Micros) {
         (self.found.event, self.found.at) = (event, at);
     }
 
-    /// A server has done something, or is gone.
+    /// Marks a server that stepped or stopped for checking.
     pub(super) fn touch(&mut self, id: ServerId) {
         self.touched_shadow(id);
     }
 
-    /// A server was made from its disk.
-    pub(super) fn started(&mut self, id: ServerId) {
+    /// Records that a server started from its disk.
+    pub(super) fn on_start(&mut self, id: ServerId) {
         let Some(shadow) = self.touched_shadow(id) else { return };
-        shadow.note.started = true;
-        shadow.handed = Index::ZERO;
+        shadow.changes.started = true;
+        shadow.last_applied = Index::ZERO;
     }
 
-    /// A server is handed a message.
-    pub(super) fn received(&mut self, message: &Message) {
+    /// Records that a server received a message.
+    pub(super) fn on_receive(&mut self, message: &Message) {
         let Some(shadow) = self.touched_shadow(message.to) else { return };
-        shadow.note.heard_from = Some(message.from);
+        shadow.changes.sender = Some(message.from);
         if let Body::RequestVote { last_log } = message.body {
-            shadow.note.asked = Some(last_log);
+            shadow.changes.candidate_last = Some(last_log);
         }
     }
 
-    /// A server wants something durable: from this index on its log is not as it was.
-    pub(super) fn wrote(&mut self, id: ServerId, changed_from: Index) {
+    /// Records that a server requested a write that changes its log from `changed_from` on.
+    pub(super) fn on_write(&mut self, id: ServerId, changed_from: Index) {
         let Some(shadow) = self.touched_shadow(id) else { return };
-        shadow.note.log_from = shadow.note.log_from.min(changed_from);
+        shadow.changes.log_from = shadow.changes.log_from.min(changed_from);
     }
 
-    /// What a disk holds for certain is not as it was, from this index on.
-    pub(super) fn disk_changed(&mut self, id: ServerId, from: Index) {
+    /// Records that a server's durable state changed, from log index `from` on.
+    pub(super) fn on_disk_change(&mut self, id: ServerId, from: Index) {
         let Some(shadow) = self.touched_shadow(id) else { return };
-        shadow.note.disk_from = shadow.note.disk_from.min(from);
+        shadow.changes.disk_from = shadow.changes.disk_from.min(from);
     }
 
-    /// A server, whose log this is, hands an entry to its service.
-    pub(super) fn handed(&mut self, id: ServerId, apply: &Apply, log: &Log) {
+    /// Checks that the entry that a server applies is the next one in its `log`.
+    pub(super) fn on_apply(&mut self, id: ServerId, apply: &Apply, log: &Log) {
         let Some(shadow) = self.shadows.get_mut(id.position()) else { return };
-        let next = shadow.handed.next();
-        shadow.handed = apply.index;
+        let next = shadow.last_applied.next();
+        shadow.last_applied = apply.index;
         if apply.index != next || log.get(apply.index) != Some(&apply.entry) {
-            self.found.alone(Invariant::AppliedInOrder, id, apply.entry.term, apply.index);
+            self.found.add_single(Invariant::AppliedInOrder, id, apply.entry.term, apply.index);
         }
     }
 
-    /// The event or action is over: looks at what it has changed.
+    /// Checks all changes made by the event or action that just ended.
     pub(super) fn check(&mut self, servers: &[Server], network: &Network) {
-        let sight = WorldView { servers };
+        let view = WorldView { servers };
         let mut touched = mem::take(&mut self.touched);
         while touched != 0 {
-            let place = touched.trailing_zeros() as usize;
+            let position = touched.trailing_zeros() as usize;
             touched &= touched - 1;
-            if let Some(server) = servers.get(place) {
-                self.look_at(server, sight);
+            if let Some(server) = servers.get(position) {
+                self.check_server(server, view);
             }
         }
-        if mem::take(&mut self.recount) {
-            self.count_disks(sight);
+        if mem::take(&mut self.needs_disk_count) {
+            self.check_committed_on_majority(view);
         }
-        for flight in network.sent_after(self.sent) {
-            self.sent = flight.id;
-            // What a copy says its sender has said before.
+        for flight in network.sent_after(self.last_checked_message) {
+            self.last_checked_message = flight.id;
+            // The original of a duplicate was checked when it was sent.
             if !flight.copy {
-                self.message_left(&flight.message, sight);
+                self.check_sent_message(&flight.message, view);
             }
         }
     }
@@ -163,75 +163,85 @@ impl Invariants {
     }
 }
 
-/// What an event has changed.
-impl Invariants {
-    fn look_at(&mut self, server: &Server, sight: WorldView) {
+/// Checks of a server that an event affected.
+impl InvariantChecker {
+    fn check_server(&mut self, server: &Server, view: WorldView) {
         let id = server.id;
         let Some(shadow) = self.shadows.get_mut(id.position()) else { return };
-        let note = mem::replace(&mut shadow.note, Note::NOTHING);
-        if note.disk_from != Note::NEVER {
-            self.disk_is_new(server, note.disk_from);
+        let changes = mem::replace(&mut shadow.changes, StepChanges::NONE);
+        if changes.disk_from != StepChanges::UNCHANGED {
+            self.check_disk_change(server, changes.disk_from);
         }
-        let Some(running) = server.running() else { return self.stopped(server) };
-        let (raft, now) = (running.raft(), Memory::of(running.raft()));
+        let Some(running) = server.running() else { return self.track_stopped(server) };
+        let (raft, now) = (running.raft(), RaftSnapshot::of(running.raft()));
         let Some(shadow) = self.shadows.get_mut(id.position()) else { return };
-        let as_before = shadow.memory.as_ref() == Some(&now) && note.log_from == Note::NEVER;
-        if !as_before || note.started {
-            match shadow.memory.replace(now).filter(|_| !note.started) {
-                Some(before) => self.stepped(raft, (before, now), note, sight),
-                None => self.restarted(raft, now, sight),
+        let unchanged = shadow.state.as_ref() == Some(&now) && changes.log_from == StepChanges::UNCHANGED;
+        if !unchanged || changes.started {
+            match shadow.state.replace(now).filter(|_| !changes.started) {
+                Some(before) => self.check_step(raft, (before, now), changes, view),
+                None => self.check_restart(raft, now, view),
             }
         }
-        let (mut leads, mut waits) = (false, true);
+        let (mut expects_heartbeat_timer, mut expects_election_timer) = (false, true);
         if let Role::Leader(leader) = raft.role() {
-            self.own_count(server, raft, leader);
-            self.follower_counts(raft, leader, note.heard_from, sight);
-            (leads, waits) = (true, now.checks_quorum || leader.transferee().is_some());
+            self.check_durable_index(server, raft, leader);
+            self.check_followers(raft, leader, changes.sender, view);
+            (expects_heartbeat_timer, expects_election_timer) =
+                (true, now.checks_quorum || leader.transferee().is_some());
         }
-        if running.heartbeat.is_some() != leads || running.election.is_some() != waits {
-            self.found.alone(Invariant::TimersFitRole, id, now.term, Index::ZERO);
+        if running.heartbeat.is_some() != expects_heartbeat_timer
+            || running.election.is_some() != expects_election_timer
+        {
+            self.found.add_single(Invariant::TimersFitRole, id, now.term, Index::ZERO);
         }
     }
 
-    /// A server that ran does something else now than before.
-    fn stepped(&mut self, raft: &Raft, (before, now): (Memory, Memory), note: Note, sight: WorldView) {
-        let changed = note.log_from != Note::NEVER || before.last != now.last;
+    /// Checks a state change of a running server.
+    fn check_step(
+        &mut self,
+        raft: &Raft,
+        (before, now): (RaftSnapshot, RaftSnapshot),
+        changes: StepChanges,
+        view: WorldView,
+    ) {
+        let changed = changes.log_from != StepChanges::UNCHANGED || before.last != now.last;
         if changed {
-            self.log_changed(raft, (before, now), note.log_from);
+            self.check_log_change(raft, (before, now), changes.log_from);
         }
-        self.server_stepped(raft.id(), (before, now));
+        self.check_state_change(raft.id(), (before, now));
         if now.vote != before.vote {
-            self.voted(raft.id(), (before, now), note.asked);
+            self.check_vote(raft.id(), (before, now), changes.candidate_last);
         }
-        self.progressed(raft, (before, now), sight);
+        self.check_progress(raft, (before, now), view);
     }
 
-    /// A server was made from its disk: nothing of what it had in memory counts, all that it has said does.
-    fn restarted(&mut self, raft: &Raft, now: Memory, sight: WorldView) {
-        let fresh = Memory { commit: Index::ZERO, applied: Index::ZERO, ..now };
-        self.log_replaced(raft.id(), raft.log(), now.term);
-        self.survived(raft.id(), now);
-        self.progressed(raft, (fresh, now), sight);
+    /// Checks a server that started from its disk: its volatile state is reset, but its votes and
+    /// acknowledgements must have survived.
+    fn check_restart(&mut self, raft: &Raft, now: RaftSnapshot, view: WorldView) {
+        let fresh = RaftSnapshot { commit: Index::ZERO, applied: Index::ZERO, ..now };
+        self.check_replaced_log(raft.id(), raft.log(), now.term);
+        self.check_survived_restart(raft.id(), now);
+        self.check_progress(raft, (fresh, now), view);
     }
 
-    /// Elections won, entries committed and applied.
-    fn progressed(&mut self, raft: &Raft, (before, now): (Memory, Memory), sight: WorldView) {
-        if now.part == Part::Leader && !before.leads(now.term) {
-            self.elected(raft);
+    /// Checks a won election, and newly committed and applied entries.
+    fn check_progress(&mut self, raft: &Raft, (before, now): (RaftSnapshot, RaftSnapshot), view: WorldView) {
+        if now.role == RoleKind::Leader && !before.is_leader_in(now.term) {
+            self.check_elected(raft);
         }
         if now.commit > before.commit {
-            self.committed(raft, (before, now), sight);
+            self.check_commit(raft, (before, now), view);
         }
         if now.applied != before.applied {
-            self.applied(raft, (before, now));
+            self.check_applied(raft, (before, now));
         }
     }
 
-    /// What counts as the log of a server that does not run is what its disk holds.
-    fn stopped(&mut self, server: &Server) {
+    /// Updates the shadow of a stopped server, whose log is the one on its disk.
+    fn track_stopped(&mut self, server: &Server) {
         let Some(shadow) = self.shadows.get_mut(server.id.position()) else { return };
-        shadow.memory = None;
+        shadow.state = None;
         let durable = server.disk().durable();
-        self.log_replaced(server.id, durable.log(), durable.term());
+        self.check_replaced_log(server.id, durable.log(), durable.term());
     }
 }

@@ -1,7 +1,8 @@
-//! What has happened in a run, by number, for all who show it or tell it.
+//! Random access by number to the happenings of a run, for display.
 //!
-//! In an hour a run has a million happenings, so only some are in memory: the last ones, and those around what somebody has
-//! asked for. Any other is made again from the record, a little at a time, from the nearest copy of the world before it.
+//! An hour-long run has about a million happenings, so only the latest ones and those near a requested number
+//! are cached. Others are regenerated incrementally, by replaying the record from the nearest earlier
+//! keyframe.
 
 use super::happening::Happening;
 use super::history::{BranchId, History};
@@ -9,30 +10,31 @@ use super::record::Placed;
 use super::world::World;
 use std::collections::BTreeMap;
 
-/// A branch of a simulated run, for a [`Journal`] to read.
+/// A branch of a simulated run, from which a [`Journal`] reads happenings.
 #[derive(Clone, Copy, Debug)]
 pub struct Source<'a> {
-    /// The copies that are kept of its worlds; without one the way begins with the run.
+    /// History that provides keyframes. Without one, replays start at the beginning of the run.
     pub history: Option<&'a History>,
-    /// The branch.
+    /// ID of the branch.
     pub branch: BranchId,
-    /// As far as it has come.
+    /// Latest state of the branch.
     pub head: &'a World,
 }
 
-/// How far somebody has got who reads what is not in memory.
+/// Status of a [`Journal::read`] request for a happening.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Progress {
-    /// There is more to read.
+    /// The replay has not reached the happening yet. Call [`Journal::read`] again.
     NotYet,
-    /// It is in memory.
+    /// The happening is in the cache.
     There,
-    /// The record does not lead there: the run began before all that is kept of it, or was made by another engine.
+    /// The happening cannot be regenerated: its number is out of range, it precedes the retained part of the
+    /// run, or the run was recorded by another engine version.
     Lost,
 }
 
-/// The happenings of one branch at a time. Who has looked at them up to a number asks for what came [`since`](Journal::since);
-/// where that is not in memory, for it to be [`read`](Journal::read).
+/// Bounded cache of the happenings of one branch, indexed by number. [`since`](Journal::since) iterates over
+/// cached happenings, and [`read`](Journal::read) regenerates missing ones by replay.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_sim as sim; }
@@ -51,172 +53,186 @@ pub enum Progress {
 #[derive(Clone, Debug, Default)]
 pub struct Journal {
     branch: Option<BranchId>,
-    kept: BTreeMap<u64, Happening>,
-    /// How many happenings the branch has.
+    cache: BTreeMap<u64, Happening>,
+    /// Total number of happenings in the branch.
     last: u64,
-    /// How many of the first ones nobody can make again.
-    lost: u64,
-    /// Worlds that go the way again, the one that was needed last at the end.
-    scouts: Vec<World>,
+    /// Number of initial happenings that cannot be regenerated.
+    unavailable: u64,
+    /// Simulated clusters of the replays in progress, most recently used last.
+    cursors: Vec<World>,
 }
 
 impl Journal {
-    /// How many happenings are in memory at most: more than lie between two copies of a world in a run of an hour.
-    pub const MOST: usize = 16_384;
-    /// How many readers are followed at once without each losing its way to the others.
-    const SCOUTS: usize = 3;
+    /// Maximum number of cached happenings. It exceeds the number between two keyframes in an hour-long run.
+    pub const CAPACITY: usize = 16_384;
+    /// Maximum number of replays in progress, so that concurrent readers do not reset each other's progress.
+    const MAX_CURSORS: usize = 3;
 
-    /// The number of the last happening.
+    /// Returns the number of the latest happening in the branch.
     #[must_use]
     pub fn last(&self) -> u64 {
         self.last
     }
 
-    /// The number of the first happening that can be known: 1 but for a run of which only the end is left.
+    /// Returns the number of the first available happening: 1, unless the start of the run cannot be
+    /// regenerated.
     #[must_use]
     pub fn first(&self) -> u64 {
-        self.lost + 1
+        self.unavailable + 1
     }
 
-    /// What has happened after this one, in order, as far as it is in memory without a gap.
+    /// Returns the cached happenings after `number` in ascending order, up to the first gap.
     pub fn since(&self, number: u64) -> impl Iterator<Item = &Happening> {
         let next = number.saturating_add(1);
-        let all = self.kept.range(next..).zip(next..);
+        let all = self.cache.range(next..).zip(next..);
         all.take_while(|((number, _), expected)| *number == expected).map(|((_, happening), _)| happening)
     }
 
-    /// What has happened before this one, the latest first, as far as it is in memory without a gap.
+    /// Returns the cached happenings before `number` in descending order, up to the first gap.
     pub fn before(&self, number: u64) -> impl Iterator<Item = &Happening> {
-        let all = self.kept.range(..number).rev().zip((1..number).rev());
+        let all = self.cache.range(..number).rev().zip((1..number).rev());
         all.take_while(|((number, _), expected)| *number == expected).map(|((_, happening), _)| happening)
     }
 
-    /// Takes up what a branch remembers of itself, and forgets what another one had not in common with it. To be called
-    /// whenever time has passed.
+    /// Caches the new happenings of the source's head. If the branch changed, first evicts those that the two
+    /// branches do not share. Call this whenever the run has advanced.
     pub fn follow(&mut self, source: Source<'_>) {
         if self.branch != Some(source.branch) {
-            self.turn_to(source);
+            self.switch_branch(source);
         }
-        let heard = self.last;
-        self.last = source.head.happened();
-        self.keep(source.head.since(heard));
+        let previous_last = self.last;
+        self.last = source.head.happening_count();
+        self.insert(source.head.since(previous_last));
     }
 
-    /// Takes up what a world of the branch remembers that somebody looks at.
+    /// Caches the recent happenings of `world`, which must be a state of the current branch.
     pub fn recall(&mut self, world: &World) {
-        if !self.kept.contains_key(&world.happened()) {
-            self.keep(world.recent().iter());
+        if !self.cache.contains_key(&world.happening_count()) {
+            self.insert(world.recent().iter());
         }
     }
 
-    fn turn_to(&mut self, Source { history, branch, head }: Source<'_>) {
+    fn switch_branch(&mut self, Source { history, branch, head }: Source<'_>) {
         let before = self.branch.replace(branch);
-        self.scouts.clear();
-        (self.last, self.lost) = (0, 0);
+        self.cursors.clear();
+        (self.last, self.unavailable) = (0, 0);
         let shared = || {
             let (history, before) = (history?, before?);
             let other = history.branch(before)?.head().events();
-            let apart = history.first_difference(before, branch).map(|place| place.events);
-            Some(apart.unwrap_or(u64::MAX).min(other).min(head.events()))
+            let divergence = history.first_difference(before, branch).map(|index| index.events);
+            Some(divergence.unwrap_or(u64::MAX).min(other).min(head.events()))
         };
         let shared = shared().unwrap_or(0);
-        self.kept.retain(|_, happening| happening.event < shared);
+        self.cache.retain(|_, happening| happening.event < shared);
     }
 
-    /// Makes a happening of the branch again that is not in memory, and what comes after it, in at most so many steps.
+    /// Regenerates and caches the happening `number` and those after it, replaying at most `steps` events and
+    /// actions. Does nothing if it is already cached.
     pub fn read(&mut self, source: Source<'_>, number: u64, steps: u64) -> Progress {
-        if self.kept.contains_key(&number) {
+        if self.cache.contains_key(&number) {
             return Progress::There;
         }
         if !(self.first()..=self.last).contains(&number) {
             return Progress::Lost;
         }
-        let progress = self.go_there(source, number, steps);
+        let progress = self.replay_to(source, number, steps);
         if progress == Progress::Lost {
-            self.lost = self.before(self.last + 1).last().map_or(self.last, |first| first.number - 1);
+            self.unavailable = self.before(self.last + 1).last().map_or(self.last, |first| first.number - 1);
         }
         progress
     }
 
-    fn go_there(&mut self, source: Source<'_>, number: u64, steps: u64) -> Progress {
-        let Some(mut world) = self.set_out(source, number) else { return Progress::Lost };
+    fn replay_to(&mut self, source: Source<'_>, number: u64, steps: u64) -> Progress {
+        let Some(mut world) = self.take_cursor(source, number) else { return Progress::Lost };
         for _ in 0..steps {
-            let before = world.happened();
-            let next_is_known = before >= self.last || self.kept.contains_key(&(before + 1));
-            if before >= number + Journal::MOST as u64 / 2 || before >= number && next_is_known {
+            let before = world.happening_count();
+            let next_is_known = before >= self.last || self.cache.contains_key(&(before + 1));
+            if before >= number + Journal::CAPACITY as u64 / 2 || before >= number && next_is_known {
                 break;
             }
             match step(&mut world, source.head) {
-                Progress::NotYet => self.keep(world.since(before)),
+                Progress::NotYet => self.insert(world.since(before)),
                 Progress::There => break,
                 Progress::Lost => return Progress::Lost,
             }
         }
-        let past = world.happened() >= number;
-        self.scouts.push(world);
-        match self.kept.contains_key(&number) {
+        let past = world.happening_count() >= number;
+        self.cursors.push(world);
+        match self.cache.contains_key(&number) {
             true => Progress::There,
             false if past => Progress::Lost,
             false => Progress::NotYet,
         }
     }
 
-    /// After how many events the world is that was needed last to read something.
+    /// Returns the event count reached by the most recently used replay, or `None` if there is none.
     #[must_use]
-    pub fn reading(&self) -> Option<u64> {
-        self.scouts.last().map(World::events)
+    pub fn replay_position(&self) -> Option<u64> {
+        self.cursors.last().map(World::events)
     }
 
-    /// A world from before a happening, and near it.
-    fn set_out(&mut self, Source { history, branch, head }: Source<'_>, number: u64) -> Option<World> {
-        let kept = history.and_then(|history| history.before_happening(branch, number));
-        let nearest = kept.map_or(0, World::happened);
-        let on_its_way = |world: &World| (nearest..number).contains(&world.happened());
-        if let Some(place) = self.scouts.iter().rposition(on_its_way) {
-            return Some(self.scouts.remove(place));
+    /// Returns a state shortly before the happening `number`: a replay in progress, a keyframe or the start
+    /// of the run.
+    fn take_cursor(&mut self, Source { history, branch, head }: Source<'_>, number: u64) -> Option<World> {
+        let keyframe = history.and_then(|history| history.snapshot_before_happening(branch, number));
+        let nearest = keyframe.map_or(0, World::happening_count);
+        let is_usable = |world: &World| (nearest..number).contains(&world.happening_count());
+        if let Some(index) = self.cursors.iter().rposition(is_usable) {
+            return Some(self.cursors.remove(index));
         }
-        let mut world = match kept {
-            Some(kept) => kept.clone(),
+        let mut world = match keyframe {
+            Some(keyframe) => keyframe.clone(),
             None => World::new(head.setup().clone()).ok()?,
         };
-        // The one that it follows has them checked, and written.
+        // The original run already checked invariants and reported disk changes.
         world.watch_disks(false);
         world.disregard_invariants();
-        if self.scouts.len() >= Journal::SCOUTS {
-            self.scouts.remove(0);
+        if self.cursors.len() >= Journal::MAX_CURSORS {
+            self.cursors.remove(0);
         }
-        self.keep(world.recent().iter());
+        self.insert(world.recent().iter());
         Some(world)
     }
 
-    /// Keeps happenings that follow each other. What is farthest from them goes if there are too many.
-    fn keep<'a>(&mut self, happenings: impl Iterator<Item = &'a Happening>) {
+    /// Caches consecutive happenings. When the cache is full, evicts from the end that is farther from them.
+    fn insert<'a>(&mut self, happenings: impl Iterator<Item = &'a Happening>) {
         for happening in happenings {
             let number = happening.number;
-            self.kept.entry(number).or_insert_with(|| happening.clone());
-            if self.kept.len() > Journal::MOST {
-                let ends = self.kept.first_key_value().zip(self.kept.last_key_value());
+            self.cache.entry(number).or_insert_with(|| happening.clone());
+            if self.cache.len() > Journal::CAPACITY {
+                let ends = self.cache.first_key_value().zip(self.cache.last_key_value());
                 let oldest = ends.is_some_and(|((first, _), (last, _))| number - first > last - number);
-                drop(if oldest { self.kept.pop_first() } else { self.kept.pop_last() });
+                drop(if oldest { self.cache.pop_first() } else { self.cache.pop_last() });
             }
         }
     }
 }
 
-/// One event or one action further along the record of a world that is ahead.
-fn step(world: &mut World, ahead: &World) -> Progress {
+/// Advances `world` by one event or action along the record of `head`.
+fn step(world: &mut World, head: &World) -> Progress {
     let events = world.events();
-    let next = ahead.record().actions().get(world.record().actions().len());
-    let went = match next {
+    let next = head.record().actions().get(world.record().actions().len());
+    let succeeded = match next {
         Some(Placed { at, after, action }) if *after == events => {
             world.wait_until(*at) && world.act(action.clone()).is_ok()
         }
         Some(placed) if placed.after < events => false,
-        None if events >= ahead.events() => return Progress::There,
-        _ => world.step().is_some_and(|at| at <= ahead.now()),
+        None if events >= head.events() => return Progress::There,
+        _ => world.step().is_some_and(|at| at <= head.now()),
     };
-    if went { Progress::NotYet } else { Progress::Lost }
+    if succeeded { Progress::NotYet } else { Progress::Lost }
 }
 
 #[cfg(test)]
 mod tests;
+
+// Names from earlier releases.
+impl Journal {
+    #[doc(hidden)]
+    pub const MOST: usize = Self::CAPACITY;
+
+    #[doc(hidden)]
+    pub fn reading(&self) -> Option<u64> {
+        self.replay_position()
+    }
+}

@@ -1,8 +1,14 @@
-//! The world: servers on virtual time, with a network that loses and disks that take their time, all from one seed.
+//! A deterministic simulated Raft cluster: servers on virtual time, a lossy network and disks with latency,
+//! all driven by one seed.
 //!
-//! A [`World`] is made from a [`Setup`]. Time ([`World::step`], [`World::advance_to`]) and actions ([`World::act`])
-//! are all that changes it; both together are its [`Record`], from which it can be made again, event by event, on
-//! every target ([`Record::replay`], [`World::running_digest`]).
+//! A [`World`] (the simulated cluster) is created from a [`Setup`]. It changes only through events
+//! ([`World::step`], [`World::advance_to`]) and actions ([`World::act`]). The setup and the actions form its
+//! [`Record`], which reproduces the run, event by event, on every target ([`Record::replay`],
+//! [`World::running_digest`]).
+//!
+//! An *event* is one step of the simulation: a message arrives, a timer fires or a write completes. An
+//! *action* is an input from outside, such as a command or a fault. Both produce [`Happening`]s, the numbered
+//! notifications that describe a run to observers.
 //!
 //! This crate must never read a real clock, do I/O or use randomness that does not come from the seed. It is public
 //! API, re-exported as `raftglass::sim`.
@@ -31,8 +37,8 @@
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod action;
-mod actions;
-mod blocks;
+mod action_list;
+mod block_list;
 pub mod chaos;
 mod client;
 mod cluster;
@@ -40,10 +46,10 @@ mod digest;
 mod disk;
 mod happening;
 mod history;
+mod importance;
 mod invariants;
 mod journal;
 mod links;
-mod memory;
 mod milestones;
 mod network;
 mod queue;
@@ -51,42 +57,47 @@ mod random;
 mod read;
 mod record;
 mod recovery;
-mod refusal;
 mod replay;
 mod request;
 mod server;
 mod setup;
 mod time;
-mod weight;
+mod vote_refusal;
+mod wasm_memory;
 mod world;
 
 pub use action::{Action, ActionError, Outcome};
-pub use actions::Actions;
+pub use action_list::Actions;
 pub use client::{
-    Call, Client, ClientMessage, ClientSettings, ClientStep, Fate, Journey, JourneyEnd, Leg, Says, WhyGaveUp,
+    Call, Client, ClientMessage, ClientMessageBody, ClientSettings, ClientStep, Journey, JourneyEnd, Leg,
+    LegOutcome, WhyGaveUp,
 };
 pub use cluster::Cluster;
 pub use digest::Digest;
 pub use disk::{Disk, DiskChange, PendingWrite};
-pub use happening::{Gist, Happening, HappeningKind, Trip};
+pub use happening::{Gist, Happening, HappeningKind, MessageSummary};
 pub use history::{Branch, BranchId, Compared, Comparison, History};
+pub use importance::{Weight, weight};
 pub use invariants::{Invariant, Violation};
 pub use journal::{Journal, Progress, Source};
 pub use milestones::Milestone;
-pub use network::{Doom, InFlight, LossReason, MessageId};
+pub use network::{InFlight, LossReason, MessageId, ScheduledLoss};
 pub use random::Generator;
 pub use read::{ClientRead, ReadResult};
 pub use record::{Place, Placed, Record};
-pub use refusal::{refuses_vote, vote_refused};
 pub use replay::{Replay, ReplayEnd, ReplayError};
 pub use request::{Request, RequestId, RequestOutcome, WhyLost, WhyUnknown};
 pub use server::{Armed, Running, Server, State, StopReason};
 pub use setup::{Dial, DialValue, Dials, ENGINE, Setup, SetupError};
 pub use time::{Micros, Span};
-pub use weight::{Weight, weight};
+pub use vote_refusal::{refuses_vote, vote_refused};
 pub use world::World;
 
 // Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    ClientMessageBody as Says, LegOutcome as Fate, MessageSummary as Trip, ScheduledLoss as Doom,
+};
 #[doc(hidden)]
 pub use self::{HappeningKind as What, ReplayEnd as Until};
 #[doc(hidden)]

@@ -1,18 +1,18 @@
-//! The links between servers, each in its two directions: whole, slow or cut.
+//! State of the directed links between servers: healthy, slow or cut.
 
 use super::time::Span;
 use raftglass_raft::{Message, ServerId, ServerSet};
 
-/// What is wrong with which direction of which link.
+/// The link directions that are cut or slow.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Links {
-    /// In order; hardly ever many.
+    /// Sorted, and usually short.
     cut: Vec<Direction>,
-    /// In order.
+    /// Sorted by direction.
     slow: Vec<(Direction, Span)>,
 }
 
-/// One direction of a link: from whom to whom.
+/// One direction of a link, as `(sender, receiver)`.
 pub(super) type Direction = (ServerId, ServerId);
 
 impl Links {
@@ -20,9 +20,9 @@ impl Links {
         self.cut.contains(&(message.from, message.to))
     }
 
-    /// What comes on top of the latency.
-    pub(super) fn extra(&self, way: Direction) -> Span {
-        self.slow.iter().find(|(slow, _)| *slow == way).map_or(Span::NONE, |(_, extra)| *extra)
+    /// Returns the additional latency in one direction.
+    pub(super) fn extra_latency(&self, direction: Direction) -> Span {
+        self.slow.iter().find(|(slow, _)| *slow == direction).map_or(Span::NONE, |(_, extra)| *extra)
     }
 
     pub(super) fn cut(&self) -> &[Direction] {
@@ -33,17 +33,17 @@ impl Links {
         &self.slow
     }
 
-    /// `false` if it is that way already.
-    pub(super) fn set_cut(&mut self, way: Direction, cut: bool) -> bool {
-        match (self.cut.binary_search(&way), cut) {
-            (Err(place), true) => self.cut.insert(place, way),
-            (Ok(place), false) => drop(self.cut.remove(place)),
+    /// Cuts or restores one direction. Returns whether its state changed.
+    pub(super) fn set_cut(&mut self, direction: Direction, cut: bool) -> bool {
+        match (self.cut.binary_search(&direction), cut) {
+            (Err(index), true) => self.cut.insert(index, direction),
+            (Ok(index), false) => drop(self.cut.remove(index)),
             _ => return false,
         }
         true
     }
 
-    /// Cuts what leads from one group to another, and nothing else; `false` if that is so already.
+    /// Cuts exactly the links between servers that share no group. Returns whether any link changed.
     pub(super) fn partition(&mut self, members: ServerSet, groups: &[ServerSet]) -> bool {
         let named = |server: ServerId| groups.iter().any(|group| group.contains(server));
         let others = members.iter().filter(|server| !named(*server)).collect();
@@ -51,32 +51,33 @@ impl Links {
             let both = |group: &ServerSet| group.contains(one) && group.contains(other);
             groups.iter().any(both) || both(&others)
         };
-        let ways = members.iter().flat_map(|from| members.iter().map(move |to| (from, to)));
-        let cut: Vec<Direction> = ways.filter(|(from, to)| from != to && !together(*from, *to)).collect();
+        let directions = members.iter().flat_map(|from| members.iter().map(move |to| (from, to)));
+        let cut: Vec<Direction> =
+            directions.filter(|(from, to)| from != to && !together(*from, *to)).collect();
         let changed = cut != self.cut;
         self.cut = cut;
         changed
     }
 
-    /// `false` if all links are whole already.
+    /// Restores all links. Returns `false` if none was cut or slow.
     pub(super) fn heal_all(&mut self) -> bool {
-        let troubled = !self.cut.is_empty() || !self.slow.is_empty();
+        let had_faults = !self.cut.is_empty() || !self.slow.is_empty();
         *self = Links::default();
-        troubled
+        had_faults
     }
 
-    /// `false` if it is that slow already.
-    pub(super) fn set_slow(&mut self, way: Direction, extra: Span) -> bool {
-        let place = self.slow.binary_search_by_key(&way, |(way, _)| *way);
-        match place {
-            Ok(place) if extra == Span::NONE => drop(self.slow.remove(place)),
-            Ok(place) => {
-                let changed = self.slow.get(place).is_some_and(|(_, before)| *before != extra);
-                self.slow.splice(place..=place, [(way, extra)]);
+    /// Sets the additional latency in one direction. Returns whether it changed.
+    pub(super) fn set_slow(&mut self, direction: Direction, extra: Span) -> bool {
+        let index = self.slow.binary_search_by_key(&direction, |(direction, _)| *direction);
+        match index {
+            Ok(index) if extra == Span::NONE => drop(self.slow.remove(index)),
+            Ok(index) => {
+                let changed = self.slow.get(index).is_some_and(|(_, before)| *before != extra);
+                self.slow.splice(index..=index, [(direction, extra)]);
                 return changed;
             }
             Err(_) if extra == Span::NONE => return false,
-            Err(place) => self.slow.insert(place, (way, extra)),
+            Err(index) => self.slow.insert(index, (direction, extra)),
         }
         true
     }

@@ -1,62 +1,61 @@
-//! When each entry was proposed, and when and by whom it was first committed: for all of a run.
+//! Times and servers at which each log entry of a run was proposed and first committed.
 //!
-//! The world's last happenings tell it only for a while, and going the run again would have to know where:
-//! commitIndex is volatile (Figure 2), so two copies of a world that was restarted in between do not tell whether an
-//! entry was committed between them. So it is kept, two moments an entry: 16 bytes, where an entry takes some 450 in
-//! the logs and on the disks, in blocks that all copies of the world share. Nothing depends on it, and it is in no
-//! digest.
+//! Recent happenings cover only a short period, and keyframes cannot locate a commit: commitIndex is volatile
+//! (Figure 2), so a restart between two keyframes hides it. Two timestamps per entry (16 bytes, against about
+//! 450 in logs and disks) are therefore stored, in blocks that all clones share. They affect neither the
+//! simulation nor its digests.
 
-use super::blocks::Blocks;
+use super::block_list::BlockList;
 use super::time::Micros;
 use raftglass_raft::{EntryId, Index, Raft, Role, ServerId, Term};
 
-/// Something that a server did with an entry.
+/// The time and server at which a log entry was proposed or first committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Milestone {
-    /// When.
+    /// Virtual time of the proposal or commit.
     pub at: Micros,
-    /// Which server.
+    /// Server that proposed or committed the entry.
     pub by: ServerId,
 }
 
-/// What is kept of all entries of a run.
+/// Proposal and commit milestones of all entries of a run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Milestones {
-    /// In the order in which leaders have made them.
-    proposed: EntryMoments,
-    /// In the order of the log, from index 1 on without gaps.
-    committed: EntryMoments,
+    /// In order of proposal.
+    proposed: EntryTimes,
+    /// In log order, from index 1 without gaps.
+    committed: EntryTimes,
 }
 
 impl Milestones {
-    /// A server has done something. `before` was the end of its log.
-    pub(super) fn note(&mut self, raft: &Raft, before: Index, at: Micros) {
+    /// Records the entries that a server proposed or committed in its latest step.
+    pub(super) fn record(&mut self, raft: &Raft, previous_last_index: Index, at: Micros) {
         let (by, log) = (raft.id(), raft.log());
-        // What a leader appends is new (Leader Append-Only, Figure 3); what a follower does, others have made.
-        if log.last_index() > before && matches!(raft.role(), Role::Leader(_)) {
-            for index in indexes(before.next(), log.last_index()) {
-                self.proposed.note(EntryId { index, term: raft.term() }, Milestone { at, by });
+        // Only entries that a leader appends are new (Leader Append-Only, Figure 3); a follower's are copies.
+        if log.last_index() > previous_last_index && matches!(raft.role(), Role::Leader(_)) {
+            for index in indexes(previous_last_index.next(), log.last_index()) {
+                self.proposed.record(EntryId { index, term: raft.term() }, Milestone { at, by });
             }
         }
         for index in indexes(self.committed_upto().next(), raft.commit_index()) {
             let term = log.term_at(index).unwrap_or_default();
-            self.committed.note(EntryId { index, term }, Milestone { at, by });
+            self.committed.record(EntryId { index, term }, Milestone { at, by });
         }
     }
 
-    /// Who has made an entry of a command, or of nothing, as a leader.
+    /// Returns when and by which leader an entry was appended.
     pub(super) fn proposed(&self, entry: EntryId) -> Option<Milestone> {
         self.proposed.find(entry)
     }
 
-    /// Who was the first whose commitIndex reached an entry.
+    /// Returns when and on which server commitIndex first reached an entry.
     pub(super) fn committed(&self, entry: EntryId) -> Option<Milestone> {
         if entry.index > self.committed_upto() { None } else { self.committed.find(entry) }
     }
 
-    /// The highest index that was ever committed.
+    /// Returns the highest index that was ever committed.
     pub(super) fn committed_upto(&self) -> Index {
-        Index(self.committed.moments.len() as u64)
+        Index(self.committed.times.len() as u64)
     }
 }
 
@@ -64,47 +63,48 @@ fn indexes(from: Index, to: Index) -> impl Iterator<Item = Index> {
     (from.0..=to.0).map(Index)
 }
 
-/// The moments of entries, in the order in which they came.
+/// Timestamps of entries in insertion order, with their IDs and servers run-length encoded.
 #[derive(Clone, Debug, Default)]
-struct EntryMoments {
-    moments: Blocks<Micros>,
-    stretches: Blocks<Stretch>,
+struct EntryTimes {
+    times: BlockList<Micros>,
+    segments: BlockList<Segment>,
 }
 
-/// Entries of one term that came from one server, one after the other.
+/// Consecutive entries with the same term and server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Stretch {
+struct Segment {
     term: Term,
     by: ServerId,
     first: Index,
-    /// The place of the first moment.
+    /// Position of the first entry's timestamp in `times`.
     start: usize,
 }
 
-impl EntryMoments {
-    fn note(&mut self, entry: EntryId, milestone: Milestone) {
-        let count = self.moments.len();
-        let goes_on = self.stretches.last().is_some_and(|stretch| {
-            (stretch.term, stretch.by) == (entry.term, milestone.by)
-                && stretch.first.0 + (count - stretch.start) as u64 == entry.index.0
+impl EntryTimes {
+    fn record(&mut self, entry: EntryId, milestone: Milestone) {
+        let count = self.times.len();
+        let continues = self.segments.last().is_some_and(|segment| {
+            (segment.term, segment.by) == (entry.term, milestone.by)
+                && segment.first.0 + (count - segment.start) as u64 == entry.index.0
         });
-        if !goes_on {
+        if !continues {
             let EntryId { term, index: first } = entry;
-            self.stretches.push(Stretch { term, by: milestone.by, first, start: count });
+            self.segments.push(Segment { term, by: milestone.by, first, start: count });
         }
-        self.moments.push(milestone.at);
+        self.times.push(milestone.at);
     }
 
-    /// There are about as many stretches as there were leaders, and what is asked for is mostly new.
+    /// Looks up an entry by linear search from the newest segment. There is about one segment per leader, and
+    /// most lookups are for recent entries.
     fn find(&self, entry: EntryId) -> Option<Milestone> {
-        let mut end = self.moments.len();
-        for number in (0..self.stretches.len()).rev() {
-            let Stretch { term, by, first, start } = *self.stretches.get(number)?;
-            let place = entry.index.0.checked_sub(first.0).and_then(|offset| {
-                let place = start.checked_add(usize::try_from(offset).ok()?)?;
-                (term == entry.term && place < end).then_some(place)
+        let mut end = self.times.len();
+        for index in (0..self.segments.len()).rev() {
+            let Segment { term, by, first, start } = *self.segments.get(index)?;
+            let position = entry.index.0.checked_sub(first.0).and_then(|offset| {
+                let position = start.checked_add(usize::try_from(offset).ok()?)?;
+                (term == entry.term && position < end).then_some(position)
             });
-            if let Some(at) = place.and_then(|place| self.moments.get(place)) {
+            if let Some(at) = position.and_then(|position| self.times.get(position)) {
                 return Some(Milestone { at: *at, by });
             }
             end = start;
@@ -127,36 +127,38 @@ mod tests {
     }
 
     #[test]
-    fn entries_of_leaders_that_propose_at_the_same_time_are_told_apart() {
-        let mut course = EntryMoments::default();
+    fn distinguishes_entries_of_concurrent_leaders() {
+        let mut times = EntryTimes::default();
         for round in 0..100 {
-            course.note(entry(1, 1 + round), milestone(10 * round, 1));
-            course.note(entry(2, 50 + round), milestone(10 * round + 1, 2));
+            times.record(entry(1, 1 + round), milestone(10 * round, 1));
+            times.record(entry(2, 50 + round), milestone(10 * round + 1, 2));
         }
-        let before = course.clone();
-        course.note(entry(2, 150), milestone(5_000, 2));
-        assert_eq!(course.find(entry(1, 70)), Some(milestone(690, 1)));
-        assert_eq!(course.find(entry(2, 70)), Some(milestone(201, 2)));
-        assert_eq!(course.find(entry(2, 150)), Some(milestone(5_000, 2)));
-        assert_eq!((before.find(entry(2, 150)), course.find(entry(1, 150))), (None, None));
-        assert_eq!((course.find(entry(1, 0)), course.find(entry(2, 49))), (None, None));
+        let before = times.clone();
+        times.record(entry(2, 150), milestone(5_000, 2));
+        assert_eq!(times.find(entry(1, 70)), Some(milestone(690, 1)));
+        assert_eq!(times.find(entry(2, 70)), Some(milestone(201, 2)));
+        assert_eq!(times.find(entry(2, 150)), Some(milestone(5_000, 2)));
+        assert_eq!((before.find(entry(2, 150)), times.find(entry(1, 150))), (None, None));
+        assert_eq!((times.find(entry(1, 0)), times.find(entry(2, 49))), (None, None));
     }
 
     #[test]
-    fn entries_that_come_one_after_the_other_are_one_stretch() {
-        let mut course = EntryMoments::default();
-        (1..=1_000).for_each(|index| course.note(entry(3, index), milestone(7 * index, 4)));
-        assert_eq!((course.stretches.len(), course.moments.len()), (1, 1_000));
-        assert!((1..=1_000).all(|index| course.find(entry(3, index)) == Some(milestone(7 * index, 4))));
+    fn consecutive_entries_share_one_segment() {
+        let mut times = EntryTimes::default();
+        (1..=1_000).for_each(|index| times.record(entry(3, index), milestone(7 * index, 4)));
+        assert_eq!((times.segments.len(), times.times.len()), (1, 1_000));
+        assert!((1..=1_000).all(|index| times.find(entry(3, index)) == Some(milestone(7 * index, 4))));
     }
 
     #[test]
-    fn what_a_leader_has_proposed_another_one_commits() {
+    fn records_commit_by_a_later_leader() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        let leads = |server: &&Server| matches!(server.raft().map(Raft::role), Some(Role::Leader(_)));
-        let server = world.servers().find(leads).expect("a leader").id();
-        let outcome = world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
+        let is_leader = |server: &&Server| matches!(server.raft().map(Raft::role), Some(Role::Leader(_)));
+        let server = world.servers().find(is_leader).expect("a leader").id();
+        let outcome = world
+            .act(Action::Propose { server, command: "set x 5".into() })
+            .expect("the server is the leader");
         let Outcome::Proposed { entry, .. } = outcome else { panic!("{outcome:?}") };
         let others = |world: &World| {
             let has = |one: &&Server| one.id() != server && one.disk().durable().log().contains(entry);
@@ -167,7 +169,7 @@ mod tests {
         }
         let proposed = world.proposed(entry).expect("it was proposed");
         assert_eq!((proposed.by, world.committed(entry)), (server, None));
-        world.act(Action::Crash { server }).expect("it runs");
+        world.act(Action::Crash { server }).expect("the server is running");
         world.advance_to(Micros::from_millis(3_000));
         let committed = world.committed(entry).expect("the next leader has committed it");
         assert!(committed.by != server && committed.at > proposed.at);

@@ -1,6 +1,6 @@
-//! The network: every message has a latency and a fate of its own, both drawn when it is sent.
+//! The simulated network. Each message's latency, loss and duplication are drawn when it is sent.
 
-use super::happening::{Gist, Trip};
+use super::happening::{Gist, MessageSummary};
 use super::links::Links;
 use super::queue::EventKey;
 use super::random::Generator;
@@ -9,7 +9,7 @@ use super::time::Micros;
 use raftglass_raft::{Message, ServerId, ServerSet};
 use std::fmt;
 
-/// The name of a message in flight: 1 for the first that was ever sent in a world.
+/// ID of a message, assigned in sending order and starting at 1 in each run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct MessageId(pub u64);
 
@@ -19,197 +19,207 @@ impl fmt::Display for MessageId {
     }
 }
 
-/// A message on its way.
+/// A Raft message in flight between two servers.
 #[derive(Clone, Debug)]
 pub struct InFlight {
-    /// Its name.
+    /// ID of the message.
     pub id: MessageId,
-    /// What it says.
+    /// The Raft message, with sender, receiver and term.
     pub message: Message,
-    /// When it was sent; of one that was held, so much later.
+    /// Virtual time of sending. Releasing a held message shifts it by the duration of the hold.
     pub sent: Micros,
-    /// When it arrives, or would if it were not lost.
+    /// Scheduled virtual time of arrival, which is set even if the message will be lost.
     pub arrives: Micros,
-    /// How long it is as bytes.
+    /// Encoded size in bytes.
     pub bytes: u32,
-    /// When and why the network will lose it, which is known from its sending on; `None` if it gets through.
-    pub doomed: Option<Doom>,
-    /// Whether it is a copy that the network has made of another.
+    /// Time and reason of the message's loss, decided when it is sent, or `None` if the network will deliver
+    /// it.
+    pub doomed: Option<ScheduledLoss>,
+    /// Whether the message is a duplicate created by the network.
     pub copy: bool,
-    /// Since when it is held where it is.
+    /// Virtual time since which the message is held, or `None` if it is not held.
     pub held: Option<Micros>,
     pub(super) key: EventKey,
 }
 
 impl InFlight {
-    /// Its name and its ends.
+    /// Returns the metadata of the message, without its body.
     #[must_use]
-    pub fn trip(&self) -> Trip {
+    pub fn trip(&self) -> MessageSummary {
         let Message { from, to, term, ref body } = self.message;
-        Trip { id: self.id, kind: body.kind(), gist: Gist::from(body), term, from, to, arrives: self.arrives }
+        MessageSummary {
+            id: self.id,
+            kind: body.kind(),
+            gist: Gist::from(body),
+            term,
+            from,
+            to,
+            arrives: self.arrives,
+        }
     }
 
-    /// When it leaves the network in one way or the other, unless it is held.
+    /// Returns the virtual time at which the message is delivered or lost, unless it is held.
     #[must_use]
     pub fn ends(&self) -> Micros {
-        self.doomed.map_or(self.arrives, |doom| doom.at)
+        self.doomed.map_or(self.arrives, |loss| loss.at)
     }
 
-    /// It goes the rest of its way only now.
+    /// Postpones the message's sending, arrival and loss times by `by`.
     pub(super) fn delay(&mut self, by: Micros) {
         (self.sent, self.arrives) = (self.sent.plus(by), self.arrives.plus(by));
-        if let Some(doom) = &mut self.doomed {
-            doom.at = doom.at.plus(by);
+        if let Some(loss) = &mut self.doomed {
+            loss.at = loss.at.plus(by);
         }
     }
 }
 
-/// How a message will end before it arrives.
+/// Time and reason at which a message in flight will be lost.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Doom {
-    /// When: halfway.
+pub struct ScheduledLoss {
+    /// Virtual time of the loss, halfway between sending and arrival.
     pub at: Micros,
-    /// Why.
+    /// Reason for the loss.
     pub why: LossReason,
 }
 
-/// Why a message did not arrive.
+/// Reason why a message was not delivered.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LossReason {
-    /// The network lost it by chance.
+    /// The network lost the message at random ([`Dials::loss_ppm`]).
     Chance,
-    /// Its sender or its receiver was disconnected.
+    /// The sender or the receiver was disconnected.
     Disconnected,
-    /// The link is cut in its direction.
+    /// The link was cut in the message's direction.
     Cut,
-    /// Its receiver was stopped when it arrived.
+    /// The receiver was stopped when the message arrived.
     ReceiverStopped,
-    /// Somebody dropped it.
+    /// The message was dropped by [`Action::Drop`](crate::Action::Drop).
     Dropped,
-    /// The page was reloaded, and with it went all that was on its way.
+    /// The page was reloaded, which discards all messages in flight.
     Reloaded,
 }
 
-/// What a message will meet with, drawn at its sending.
+/// Arrival time, loss and duplication of a message, drawn when it is sent.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Fate {
+pub(super) struct Delivery {
     pub(super) arrives: Micros,
-    pub(super) doomed: Option<Doom>,
-    /// Whether the network makes a copy of it.
-    pub(super) doubled: bool,
+    pub(super) loss: Option<ScheduledLoss>,
+    /// Whether the network duplicates the message.
+    pub(super) duplicated: bool,
 }
 
-/// All that is between the servers.
+/// Messages in flight, and the connectivity between servers.
 #[derive(Clone, Debug)]
 pub(super) struct Network {
     generator: Generator,
-    /// In order of their names, which is the order in which they were sent.
+    /// Sorted by ID, which is the sending order.
     in_flight: Vec<InFlight>,
-    sent: u64,
+    sent_count: u64,
     disconnected: ServerSet,
     pub(super) links: Links,
 }
 
 impl Network {
-    /// A network with so many messages on their way doubles none: servers that answer each of them, as some do when a
-    /// rule is off, would never come to an end.
-    const CROWDED: usize = 100;
+    /// Number of messages in flight at which random duplication stops. With some rules disabled, servers
+    /// reply to every duplicate, and traffic would grow without bound.
+    const DUPLICATION_LIMIT: usize = 100;
 
     pub(super) fn new(seed: u64) -> Network {
         Network {
             generator: Generator::new(seed, b"network", 0),
             in_flight: Vec::new(),
-            sent: 0,
+            sent_count: 0,
             disconnected: ServerSet::EMPTY,
             links: Links::default(),
         }
     }
 
-    /// Draws what will become of a message. It always takes two draws, so that one message's fate never shifts
-    /// another's.
-    pub(super) fn fate(&mut self, message: &Message, now: Micros, dials: &Dials) -> Fate {
-        let extra = self.links.extra((message.from, message.to));
+    /// Draws the latency, loss and duplication of a message. Always uses two random numbers, so that the
+    /// result for one message does not affect later ones.
+    pub(super) fn plan_delivery(&mut self, message: &Message, now: Micros, dials: &Dials) -> Delivery {
+        let extra = self.links.extra_latency((message.from, message.to));
         let latency = self.generator.within(dials.latency.plus(extra));
-        let lot = self.generator.below(u64::from(Setup::MILLION));
-        let why = if self.apart(message) {
+        let draw = self.generator.below(u64::from(Setup::MILLION));
+        let why = if self.is_disconnected(message) {
             Some(LossReason::Disconnected)
         } else if self.links.is_cut(message) {
             Some(LossReason::Cut)
         } else {
-            (lot < u64::from(dials.loss_ppm)).then_some(LossReason::Chance)
+            (draw < u64::from(dials.loss_ppm)).then_some(LossReason::Chance)
         };
         let halfway = now.plus(Micros(latency.0 / 2));
-        Fate {
+        Delivery {
             arrives: now.plus(latency),
-            doomed: why.map(|why| Doom { at: halfway, why }),
-            doubled: why.is_none()
-                && lot >= u64::from(Setup::MILLION - dials.duplicate_ppm)
-                && self.in_flight.len() < Network::CROWDED,
+            loss: why.map(|why| ScheduledLoss { at: halfway, why }),
+            duplicated: why.is_none()
+                && draw >= u64::from(Setup::MILLION - dials.duplicate_ppm)
+                && self.in_flight.len() < Network::DUPLICATION_LIMIT,
         }
     }
 
     pub(super) fn next_id(&mut self) -> MessageId {
-        self.sent += 1;
-        MessageId(self.sent)
+        self.sent_count += 1;
+        MessageId(self.sent_count)
     }
 
-    pub(super) fn carry(&mut self, flight: InFlight) {
-        debug_assert!(self.in_flight.last().is_none_or(|last| last.id < flight.id), "names rise");
+    pub(super) fn insert(&mut self, flight: InFlight) {
+        debug_assert!(self.in_flight.last().is_none_or(|last| last.id < flight.id), "message IDs increase");
         self.in_flight.push(flight);
     }
 
     pub(super) fn take(&mut self, id: MessageId) -> Option<InFlight> {
-        let place = self.in_flight.binary_search_by_key(&id, |flight| flight.id).ok()?;
-        Some(self.in_flight.remove(place))
+        let index = self.in_flight.binary_search_by_key(&id, |flight| flight.id).ok()?;
+        Some(self.in_flight.remove(index))
     }
 
     pub(super) fn get(&self, id: MessageId) -> Option<&InFlight> {
-        let place = self.in_flight.binary_search_by_key(&id, |flight| flight.id).ok()?;
-        self.in_flight.get(place)
+        let index = self.in_flight.binary_search_by_key(&id, |flight| flight.id).ok()?;
+        self.in_flight.get(index)
     }
 
     pub(super) fn get_mut(&mut self, id: MessageId) -> Option<&mut InFlight> {
-        let place = self.in_flight.binary_search_by_key(&id, |flight| flight.id).ok()?;
-        self.in_flight.get_mut(place)
+        let index = self.in_flight.binary_search_by_key(&id, |flight| flight.id).ok()?;
+        self.in_flight.get_mut(index)
     }
 
     pub(super) fn in_flight(&self) -> impl Iterator<Item = &InFlight> {
         self.in_flight.iter()
     }
 
-    /// What was sent after this message and is still on its way.
+    /// Returns the messages in flight that were sent after `id`.
     pub(super) fn sent_after(&self, id: MessageId) -> &[InFlight] {
         let last = self.in_flight.iter().rposition(|flight| flight.id <= id);
         self.in_flight.get(last.map_or(0, |last| last + 1)..).unwrap_or_default()
     }
 
-    pub(super) fn all(&self) -> Vec<MessageId> {
+    pub(super) fn ids(&self) -> Vec<MessageId> {
         self.in_flight().map(|flight| flight.id).collect()
     }
 
-    /// What is on its way from or to a server.
+    /// Returns the IDs of the messages in flight from or to `server`.
     pub(super) fn of_server(&self, server: ServerId) -> Vec<MessageId> {
-        let mine = |flight: &&InFlight| flight.message.from == server || flight.message.to == server;
-        self.in_flight().filter(mine).map(|flight| flight.id).collect()
+        let involves_server =
+            |flight: &&InFlight| flight.message.from == server || flight.message.to == server;
+        self.in_flight().filter(involves_server).map(|flight| flight.id).collect()
     }
 
-    /// What is on its way where the link is cut.
+    /// Returns the IDs of the messages in flight on cut links.
     pub(super) fn on_cut_links(&self) -> Vec<MessageId> {
         let cut = |flight: &&InFlight| self.links.is_cut(&flight.message);
         self.in_flight().filter(cut).map(|flight| flight.id).collect()
     }
 
-    /// Whether sender or receiver is disconnected.
-    fn apart(&self, message: &Message) -> bool {
+    /// Returns whether the sender or the receiver is disconnected.
+    fn is_disconnected(&self, message: &Message) -> bool {
         self.disconnected.contains(message.from) || self.disconnected.contains(message.to)
     }
 
-    /// Cuts a server off; `false` if it was.
+    /// Disconnects a server. Returns `false` if it was already disconnected.
     pub(super) fn disconnect(&mut self, server: ServerId) -> bool {
         self.disconnected.insert(server)
     }
 
-    /// Connects a server again; `false` if it was connected.
+    /// Reconnects a server. Returns `false` if it was already connected.
     pub(super) fn connect(&mut self, server: ServerId) -> bool {
         self.disconnected.remove(server)
     }

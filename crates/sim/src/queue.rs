@@ -1,4 +1,4 @@
-//! What is going to happen, in order.
+//! The queue of scheduled simulation events.
 
 use super::network::MessageId;
 use super::time::Micros;
@@ -6,22 +6,22 @@ use raftglass_node::kv::ClientId;
 use raftglass_raft::{ServerId, Timer};
 use std::collections::VecDeque;
 
-/// Something that will happen at its time.
+/// A scheduled simulation event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Event {
-    /// A message arrives, or is lost on its way.
+    /// A message between servers arrives or is lost.
     Message(MessageId),
     /// A server's timer fires.
     Fire(ServerId, Timer),
-    /// The disk has finished the write that it is at.
+    /// A server's disk completes the write in progress.
     Written(ServerId),
-    /// A client's patience is at an end, or it asks for something new.
+    /// A client's request times out, or its next generated command is due.
     Client(ClientId),
-    /// What goes between a client and a server arrives, or is lost on its way.
+    /// A message between a client and a server arrives or is lost.
     ClientMessage(MessageId),
 }
 
-/// The place of an event: by time, and within an instant in the order in which they were planned.
+/// Sort key and handle of an event: its virtual time, with ties broken by scheduling order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(super) struct EventKey {
     pub(super) at: Micros,
@@ -29,34 +29,34 @@ pub(super) struct EventKey {
 }
 
 impl EventKey {
-    /// That of an event that is not planned.
+    /// Key of an event that is not scheduled.
     pub(super) const NONE: EventKey = EventKey { at: Micros(u64::MAX), sequence: u64::MAX };
 }
 
-/// The events to come. What is called off is taken out, so that each event that is left really happens.
+/// Scheduled events, in order. Cancelled events are removed, so every queued event takes place.
 ///
-/// There are only as many as there are timers, writes and messages on their way: a sorted list is quicker than a tree,
-/// and much smaller in the page's program. Events are put in at the end and taken out at the beginning without moving the
-/// others: a leader that gets 100,000 commands at once has as many writes to come.
+/// The queue holds only one event per timer, pending write and message in flight, so a sorted deque is faster
+/// than a tree and compiles to less WebAssembly. Pushing at the back and popping at the front move no
+/// elements, which matters when a leader with 100,000 new commands has as many pending writes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Queue {
-    /// The next event stands first.
+pub(super) struct EventQueue {
+    /// Sorted by key, next event first.
     events: VecDeque<(EventKey, Event)>,
-    planned: u64,
+    next_sequence: u64,
 }
 
-impl Queue {
-    pub(super) fn plan(&mut self, at: Micros, event: Event) -> EventKey {
-        let key = EventKey { at, sequence: self.planned };
-        self.planned += 1;
-        let place = self.events.partition_point(|(other, _)| *other < key);
-        self.events.insert(place, (key, event));
+impl EventQueue {
+    pub(super) fn schedule(&mut self, at: Micros, event: Event) -> EventKey {
+        let key = EventKey { at, sequence: self.next_sequence };
+        self.next_sequence += 1;
+        let index = self.events.partition_point(|(other, _)| *other < key);
+        self.events.insert(index, (key, event));
         key
     }
 
-    pub(super) fn call_off(&mut self, key: EventKey) {
-        if let Ok(place) = self.events.binary_search_by(|(other, _)| other.cmp(&key)) {
-            self.events.remove(place);
+    pub(super) fn cancel(&mut self, key: EventKey) {
+        if let Ok(index) = self.events.binary_search_by(|(other, _)| other.cmp(&key)) {
+            self.events.remove(index);
         }
     }
 

@@ -1,4 +1,4 @@
-//! Chance, from a seed: the same draws on every target.
+//! Seeded random number generation that is identical on every target.
 
 use super::time::{Micros, Span};
 use raftglass_raft::ServerId;
@@ -6,47 +6,48 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use xxhash_rust::xxh64::xxh64;
 
-/// A seeded generator (PCG XSH RR 64/32).
+/// A seeded pseudorandom number generator (PCG XSH RR 64/32).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Generator(Pcg32);
 
 impl Generator {
-    /// A generator of its own for each seed and purpose; the number separates those of one purpose.
+    /// Creates an independent generator for each combination of `seed`, `purpose` and `number`. `number`
+    /// distinguishes generators with the same purpose.
     #[must_use]
     pub fn new(seed: u64, purpose: &[u8], number: u64) -> Generator {
         let bytes: Vec<u8> = [seed.to_le_bytes(), number.to_le_bytes()].concat();
-        let place = xxh64(purpose, 0);
-        Generator(Pcg32::new(xxh64(&bytes, place), xxh64(&bytes, !place)))
+        let purpose_hash = xxh64(purpose, 0);
+        Generator(Pcg32::new(xxh64(&bytes, purpose_hash), xxh64(&bytes, !purpose_hash)))
     }
 
-    /// A server's: another one for each of its incarnations.
+    /// Creates the generator for one incarnation of a server.
     pub(super) fn of_server(seed: u64, server: ServerId, incarnation: u32) -> Generator {
         Generator::new(seed, b"server", u64::from(incarnation) << 8 | u64::from(server.number()))
     }
 
-    /// A number from 0 up to but not including `bound`; 0 if `bound` is 0.
+    /// Returns a uniformly random number in `0..bound`, or 0 if `bound` is 0.
     ///
-    /// It takes the upper half of a 64-bit draw times the bound, one draw whatever the bound is. A number is at
-    /// most 2⁻⁶⁴ more or less likely than it should be: for the bounds of a simulation, below 2⁴⁰, no observer
-    /// could tell in 2²⁴ draws.
+    /// Uses the upper half of the product of one 64-bit draw and `bound`, without rejection sampling. Each
+    /// probability is off by at most 2⁻⁶⁴, which is undetectable in 2²⁴ draws for the simulator's bounds
+    /// (below 2⁴⁰).
     pub fn below(&mut self, bound: u64) -> u64 {
         let product = u128::from(self.0.next_u64()) * u128::from(bound);
-        // The upper half of a product of two 64-bit numbers is a 64-bit number.
+        // The upper half of a 128-bit product fits in 64 bits.
         (product >> 64) as u64
     }
 
-    /// A length of time, evenly from the span.
+    /// Returns a uniformly random duration from `span`, including both ends.
     pub fn within(&mut self, span: Span) -> Micros {
         let lengths = span.max.since(span.min).0.saturating_add(1);
         span.min.plus(Micros(self.below(lengths)))
     }
 
-    /// Whether something happens that does so `parts` times in a million.
+    /// Returns `true` with a probability of `parts_per_million` / 1,000,000.
     pub fn chance(&mut self, parts_per_million: u32) -> bool {
         self.below(1_000_000) < u64::from(parts_per_million)
     }
 
-    /// What the generator will draw next, which stands for its state.
+    /// Returns the next output without advancing the generator, as a proxy for its state in digests.
     pub(super) fn fingerprint(&self) -> u64 {
         self.clone().0.next_u64()
     }
@@ -72,13 +73,13 @@ mod tests {
     fn generators_of_different_servers_incarnations_and_seeds_differ() {
         let (one, two) = (ServerId::new(1).unwrap(), ServerId::new(2).unwrap());
         let all = [(1, one, 1), (1, one, 2), (1, two, 1), (2, one, 1), (1, two, 2)];
-        let prints: std::collections::BTreeSet<u64> = all
+        let fingerprints: std::collections::BTreeSet<u64> = all
             .iter()
             .map(|(seed, server, incarnation)| {
                 Generator::of_server(*seed, *server, *incarnation).fingerprint()
             })
             .collect();
-        assert_eq!(prints.len(), all.len());
+        assert_eq!(fingerprints.len(), all.len());
     }
 
     #[test]

@@ -1,83 +1,82 @@
-//! Clients' reads that leave no entry in the log (§8; ReadIndex).
+//! Client reads that are served without a log entry (§8; ReadIndex).
 
 use super::time::Micros;
 use raftglass_raft::{Index, ReadId, ServerId};
 use std::collections::VecDeque;
 
-/// A client's read of a key, which a leader took.
+/// A client's read of a key, accepted by a leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientRead {
-    /// Its name: 1 for the first of a world.
+    /// ID of the read, starting at 1 in each run.
     pub id: ReadId,
-    /// The leader.
+    /// Leader that accepted the read.
     pub server: ServerId,
-    /// The key.
+    /// Key to read.
     pub key: String,
-    /// When it was taken.
+    /// Virtual time at which the leader accepted the read.
     pub at: Micros,
-    /// What the client knows of it.
+    /// Current status of the read.
     pub result: ReadResult,
 }
 
-/// What a client knows about its read.
+/// Status of a read, from the client's point of view.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadResult {
-    /// Nothing yet.
+    /// The leader has not replied yet.
     Pending,
-    /// The leader has made sure that it still led, and answered.
+    /// The leader confirmed its leadership and replied.
     Answered {
-        /// The key's value; `None` if it has none.
+        /// Value of the key, or `None` if the key is not set.
         value: Option<String>,
-        /// The index up to which everything was applied.
+        /// Log index up to which entries had been applied for the read.
         index: Index,
-        /// When.
+        /// Virtual time of the reply.
         at: Micros,
     },
-    /// There will be no answer: the server lost its leadership or stopped. A read may always be asked again.
+    /// The read failed, because the server lost its leadership or stopped. Retrying a read is always safe.
     Lost {
-        /// When that was known.
+        /// Virtual time of the failure.
         at: Micros,
     },
 }
 
-/// The last reads.
+/// Bounded buffer of the most recent reads.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
-    kept: VecDeque<ClientRead>,
-    made: u64,
+    recent: VecDeque<ClientRead>,
+    last_id: u64,
 }
 
 impl Reads {
-    /// How many are kept.
-    const KEPT: usize = 256;
+    const CAPACITY: usize = 256;
 
-    pub(super) fn kept(&self) -> &VecDeque<ClientRead> {
-        &self.kept
+    pub(super) fn recent(&self) -> &VecDeque<ClientRead> {
+        &self.recent
     }
 
-    /// The name of the next one.
-    pub(super) fn next(&self) -> ReadId {
-        ReadId(self.made + 1)
+    /// Returns the ID that the next read will get.
+    pub(super) fn next_id(&self) -> ReadId {
+        ReadId(self.last_id + 1)
     }
 
-    /// The next one was taken.
+    /// Adds a pending read with the next ID, evicting the oldest if the buffer is full.
     pub(super) fn add(&mut self, server: ServerId, key: String, at: Micros) {
-        if self.kept.len() == Reads::KEPT {
-            self.kept.pop_front();
+        if self.recent.len() == Reads::CAPACITY {
+            self.recent.pop_front();
         }
-        let id = self.next();
-        self.made = id.0;
-        self.kept.push_back(ClientRead { id, server, key, at, result: ReadResult::Pending });
+        let id = self.next_id();
+        self.last_id = id.0;
+        self.recent.push_back(ClientRead { id, server, key, at, result: ReadResult::Pending });
     }
 
     pub(super) fn get_mut(&mut self, id: ReadId) -> Option<&mut ClientRead> {
-        self.kept.iter_mut().find(|read| read.id == id)
+        self.recent.iter_mut().find(|read| read.id == id)
     }
 
-    /// A server is gone, and with it all answers that it owed.
-    pub(super) fn abandoned(&mut self, server: ServerId, at: Micros) {
-        let owed = |read: &&mut ClientRead| read.server == server && read.result == ReadResult::Pending;
-        for read in self.kept.iter_mut().filter(owed) {
+    /// Marks all pending reads of a stopped server as lost.
+    pub(super) fn fail_pending(&mut self, server: ServerId, at: Micros) {
+        let is_pending = |read: &&mut ClientRead| read.server == server && read.result == ReadResult::Pending;
+        for read in self.recent.iter_mut().filter(is_pending) {
             read.result = ReadResult::Lost { at };
         }
     }

@@ -1,48 +1,49 @@
-//! The record of a run: its setup and all actions with their places. It holds everything that the run is.
+//! The record of a run: its setup and all actions with their positions, which together determine the run.
 
 use super::action::Action;
-use super::actions::Actions;
+use super::action_list::Actions;
 use super::setup::Setup;
 use super::time::Micros;
 use std::fmt;
 use std::sync::Arc;
 
-/// An action and its place.
+/// An action with its position in a run.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Placed {
-    /// When it was done.
+    /// Virtual time at which the action was applied.
     pub at: Micros,
-    /// After how many events: it may stand between two of the same instant.
+    /// Number of events processed before the action. Orders the action among events with the same virtual
+    /// time.
     pub after: u64,
-    /// What was done.
+    /// The action that was applied.
     pub action: Action,
 }
 
-/// A place in a run: a virtual time, and how many events lie before it.
+/// A position in a run: a virtual time and the number of events processed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Place {
-    /// The virtual time.
+    /// Virtual time of the position.
     pub at: Micros,
-    /// The events processed before it.
+    /// Number of events processed before the position.
     pub events: u64,
 }
 
 impl fmt::Display for Place {
-    /// As a record has it: `@412345 #96`.
+    /// Formats the position as in a record: `@412345 #96`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "@{} #{}", self.at.0, self.events)
     }
 }
 
 impl Placed {
-    /// Where it was done.
+    /// Returns the position in the run at which the action was applied.
     #[must_use]
     pub fn place(&self) -> Place {
         Place { at: self.at, events: self.after }
     }
 }
 
-/// A run: the same record gives the same world, event by event.
+/// The setup and the actions of a run. Replaying a record reproduces the run, event by event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Record {
     setup: Arc<Setup>,
@@ -50,25 +51,26 @@ pub struct Record {
 }
 
 impl Record {
-    /// A record as it was read.
+    /// Creates a record from a setup and a list of actions. They are not validated until the record is
+    /// replayed.
     #[must_use]
     pub fn new(setup: Setup, actions: Vec<Placed>) -> Record {
         Record::of(setup, actions.into_iter().collect())
     }
 
-    /// The same with actions that other records may share.
+    /// Creates a record from a setup and an [`Actions`] list, which may share its storage with other records.
     #[must_use]
     pub fn of(setup: Setup, actions: Actions) -> Record {
         Record { setup: Arc::new(setup), actions }
     }
 
-    /// What the world was made from.
+    /// Returns the setup from which the run started.
     #[must_use]
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
 
-    /// What was done, in order.
+    /// Returns the actions of the run, in order.
     #[must_use]
     pub fn actions(&self) -> &Actions {
         &self.actions

@@ -1,4 +1,5 @@
-//! What makes a cluster usable again after a lesson that has stopped servers, cut links or set timers to a minute.
+//! Actions that make a cluster usable again after a lesson has stopped servers, cut links or set very long
+//! timers.
 
 use super::random::Generator;
 use super::setup::{DialValue, Dials};
@@ -7,20 +8,20 @@ use super::{Action, Server, World};
 use raftglass_raft::{Role, ServerId};
 
 impl World {
-    /// The actions after which all servers run and hear each other, and elect a leader within the usual time. None if
-    /// that is so already.
+    /// Returns the actions that make all servers run, connect them, and restore default timing, so that they
+    /// elect a leader promptly. The list is empty if nothing needs to change.
     #[must_use]
     pub fn recovery(&self) -> Vec<Action> {
-        let timers = self.usual_timers();
-        let rearms = !timers.is_empty();
+        let timers = self.reset_timer_dials();
+        let timers_changed = !timers.is_empty();
         let mut actions = timers;
-        actions.extend(self.usual_speed());
+        actions.extend(self.reset_speed_dials());
         if !self.disconnected().is_empty() || self.directions().any(|(from, to)| self.is_faulty(from, to)) {
             actions.push(Action::HealAll);
         }
         self.servers().for_each(|server| actions.extend(repair(server)));
-        if rearms {
-            actions.extend(self.armed_again());
+        if timers_changed {
+            actions.extend(self.reschedule_timers());
         }
         actions
     }
@@ -34,47 +35,50 @@ impl World {
         self.cut(from, to) || self.extra_latency(from, to) != Span::default()
     }
 
-    fn usual_timers(&self) -> Vec<Action> {
-        let (dials, usual) = (self.dials(), Dials::default());
-        let timeout = (dials.election_timeout != usual.election_timeout)
-            .then_some(DialValue::ElectionTimeout(usual.election_timeout));
-        let heartbeat = (dials.heartbeat != usual.heartbeat).then_some(DialValue::Heartbeat(usual.heartbeat));
+    fn reset_timer_dials(&self) -> Vec<Action> {
+        let (dials, defaults) = (self.dials(), Dials::default());
+        let timeout = (dials.election_timeout != defaults.election_timeout)
+            .then_some(DialValue::ElectionTimeout(defaults.election_timeout));
+        let heartbeat =
+            (dials.heartbeat != defaults.heartbeat).then_some(DialValue::Heartbeat(defaults.heartbeat));
         timeout.into_iter().chain(heartbeat).map(|dial| Action::Turn { dial }).collect()
     }
 
-    /// Network and disks that are slower than usual, or lose messages, could keep a candidate from winning.
-    fn usual_speed(&self) -> impl Iterator<Item = Action> {
-        let (dials, usual) = (self.dials(), Dials::default());
-        let latency = (dials.latency.max > usual.latency.max).then_some(DialValue::Latency(usual.latency));
-        let disk = (dials.disk.max > usual.disk.max).then_some(DialValue::Disk(usual.disk));
-        let loss = (dials.loss_ppm > usual.loss_ppm).then_some(DialValue::Loss(usual.loss_ppm));
+    /// Returns the actions that reset latency, write time and loss rate where they exceed the defaults, since
+    /// they could prevent an election.
+    fn reset_speed_dials(&self) -> impl Iterator<Item = Action> {
+        let (dials, defaults) = (self.dials(), Dials::default());
+        let latency =
+            (dials.latency.max > defaults.latency.max).then_some(DialValue::Latency(defaults.latency));
+        let disk = (dials.disk.max > defaults.disk.max).then_some(DialValue::Disk(defaults.disk));
+        let loss = (dials.loss_ppm > defaults.loss_ppm).then_some(DialValue::Loss(defaults.loss_ppm));
         [latency, disk, loss].into_iter().flatten().map(|dial| Action::Turn { dial })
     }
 
-    /// Timers that run keep the length with which they were started, so each is set: to another length, or all servers
-    /// would start an election at once.
-    fn armed_again(&self) -> impl Iterator<Item = Action> {
-        let usual = Dials::default();
-        let mut chance = Generator::new(self.setup().seed, b"recovery", self.events());
+    /// Returns actions that reschedule the timer of each running server, since running timers keep their old
+    /// duration. The times are random, so that the servers do not all start an election at once.
+    fn reschedule_timers(&self) -> impl Iterator<Item = Action> {
+        let defaults = Dials::default();
+        let mut rng = Generator::new(self.setup().seed, b"recovery", self.events());
         self.servers().filter_map(move |server| {
-            let leads = matches!(server.raft()?.role(), Role::Leader(_));
-            let heartbeat = Span { min: Micros::ZERO, max: usual.heartbeat };
-            let after = chance.within(if leads { heartbeat } else { usual.election_timeout });
+            let is_leader = matches!(server.raft()?.role(), Role::Leader(_));
+            let heartbeat = Span { min: Micros::ZERO, max: defaults.heartbeat };
+            let after = rng.within(if is_leader { heartbeat } else { defaults.election_timeout });
             Some(Action::SetTimer { server: server.id(), after })
         })
     }
 }
 
-/// Makes a server run, with its timers and an honest disk.
+/// Returns the actions that repair a server's disk, unfreeze its timers, and resume or restart it.
 fn repair(server: &Server) -> impl Iterator<Item = Action> {
     let (id, disk) = (server.id(), server.disk());
     let faults = [
         (disk.full() || disk.failing(), Action::FreeDisk { server: id }),
-        (disk.truth().is_some(), Action::Sync { server: id }),
-        (disk.extra() != Span::default(), Action::SlowDisk { server: id, extra: Span::default() }),
+        (disk.cells_after_crash().is_some(), Action::Sync { server: id }),
+        (disk.extra_latency() != Span::default(), Action::SlowDisk { server: id, extra: Span::default() }),
         (server.frozen().is_some(), Action::Thaw { server: id }),
         (server.paused(), Action::Resume { server: id }),
         (server.running().is_none(), Action::Restart { server: id }),
     ];
-    faults.into_iter().filter(|(is, _)| *is).map(|(_, action)| action)
+    faults.into_iter().filter(|(needed, _)| *needed).map(|(_, action)| action)
 }

@@ -1,4 +1,4 @@
-//! A record made into a world again, in slices, up to any place.
+//! Incremental replay of a record up to any position.
 
 use super::action::ActionError;
 use super::record::{Place, Placed, Record};
@@ -8,7 +8,7 @@ use super::world::World;
 use std::fmt;
 
 impl Place {
-    /// Where a world is.
+    /// Returns the current position of `world` in its run.
     #[must_use]
     pub fn of(world: &World) -> Place {
         Place { at: world.now(), events: world.events() }
@@ -16,23 +16,31 @@ impl Place {
 }
 
 impl Record {
-    /// The world of this record at a place: what [`Place::of`] said there.
+    /// Replays all actions of the record, and returns the simulated cluster at the position `until`, as
+    /// obtained from [`Place::of`].
     ///
     /// # Errors
-    /// [`ReplayError`] for a record that no run can have made.
+    /// Returns [`ReplayError`] if the setup is invalid, an action is rejected, or a position does not occur
+    /// in the run.
     pub fn replay(&self, until: Place) -> Result<World, ReplayError> {
         let mut replay = Replay::new(self.clone(), until)?;
         while !replay.advance(u64::MAX)? {}
         Ok(replay.into_world())
     }
 
-    /// Leads a world of this record on to where a replay ends, by at most this many events; `true` when it is there.
-    /// The world has done what the record begins with, and is not past the end.
+    /// Replays the record on `world` towards `until`, for at most `max_events` events. Returns `true` once
+    /// the end is reached. The actions of `world` must be a prefix of this record, and `world` must not be
+    /// past `until`.
     ///
     /// # Errors
-    /// [`ReplayError`] for a record that no run can have made, or that is not the world's.
-    pub fn lead(&self, world: &mut World, until: ReplayEnd, max_events: u64) -> Result<bool, ReplayError> {
-        let mut left = max_events;
+    /// Returns [`ReplayError`] if the record is invalid or does not match `world`.
+    pub fn advance_world(
+        &self,
+        world: &mut World,
+        until: ReplayEnd,
+        max_events: u64,
+    ) -> Result<bool, ReplayError> {
+        let mut remaining = max_events;
         loop {
             let number = world.record().actions().len();
             let next = self.actions().get(number).filter(|placed| until.includes(number, placed));
@@ -40,44 +48,46 @@ impl Record {
             while world.events() < bounds.events
                 && world.next_event_at().is_some_and(|next| next <= bounds.at)
             {
-                if left == 0 {
+                if remaining == 0 {
                     return Ok(false);
                 }
                 world.step();
-                left -= 1;
+                remaining -= 1;
             }
-            let Some(placed) = next else { return until.arrive(world).map(|()| true) };
-            arrive(world, bounds)?;
+            let Some(placed) = next else { return until.finish(world).map(|()| true) };
+            set_clock(world, bounds)?;
             world.act(placed.action.clone()).map_err(|error| ReplayError::Action { number, error })?;
         }
     }
 }
 
-/// Sets the clock of a world to a place at which it is but for the time.
-fn arrive(world: &mut World, place: Place) -> Result<(), ReplayError> {
-    let here = world.events() == place.events && world.wait_until(place.at);
+/// Advances the clock of `world` to `place`. Fails unless the event count matches and no event is due
+/// earlier.
+fn set_clock(world: &mut World, place: Place) -> Result<(), ReplayError> {
+    let reached = world.events() == place.events && world.wait_until(place.at);
     let number = world.record().actions().len();
-    if here { Ok(()) } else { Err(ReplayError::Misplaced { number, place }) }
+    if reached { Ok(()) } else { Err(ReplayError::Misplaced { number, place }) }
 }
 
-/// Where a replay ends.
+/// The point at which a replay stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReplayEnd {
-    /// Here, after all actions of the record.
+    /// At this position, after all actions of the record.
     Place(Place),
-    /// After so many events and so many actions, at the moment of the last of them.
+    /// After the given numbers of events and actions, with the clock at the last of them.
     Steps {
-        /// How many events.
+        /// Number of events to process.
         events: u64,
-        /// How many actions; those that come only after more events are not done.
+        /// Maximum number of actions to apply. Actions placed after more than `events` events are not
+        /// applied.
         actions: usize,
     },
-    /// At this moment, after all that happened up to and at it.
+    /// At this virtual time, after all events and actions up to and including it.
     Time(Micros),
 }
 
 impl ReplayEnd {
-    /// Whether an action with this number, from 0 on, comes before the end.
+    /// Returns whether the action with the zero-based index `number` is part of the replay.
     fn includes(self, number: usize, placed: &Placed) -> bool {
         match self {
             ReplayEnd::Place(_) => true,
@@ -86,17 +96,17 @@ impl ReplayEnd {
         }
     }
 
-    /// Whether all that a world has done comes before the end, or is the end.
-    pub(super) fn covers(self, world: &World) -> bool {
+    /// Returns whether this end is at or after the position of `world`.
+    pub(super) fn is_at_or_after(self, world: &World) -> bool {
         let Place { at, events } = self.bounds();
         let actions = if let ReplayEnd::Steps { actions, .. } = self { actions } else { usize::MAX };
         world.events() <= events && world.now() <= at && world.record().actions().len() <= actions
     }
 
-    /// All that comes before the end is done.
-    fn arrive(self, world: &mut World) -> Result<(), ReplayError> {
+    /// Sets the final clock, once all events and actions before the end are processed.
+    fn finish(self, world: &mut World) -> Result<(), ReplayError> {
         match self {
-            ReplayEnd::Place(place) => arrive(world, place),
+            ReplayEnd::Place(place) => set_clock(world, place),
             ReplayEnd::Steps { .. } => Ok(()),
             ReplayEnd::Time(at) => {
                 world.wait_until(at);
@@ -105,7 +115,7 @@ impl ReplayEnd {
         }
     }
 
-    /// The bounds of the events that come before the end.
+    /// Returns the upper bounds on the time and the number of events to replay.
     fn bounds(self) -> Place {
         match self {
             ReplayEnd::Place(place) => place,
@@ -115,7 +125,7 @@ impl ReplayEnd {
     }
 }
 
-/// A replay that can be done in slices.
+/// An incremental replay of a record, which processes a bounded number of events per call.
 #[derive(Clone, Debug)]
 pub struct Replay {
     record: Record,
@@ -124,65 +134,65 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// A replay of this record up to a place; see [`Record::replay`].
+    /// Starts a replay of `record` from its beginning up to the position `until`. See [`Record::replay`].
     ///
     /// # Errors
-    /// [`ReplayError::Setup`] when no world can be made from the record's setup.
+    /// Returns [`ReplayError::Setup`] if the record's setup is invalid.
     pub fn new(record: Record, until: Place) -> Result<Replay, ReplayError> {
         let world = World::new(record.setup().clone()).map_err(ReplayError::Setup)?;
         Ok(Replay { record, until: ReplayEnd::Place(until), world })
     }
 
-    /// A replay that goes on from a world of this record.
+    /// Starts a replay from `world`, which must be a state of `record`.
     pub(super) fn from_world(world: World, record: Record, until: ReplayEnd) -> Replay {
         Replay { record, until, world }
     }
 
-    /// Goes on by at most this many events; `true` when the end is reached.
+    /// Continues the replay for at most `max_events` events. Returns `true` once the end is reached.
     ///
     /// # Errors
-    /// [`ReplayError`] for a record that no run can have made.
+    /// Returns [`ReplayError`] if an action is rejected or a position does not occur in the run.
     pub fn advance(&mut self, max_events: u64) -> Result<bool, ReplayError> {
-        self.record.lead(&mut self.world, self.until, max_events)
+        self.record.advance_world(&mut self.world, self.until, max_events)
     }
 
-    /// How many events have been processed, of how many where that is known beforehand.
+    /// Returns the number of events processed so far, and the target number if it is known in advance.
     #[must_use]
     pub fn progress(&self) -> (u64, Option<u64>) {
         let events = self.until.bounds().events;
         (self.world.events(), Some(events).filter(|events| *events < u64::MAX))
     }
 
-    /// The world as far as it has come.
+    /// Returns the simulated cluster in the state that the replay has reached.
     #[must_use]
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// Gives the world away, as far as it has come.
+    /// Consumes the replay, and returns the simulated cluster in the state that it has reached.
     #[must_use]
     pub fn into_world(self) -> World {
         self.world
     }
 }
 
-/// Why a record cannot be replayed.
+/// Reason why a record cannot be replayed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReplayError {
-    /// No world can be made from its setup.
+    /// The record's setup is invalid.
     Setup(SetupError),
-    /// No run has this moment after this many events.
+    /// The position of an action, or of the end of the replay, does not occur in the run.
     Misplaced {
-        /// The place of the action in the record, from 0; one past the last for the end.
+        /// Zero-based index of the action in the record, or the number of actions if the end is misplaced.
         number: usize,
-        /// Where it would be.
+        /// The position that does not occur.
         place: Place,
     },
-    /// The action was not possible there.
+    /// An action was rejected at its position.
     Action {
-        /// The place of the action in the record, from 0.
+        /// Zero-based index of the action in the record.
         number: usize,
-        /// Why not.
+        /// Reason for the rejection.
         error: ActionError,
     },
 }
@@ -206,5 +216,13 @@ impl std::error::Error for ReplayError {
             ReplayError::Misplaced { .. } => None,
             ReplayError::Action { error, .. } => Some(error),
         }
+    }
+}
+
+// Names from earlier releases.
+impl Record {
+    #[doc(hidden)]
+    pub fn lead(&self, world: &mut World, until: ReplayEnd, max_events: u64) -> Result<bool, ReplayError> {
+        self.advance_world(world, until, max_events)
     }
 }

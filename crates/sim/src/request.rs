@@ -1,4 +1,4 @@
-//! Clients' requests, and what a client can know about each (§8).
+//! Commands proposed directly to a leader, and their outcomes from the client's point of view (§8).
 
 use super::time::Micros;
 use raftglass_node::kv::Answer;
@@ -6,7 +6,7 @@ use raftglass_raft::{EntryId, Index, ServerId};
 use std::fmt;
 use std::mem;
 
-/// The name of a request: 1 for the first of a world.
+/// ID of a [`Request`], starting at 1 in each run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RequestId(pub u64);
 
@@ -16,122 +16,121 @@ impl fmt::Display for RequestId {
     }
 }
 
-/// A command that a leader took from a client.
+/// A command that a leader accepted through [`Action::Propose`](crate::Action::Propose).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Request {
-    /// Its name.
+    /// ID of the request.
     pub id: RequestId,
-    /// The server that took it, and owes the answer.
+    /// Leader that accepted the command and is responsible for the reply.
     pub server: ServerId,
-    /// The command.
+    /// The proposed command.
     pub command: String,
-    /// When it was taken.
+    /// Virtual time at which the leader accepted the command.
     pub at: Micros,
-    /// Where it stands in that server's log.
+    /// Log entry that holds the command in the leader's log.
     pub entry: EntryId,
-    /// What the client knows of it.
+    /// Current status of the request.
     pub outcome: RequestOutcome,
 }
 
-/// What a client knows about its request.
+/// Status of a request, from the client's point of view.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RequestOutcome {
-    /// Nothing yet.
+    /// The server has not replied yet.
     Pending,
-    /// The entry is committed, and was applied by the server that was asked.
+    /// The entry is committed, and the server that accepted it has applied it.
     Answered {
-        /// What the key-value store said.
+        /// Result from the key-value store.
         answer: Answer,
-        /// When.
+        /// Virtual time of the reply.
         at: Micros,
     },
-    /// It will never be applied.
+    /// The command will never be applied.
     Lost {
-        /// Why.
+        /// Reason for the failure.
         why: WhyLost,
-        /// When that was known.
+        /// Virtual time at which the failure was detected.
         at: Micros,
     },
-    /// It may still be committed, or not: the client cannot know (§8: it may ask again, and a command may then
-    /// run twice).
+    /// The outcome is unknown: the command may or may not be committed. A retry could execute it twice (§8).
     Maybe {
-        /// Why.
+        /// Reason why the outcome is unknown.
         why: WhyUnknown,
-        /// When the client lost sight of it.
+        /// Virtual time at which the request was abandoned.
         at: Micros,
     },
 }
 
-/// Why a request will never be applied.
+/// Reason why a request will never be applied.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum WhyLost {
-    /// Another entry was committed at its index.
+    /// A different entry was committed at the request's index.
     Replaced {
-        /// The one that was.
+        /// The entry that was committed instead.
         by: EntryId,
     },
 }
 
-/// Why a client cannot know what became of its request.
+/// Reason why the outcome of a request is unknown to its client.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum WhyUnknown {
-    /// The server that took it stopped before it could answer.
+    /// The server that accepted the request stopped before it replied.
     ServerStopped,
-    /// The page was reloaded, and the client that was waiting is gone.
+    /// The page was reloaded, which discarded the waiting client.
     Reloaded,
 }
 
-/// The last requests, and who waits for what.
+/// Bounded buffer of the most recent requests, with an index of the pending ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
-    /// Up to twice the limit; the last of them are shown, so that dropping the oldest costs little each time.
-    kept: Vec<Request>,
-    made: u64,
-    /// Those of the kept without an answer yet, the oldest first. A server that led twice may owe several for one
-    /// index, each of another term.
+    /// Holds up to twice `CAPACITY`, to amortize eviction. Only the last `CAPACITY` are exposed.
+    recent: Vec<Request>,
+    last_id: u64,
+    /// IDs of the pending requests in `recent`, oldest first. A server that was leader twice may have several
+    /// for one index, in different terms.
     waiting: Vec<RequestId>,
 }
 
 impl Requests {
-    /// How many are kept.
-    const KEPT: usize = 256;
+    /// Number of requests exposed.
+    const CAPACITY: usize = 256;
 
-    pub(super) fn kept(&self) -> &[Request] {
-        self.kept.get(self.kept.len().saturating_sub(Requests::KEPT)..).unwrap_or_default()
+    pub(super) fn recent(&self) -> &[Request] {
+        self.recent.get(self.recent.len().saturating_sub(Requests::CAPACITY)..).unwrap_or_default()
     }
 
     pub(super) fn add(&mut self, server: ServerId, command: String, at: Micros, entry: EntryId) -> RequestId {
-        self.made += 1;
-        let id = RequestId(self.made);
-        if self.kept.len() == 2 * Requests::KEPT {
-            self.forget_oldest();
+        self.last_id += 1;
+        let id = RequestId(self.last_id);
+        if self.recent.len() == 2 * Requests::CAPACITY {
+            self.evict_oldest();
         }
-        self.kept.push(Request { id, server, command, at, entry, outcome: RequestOutcome::Pending });
+        self.recent.push(Request { id, server, command, at, entry, outcome: RequestOutcome::Pending });
         self.waiting.push(id);
         id
     }
 
-    fn forget_oldest(&mut self) {
-        self.kept.drain(..Requests::KEPT);
-        let first = self.kept.first().map(|request| request.id);
+    fn evict_oldest(&mut self) {
+        self.recent.drain(..Requests::CAPACITY);
+        let first = self.recent.first().map(|request| request.id);
         self.waiting.retain(|id| first.is_some_and(|first| *id >= first));
     }
 
-    /// A server has applied an entry, with this answer if there was a command in it: all who wait there for this
-    /// index learn what became of theirs.
-    pub(super) fn applied(&mut self, server: ServerId, entry: EntryId, answer: Option<&Answer>, at: Micros) {
+    /// Resolves the requests pending on `server` at the index of an applied entry. `answer` is `None` for a
+    /// no-op.
+    pub(super) fn on_apply(&mut self, server: ServerId, entry: EntryId, answer: Option<&Answer>, at: Micros) {
         self.resolve(server, Some(entry.index), |request| match answer {
             Some(answer) if request.entry == entry => RequestOutcome::Answered { answer: answer.clone(), at },
             _ => RequestOutcome::Lost { why: WhyLost::Replaced { by: entry }, at },
         });
     }
 
-    /// A server is gone, and with it all answers that it owed.
-    pub(super) fn abandoned(&mut self, server: ServerId, why: WhyUnknown, at: Micros) {
+    /// Marks the outcome of all requests pending on a stopped server as unknown.
+    pub(super) fn abandon(&mut self, server: ServerId, why: WhyUnknown, at: Micros) {
         self.resolve(server, None, |_| RequestOutcome::Maybe { why, at });
     }
 
-    /// Ends the waiting of those whom a server owes an answer: for one index, or for all.
+    /// Sets the outcome of the requests pending on `server`: those at `index`, or all if it is `None`.
     fn resolve(
         &mut self,
         server: ServerId,
@@ -141,18 +140,17 @@ impl Requests {
         let mut waiting = mem::take(&mut self.waiting);
         waiting.retain(|id| {
             let Some(request) = self.get_mut(*id) else { return false };
-            let concerned =
-                request.server == server && index.is_none_or(|index| request.entry.index == index);
-            if concerned {
+            let matches = request.server == server && index.is_none_or(|index| request.entry.index == index);
+            if matches {
                 request.outcome = outcome(request);
             }
-            !concerned
+            !matches
         });
         self.waiting = waiting;
     }
 
     fn get_mut(&mut self, id: RequestId) -> Option<&mut Request> {
-        let first = self.kept.first()?.id;
-        self.kept.get_mut(usize::try_from(id.0.checked_sub(first.0)?).ok()?)
+        let first = self.recent.first()?.id;
+        self.recent.get_mut(usize::try_from(id.0.checked_sub(first.0)?).ok()?)
     }
 }

@@ -1,4 +1,4 @@
-//! A server as the world holds it: a Raft instance with its timers, or nothing, on a disk that stays.
+//! A simulated server: its disk and, while it is running, its Raft instance, timers and key-value store.
 
 use super::disk::Disk;
 use super::queue::{Event, EventKey};
@@ -8,7 +8,7 @@ use raftglass_node::kv::KvStore;
 use raftglass_node::store::Corruption;
 use raftglass_raft::{DurableId, Gated, Index, Raft, Role, ServerId, Timer, TimerReason};
 
-/// A server's place in the world.
+/// A simulated server, running or stopped, with its disk.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) id: ServerId,
@@ -16,34 +16,34 @@ pub struct Server {
     pub(super) version: u64,
     pub(super) state: State,
     pub(super) disk: Disk,
-    /// Since when its timers stand still.
+    /// Virtual time since which the timers are frozen.
     pub(super) frozen: Option<Micros>,
 }
 
-/// Whether a server runs.
+/// Run state of a simulated server: running or stopped.
 #[derive(Clone, Debug)]
 #[expect(clippy::large_enum_variant, reason = "at most nine servers, and nearly all of them run")]
 pub enum State {
-    /// It runs.
+    /// The server is running, with this volatile state.
     Running(Running),
-    /// It does not.
+    /// The server is stopped for this reason.
     Stopped(StopReason),
 }
 
-/// Why a server does not run.
+/// Reason why a server is stopped.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StopReason {
-    /// It was made to crash.
+    /// An action crashed the server.
     Crashed,
-    /// A write to its disk was in error; it has sent nothing that depended on it.
+    /// A write failed with an I/O error. No message that depended on the write was sent.
     DiskFailed,
-    /// Its disk had no room for a write; it has sent nothing that depended on it.
+    /// A write failed because the disk is full. No message that depended on the write was sent.
     DiskFull,
-    /// What it found on its disk cannot be what it had written, so it refused to start.
+    /// The server refused to start, because its disk is corrupt.
     Corrupt(Corruption),
 }
 
-/// What a running server has in memory.
+/// Volatile state of a running server.
 #[derive(Clone, Debug)]
 pub struct Running {
     pub(super) raft: Raft,
@@ -52,49 +52,49 @@ pub struct Running {
     pub(super) election: Option<Armed>,
     pub(super) heartbeat: Option<Armed>,
     pub(super) waiting: Vec<Gated>,
-    /// While it is paused: the events that wait for it, in their order.
+    /// Deferred events in order, or `None` if the server is not paused.
     pub(super) paused: Option<Vec<Event>>,
 }
 
-/// A timer that runs.
+/// A running election or heartbeat timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Armed {
-    /// Since when; of one that was frozen, so much later.
+    /// Virtual time at which the timer started. Unfreezing shifts it by the time spent frozen.
     pub since: Micros,
-    /// When it will fire.
+    /// Virtual time at which the timer expires.
     pub fires: Micros,
-    /// Why it was started.
+    /// Reason for starting the timer.
     pub why: TimerReason,
     pub(super) key: EventKey,
 }
 
 impl Server {
-    /// Its name.
+    /// Returns the ID of the server.
     #[must_use]
     pub fn id(&self) -> ServerId {
         self.id
     }
 
-    /// How often it has been made from its disk: 1 from the beginning on.
+    /// Returns the number of times that the server has started, which is 1 at the beginning of a run.
     #[must_use]
     pub fn incarnation(&self) -> u32 {
         self.incarnation
     }
 
-    /// Rises whenever something changes that can be seen of it, except for its timers, which are restarted all the
-    /// time.
+    /// Returns a counter that increases whenever the server's visible state changes. Routine timer restarts
+    /// do not count.
     #[must_use]
     pub fn version(&self) -> u64 {
         self.version
     }
 
-    /// Whether it runs, and if not, why.
+    /// Returns the run state: running, or stopped with a reason.
     #[must_use]
     pub fn state(&self) -> &State {
         &self.state
     }
 
-    /// What it has in memory, if it runs.
+    /// Returns the server's volatile state, or `None` if it is stopped.
     #[must_use]
     pub fn running(&self) -> Option<&Running> {
         match &self.state {
@@ -103,49 +103,49 @@ impl Server {
         }
     }
 
-    /// The Raft instance, if it runs.
+    /// Returns the server's Raft instance, or `None` if it is stopped.
     #[must_use]
     pub fn raft(&self) -> Option<&Raft> {
         self.running().map(Running::raft)
     }
 
-    /// The key-value store with all that has been applied, if it runs.
+    /// Returns the server's key-value store, or `None` if it is stopped.
     #[must_use]
     pub fn kv(&self) -> Option<&KvStore> {
         self.running().map(Running::kv)
     }
 
-    /// The election timer, if it runs.
+    /// Returns the election timer, or `None` if it is not running.
     #[must_use]
     pub fn election_timer(&self) -> Option<Armed> {
         self.running()?.election
     }
 
-    /// The heartbeat timer, if it runs.
+    /// Returns the heartbeat timer, or `None` if it is not running.
     #[must_use]
     pub fn heartbeat_timer(&self) -> Option<Armed> {
         self.running()?.heartbeat
     }
 
-    /// Whether it is paused.
+    /// Returns whether the server is paused by [`Action::Pause`](crate::Action::Pause).
     #[must_use]
     pub fn paused(&self) -> bool {
         self.running().is_some_and(|running| running.paused.is_some())
     }
 
-    /// Since when its timers stand still.
+    /// Returns the virtual time since which the server's timers are frozen, or `None` if they are not frozen.
     #[must_use]
     pub fn frozen(&self) -> Option<Micros> {
         self.frozen
     }
 
-    /// Its disk.
+    /// Returns the server's disk.
     #[must_use]
     pub fn disk(&self) -> &Disk {
         &self.disk
     }
 
-    /// The messages that wait for the disk before they may leave.
+    /// Returns the outgoing messages that are held back until a write becomes durable.
     #[must_use]
     pub fn waiting(&self) -> &[Gated] {
         self.running().map(|running| running.waiting.as_slice()).unwrap_or_default()
@@ -158,10 +158,10 @@ impl Server {
         }
     }
 
-    pub(super) fn glimpse(&self) -> Option<Glimpse> {
+    pub(super) fn visible_state(&self) -> Option<VisibleState> {
         let running = self.running()?;
         let raft = &running.raft;
-        Some(Glimpse {
+        Some(VisibleState {
             name: DurableId { term: raft.term(), vote: raft.voted_for(), last: raft.log().last() },
             commit_index: raft.commit_index(),
             role: raft.role().clone(),
@@ -172,9 +172,9 @@ impl Server {
     }
 }
 
-/// What can be seen of a running server, small enough to be compared after each event.
+/// Summary of a running server's visible state, small enough to compare after each event.
 #[derive(PartialEq, Eq)]
-pub(super) struct Glimpse {
+pub(super) struct VisibleState {
     name: DurableId,
     commit_index: Index,
     role: Role,
@@ -184,13 +184,13 @@ pub(super) struct Glimpse {
 }
 
 impl Running {
-    /// The Raft instance.
+    /// Returns the server's Raft instance.
     #[must_use]
     pub fn raft(&self) -> &Raft {
         &self.raft
     }
 
-    /// The key-value store with all that has been applied since the server was made.
+    /// Returns the key-value store, which reflects all entries applied since the server started.
     #[must_use]
     pub fn kv(&self) -> &KvStore {
         &self.kv
@@ -203,8 +203,8 @@ impl Running {
         }
     }
 
-    /// The timer that runs out if nothing happens.
-    pub(super) fn own_timer(&self) -> Timer {
+    /// Returns the main timer of the server's role: heartbeat for a leader, otherwise election.
+    pub(super) fn role_timer(&self) -> Timer {
         match self.raft.role() {
             Role::Leader(_) => Timer::Heartbeat,
             Role::Follower(_) | Role::Candidate(_) => Timer::Election,

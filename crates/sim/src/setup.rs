@@ -1,65 +1,67 @@
-//! What a world is made from: everything that is not an action.
+//! Configuration of a simulated cluster, and its validation.
 
 use super::client::ClientSettings;
 use super::time::{Micros, Span};
 use raftglass_raft::{Options, Rules};
 use std::fmt;
 
-/// The number of this engine. The same number, setup and actions give the same digests; any change of behaviour
-/// raises it.
+/// Version of the simulation engine. The same version, setup and actions produce the same digests; any change
+/// of behavior increments it.
 pub const ENGINE: u32 = 1;
 
-/// Everything that a world is made from.
+/// Initial configuration of a simulated cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Setup {
-    /// The engine that the run was made with: [`ENGINE`] for a new one.
+    /// Version of the engine that recorded the run. Use [`ENGINE`] for a new run.
     pub engine: u32,
-    /// Where all chance comes from, below 2⁵³ so that every language can hold it.
+    /// Seed of all randomness. Must be below 2⁵³, so that a JavaScript number can represent it.
     pub seed: u64,
-    /// How many servers, 1 to 9.
+    /// Number of servers, from 1 to 9.
     pub servers: u8,
-    /// What each server may choose.
+    /// Raft options of all servers, such as pre-vote.
     pub options: Options,
-    /// The rules of the paper that are in force.
+    /// Rules of the paper that are enabled.
     pub rules: Rules,
-    /// How long things take.
+    /// Initial timing and network settings.
     pub dials: Dials,
-    /// How clients ask, and what the service does for them.
+    /// Settings of the simulated clients.
     pub clients: ClientSettings,
 }
 
-/// How long things take, and how often the network loses.
+/// Timing and network settings of a simulated cluster, which [`Action::Turn`](crate::Action::Turn) can change
+/// during a run.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Dials {
-    /// A follower's patience, drawn anew each time (§5.2). From 1 ms on.
+    /// Range from which each election timeout is drawn (§5.2), at least 1 ms. Default: 150 to 300 ms.
     pub election_timeout: Span,
-    /// From one heartbeat of a leader to the next, from 1 ms on; well below the election timeout (§5.6).
+    /// Interval between a leader's heartbeats, at least 1 ms. Should be well below the election timeout
+    /// (§5.6). Default: 50 ms.
     pub heartbeat: Micros,
-    /// From sending a message to its arrival.
+    /// Range of the one-way network latency. Default: 5 to 15 ms.
     pub latency: Span,
-    /// From the begin of a write to its being durable.
+    /// Range of the time that a disk write takes to become durable. Default: 1 to 5 ms.
     pub disk: Span,
-    /// How many of a million messages the network loses.
+    /// Message loss rate, in parts per million. Default: 0.
     pub loss_ppm: u32,
-    /// How many of a million messages the network doubles, while there are fewer than a hundred on their way. No message
-    /// is both lost and doubled: a million in all.
+    /// Message duplication rate, in parts per million, applied while fewer than 100 messages are in flight.
+    /// No message is both lost and duplicated, so the two rates may sum to at most one million. Default: 0.
     pub duplicate_ppm: u32,
 }
 
-/// One of the [`Dials`] and its value.
+/// One timing or network setting from [`Dials`], with a value.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum DialValue {
-    /// [`Dials::election_timeout`].
+    /// A value for [`Dials::election_timeout`].
     ElectionTimeout(Span),
-    /// [`Dials::heartbeat`].
+    /// A value for [`Dials::heartbeat`].
     Heartbeat(Micros),
-    /// [`Dials::latency`].
+    /// A value for [`Dials::latency`].
     Latency(Span),
-    /// [`Dials::disk`].
+    /// A value for [`Dials::disk`].
     Disk(Span),
-    /// [`Dials::loss_ppm`].
+    /// A value for [`Dials::loss_ppm`].
     Loss(u32),
-    /// [`Dials::duplicate_ppm`].
+    /// A value for [`Dials::duplicate_ppm`].
     Duplication(u32),
 }
 
@@ -77,18 +79,20 @@ impl Default for Dials {
 }
 
 impl Setup {
-    /// All messages, where a share is told in parts of a million.
+    /// A rate of 100%, in parts per million.
     pub(super) const MILLION: u32 = 1_000_000;
-    /// The largest number of servers.
+    /// Maximum number of servers.
     pub const MAX_SERVERS: u8 = 9;
-    /// Seeds are below this, 2⁵³.
+    /// Exclusive upper bound of seeds: 2⁵³.
     pub const SEED_LIMIT: u64 = 1 << 53;
-    /// No dial is longer than this, a minute.
-    pub const LONGEST: Micros = Micros::from_millis(60_000);
-    /// Timers are at least this long, a millisecond: virtual time has to go on.
-    pub const SHORTEST_TIMER: Micros = Micros::from_millis(1);
+    /// Maximum of every configurable duration: one minute.
+    pub const MAX_DURATION: Micros = Micros::from_millis(60_000);
+    /// Minimum of the election timeout, heartbeat interval and client timeout: 1 ms. Ensures that virtual
+    /// time advances.
+    pub const MIN_TIMER: Micros = Micros::from_millis(1);
 
-    /// The free cluster of the page: defaults, and a no-op at each election (§8).
+    /// Creates the setup that the page uses by default: default settings, plus a no-op entry after each
+    /// election (§8).
     #[must_use]
     pub fn new(seed: u64, servers: u8) -> Setup {
         Setup {
@@ -102,10 +106,10 @@ impl Setup {
         }
     }
 
-    /// Whether a world can be made from it.
+    /// Validates the setup.
     ///
     /// # Errors
-    /// The first value that is out of its bounds.
+    /// Returns a [`SetupError`] for the first value that is out of range.
     pub fn check(&self) -> Result<(), SetupError> {
         if self.engine != ENGINE {
             return Err(SetupError::Engine { found: self.engine });
@@ -128,8 +132,8 @@ impl Setup {
 
     fn check_clients(&self) -> Result<(), SetupError> {
         let ClientSettings { patience, attempts, count, per_second, .. } = self.clients;
-        bounded(Dial::Patience, Span::always(patience), Setup::SHORTEST_TIMER)?;
-        if count > ClientSettings::MOST {
+        check_range(Dial::Patience, Span::always(patience), Setup::MIN_TIMER)?;
+        if count > ClientSettings::MAX_CLIENTS {
             return Err(SetupError::Clients { found: count });
         }
         if attempts == 0 || per_second == 0 {
@@ -141,48 +145,48 @@ impl Setup {
 
 impl Dials {
     fn check(&self) -> Result<(), SetupError> {
-        bounded(Dial::ElectionTimeout, self.election_timeout, Setup::SHORTEST_TIMER)?;
-        bounded(Dial::Heartbeat, Span::always(self.heartbeat), Setup::SHORTEST_TIMER)?;
-        bounded(Dial::Latency, self.latency, Micros::ZERO)?;
-        bounded(Dial::Disk, self.disk, Micros::ZERO)?;
+        check_range(Dial::ElectionTimeout, self.election_timeout, Setup::MIN_TIMER)?;
+        check_range(Dial::Heartbeat, Span::always(self.heartbeat), Setup::MIN_TIMER)?;
+        check_range(Dial::Latency, self.latency, Micros::ZERO)?;
+        check_range(Dial::Disk, self.disk, Micros::ZERO)?;
         let found = self.loss_ppm.saturating_add(self.duplicate_ppm);
         if found > Setup::MILLION { Err(SetupError::Loss { found }) } else { Ok(()) }
     }
 
-    /// Turns a dial.
-    pub(super) fn turn(&mut self, dial: DialValue) -> Result<(), SetupError> {
-        let mut turned = self.clone();
+    /// Changes one setting. Leaves all unchanged if the result would be invalid.
+    pub(super) fn set(&mut self, dial: DialValue) -> Result<(), SetupError> {
+        let mut updated = self.clone();
         match dial {
-            DialValue::ElectionTimeout(span) => turned.election_timeout = span,
-            DialValue::Heartbeat(length) => turned.heartbeat = length,
-            DialValue::Latency(span) => turned.latency = span,
-            DialValue::Disk(span) => turned.disk = span,
-            DialValue::Loss(ppm) => turned.loss_ppm = ppm,
-            DialValue::Duplication(ppm) => turned.duplicate_ppm = ppm,
+            DialValue::ElectionTimeout(span) => updated.election_timeout = span,
+            DialValue::Heartbeat(length) => updated.heartbeat = length,
+            DialValue::Latency(span) => updated.latency = span,
+            DialValue::Disk(span) => updated.disk = span,
+            DialValue::Loss(ppm) => updated.loss_ppm = ppm,
+            DialValue::Duplication(ppm) => updated.duplicate_ppm = ppm,
         }
-        turned.check()?;
-        *self = turned;
+        updated.check()?;
+        *self = updated;
         Ok(())
     }
 }
 
-pub(super) fn bounded(dial: Dial, found: Span, shortest: Micros) -> Result<(), SetupError> {
-    let fits = shortest <= found.min && found.min <= found.max && found.max <= Setup::LONGEST;
+pub(super) fn check_range(dial: Dial, found: Span, shortest: Micros) -> Result<(), SetupError> {
+    let fits = shortest <= found.min && found.min <= found.max && found.max <= Setup::MAX_DURATION;
     if fits { Ok(()) } else { Err(SetupError::Dial { dial, found, shortest }) }
 }
 
-/// One of the [`Dials`] that is a length of time.
+/// Name of a setting that is a duration, for use in [`SetupError::Dial`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Dial {
-    /// [`Dials::election_timeout`].
+    /// The election timeout, [`Dials::election_timeout`].
     ElectionTimeout,
-    /// [`Dials::heartbeat`].
+    /// The heartbeat interval, [`Dials::heartbeat`].
     Heartbeat,
-    /// [`Dials::latency`].
+    /// The network latency, [`Dials::latency`].
     Latency,
-    /// [`Dials::disk`].
+    /// The disk write time, [`Dials::disk`].
     Disk,
-    /// [`ClientSettings::patience`].
+    /// The client timeout, [`ClientSettings::patience`].
     Patience,
 }
 
@@ -198,48 +202,48 @@ impl fmt::Display for Dial {
     }
 }
 
-/// Why a world cannot be made from a setup.
+/// Reason why a [`Setup`] or a setting is invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SetupError {
-    /// Made with another engine.
+    /// The setup's engine version differs from [`ENGINE`].
     Engine {
-        /// Its number.
+        /// Engine version in the setup.
         found: u32,
     },
     /// The seed is not below 2⁵³.
     Seed {
-        /// The seed.
+        /// The invalid seed.
         found: u64,
     },
-    /// Not 1 to 9 servers.
+    /// The number of servers is not between 1 and 9.
     Servers {
-        /// How many.
+        /// The invalid number of servers.
         found: u8,
     },
-    /// No entry may be sent.
+    /// A limit on replicated entries is 0, so that no entry could be sent.
     NoEntries {
-        /// The option that says so.
+        /// Name of the option that is 0.
         option: &'static str,
     },
-    /// More than [`ClientSettings::MOST`] clients.
+    /// The number of clients exceeds [`ClientSettings::MAX_CLIENTS`].
     Clients {
-        /// How many.
+        /// The invalid number of clients.
         found: u8,
     },
-    /// Clients that never ask: no attempts, or no commands in a second.
+    /// [`ClientSettings::attempts`] or [`ClientSettings::per_second`] is 0.
     IdleClients,
-    /// A dial is too short, too long, or its longest is below its shortest.
+    /// A duration is too short or too long, or its maximum is below its minimum.
     Dial {
-        /// Which.
+        /// The invalid setting.
         dial: Dial,
-        /// What it says.
+        /// The invalid value.
         found: Span,
-        /// The shortest that it may be; the longest is [`Setup::LONGEST`].
+        /// Minimum allowed value. The maximum is [`Setup::MAX_DURATION`].
         shortest: Micros,
     },
-    /// More than a million of a million messages lost.
+    /// The loss and duplication rates sum to more than one million parts per million.
     Loss {
-        /// How many.
+        /// Sum of the two rates, in parts per million.
         found: u32,
     },
 }
@@ -254,13 +258,13 @@ impl fmt::Display for SetupError {
             }
             SetupError::NoEntries { option } => write!(f, "{option} is 0, but must be at least 1"),
             SetupError::Clients { found } => {
-                write!(f, "{found} clients, but there can only be up to {}", ClientSettings::MOST)
+                write!(f, "{found} clients, but there can only be up to {}", ClientSettings::MAX_CLIENTS)
             }
             SetupError::IdleClients => {
                 f.write_str("clients that send nothing: attempts and commands per second must be at least 1")
             }
             SetupError::Dial { dial, found, shortest } => {
-                let longest = Setup::LONGEST;
+                let longest = Setup::MAX_DURATION;
                 write!(
                     f,
                     "{dial} is {found}, but must be an ascending range between {shortest} and {longest}"
@@ -275,12 +279,21 @@ impl fmt::Display for SetupError {
 
 impl std::error::Error for SetupError {}
 
+// Names from earlier releases.
+impl Setup {
+    #[doc(hidden)]
+    pub const LONGEST: Micros = Self::MAX_DURATION;
+
+    #[doc(hidden)]
+    pub const SHORTEST_TIMER: Micros = Self::MIN_TIMER;
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn the_defaults_make_a_world_and_bounds_are_kept() {
+    fn accepts_defaults_and_rejects_out_of_range_values() {
         assert_eq!(Setup::new(0, 1).check(), Ok(()));
         assert_eq!(Setup::new(Setup::SEED_LIMIT - 1, 9).check(), Ok(()));
         assert!(matches!(Setup::new(Setup::SEED_LIMIT, 5).check(), Err(SetupError::Seed { .. })));

@@ -1,28 +1,28 @@
-//! Virtual time: integers, so that every target counts alike.
+//! Virtual time, in integer microseconds so that results are identical on every target.
 
 use std::fmt;
 
-/// A moment of virtual time, or a length of it, in microseconds. A world begins at 0.
+/// An instant or a duration of virtual time, in microseconds. A run starts at 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Micros(pub u64);
 
 impl Micros {
-    /// The moment at which a world begins; no time at all.
+    /// The start of a run, or a duration of zero.
     pub const ZERO: Micros = Micros(0);
 
-    /// This many milliseconds.
+    /// Converts milliseconds to microseconds, saturating on overflow.
     #[must_use]
     pub const fn from_millis(millis: u64) -> Micros {
         Micros(millis.saturating_mul(1000))
     }
 
-    /// The moment that is `length` later; it stays at the end of time.
+    /// Returns `self + length`, saturating on overflow.
     #[must_use]
     pub const fn plus(self, length: Micros) -> Micros {
         Micros(self.0.saturating_add(length.0))
     }
 
-    /// How long after `earlier` this moment is; nothing if it is not after it.
+    /// Returns the time elapsed since `earlier`, or zero if `earlier` is later than `self`.
     #[must_use]
     pub const fn since(self, earlier: Micros) -> Micros {
         Micros(self.0.saturating_sub(earlier.0))
@@ -35,32 +35,32 @@ impl fmt::Display for Micros {
     }
 }
 
-/// Where a length of time is drawn from, evenly: `min` and `max` may both come.
+/// An inclusive range of durations, from which values are drawn uniformly.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Span {
-    /// The shortest.
+    /// Minimum duration, inclusive.
     pub min: Micros,
-    /// The longest, at least `min`.
+    /// Maximum duration, inclusive. Must be at least `min`.
     pub max: Micros,
 }
 
 impl Span {
-    /// From `min` to `max` milliseconds.
+    /// Creates a range from `min` to `max` milliseconds.
     #[must_use]
     pub const fn millis(min: u64, max: u64) -> Span {
         Span { min: Micros::from_millis(min), max: Micros::from_millis(max) }
     }
 
-    /// No time at all.
+    /// The range that contains only a duration of zero.
     pub const NONE: Span = Span::always(Micros::ZERO);
 
-    /// Both lengths, one after the other.
+    /// Returns the sum of two ranges, adding their minimums and their maximums.
     #[must_use]
     pub const fn plus(self, extra: Span) -> Span {
         Span { min: self.min.plus(extra.min), max: self.max.plus(extra.max) }
     }
 
-    /// Always the same length.
+    /// Creates a range that contains only `length`.
     #[must_use]
     pub const fn always(length: Micros) -> Span {
         Span { min: length, max: length }

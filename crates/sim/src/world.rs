@@ -1,4 +1,4 @@
-//! The world as a whole: what it holds, how time passes, what can be seen of it.
+//! The simulated cluster ([`World`]): its state, the event loop and its accessors.
 
 mod actions;
 mod clients;
@@ -11,106 +11,109 @@ mod pauses;
 mod timers;
 
 use super::client::Clients;
-use super::digest::{Chronicle, Digest};
+use super::digest::{Digest, RunningDigest};
 use super::disk::{Disk, DiskChange};
-use super::happening::{Happening, Happenings};
-use super::invariants::{Invariants, Violation};
-use super::memory::make_room;
+use super::happening::{Happening, HappeningBuffer};
+use super::invariants::{InvariantChecker, Violation};
 use super::milestones::{Milestone, Milestones};
 use super::network::{InFlight, Network};
-use super::queue::Queue;
+use super::queue::EventQueue;
 use super::read::{ClientRead, Reads};
 use super::record::Record;
 use super::request::{Request, Requests};
 use super::server::{Server, State, StopReason};
 use super::setup::{Dials, Setup, SetupError};
 use super::time::{Micros, Span};
+use super::wasm_memory::reserve_memory;
 use raftglass_raft::{EntryId, Index, Output, ServerId, ServerSet};
 use std::collections::VecDeque;
 use std::mem;
 
-/// A cluster with all that surrounds it, at one moment.
+/// A simulated Raft cluster at one instant of virtual time: servers, disks, network and clients.
 ///
-/// The same [`Setup`] and the same actions at the same places give the same world, bit for bit, on every target and
-/// however time is cut into steps.
+/// The same [`Setup`] and the same actions at the same positions produce a bit-identical state on every
+/// target, regardless of the steps in which time is advanced.
 #[derive(Clone, Debug)]
 pub struct World {
     now: Micros,
     events: u64,
     version: u64,
-    queue: Queue,
+    queue: EventQueue,
     pub(super) servers: Vec<Server>,
     network: Network,
-    /// As they are turned now.
+    /// Current settings, which actions may have changed from those of the setup.
     dials: Dials,
     requests: Requests,
     clients: Clients,
     reads: Reads,
-    happenings: Happenings,
+    happenings: HappeningBuffer,
     milestones: Milestones,
-    chronicle: Chronicle,
+    digest_state: RunningDigest,
     record: Record,
-    /// What has changed on the disks since somebody looked; `None` while nobody does. No part of the world's state.
-    watched: Option<Vec<DiskChange>>,
-    /// What Raft promises. No part of the world's state.
-    pub(super) invariants: Option<Box<Invariants>>,
-    /// Empty between events; kept for its buffers.
+    /// Disk changes since the last `take_disk_changes`, or `None` if tracking is off. Not part of the
+    /// simulated state.
+    disk_changes: Option<Vec<DiskChange>>,
+    /// The invariant checker, if enabled. Not part of the simulated state.
+    pub(super) invariants: Option<Box<InvariantChecker>>,
+    /// Empty between events; kept to reuse its allocations.
     output: Output,
 }
 
 impl World {
-    /// A world at its beginning: all servers have just started with empty disks.
+    /// Creates a simulated cluster at time 0, whose servers have just started with empty disks. Invariant
+    /// checking is enabled.
     ///
     /// # Errors
-    /// [`SetupError`] when a value of the setup is out of its bounds.
+    /// Returns [`SetupError`] if a value in `setup` is out of range.
     pub fn new(setup: Setup) -> Result<World, SetupError> {
         setup.check()?;
         let members = ServerSet::up_to(setup.servers);
-        Ok(World::at_beginning(setup, Some(Box::new(Invariants::of(members)))))
+        Ok(World::initial(setup, Some(Box::new(InvariantChecker::new(members)))))
     }
 
-    /// The same world, whose invariants nobody checks; see [`World::disregard_invariants`].
+    /// Creates a simulated cluster like [`World::new`], but without invariant checking. See
+    /// [`World::disregard_invariants`].
     ///
     /// # Errors
-    /// As [`World::new`].
+    /// Returns [`SetupError`] if a value in `setup` is out of range.
     pub fn unchecked(setup: Setup) -> Result<World, SetupError> {
         setup.check()?;
-        Ok(World::at_beginning(setup, None))
+        Ok(World::initial(setup, None))
     }
 
-    fn at_beginning(setup: Setup, invariants: Option<Box<Invariants>>) -> World {
+    fn initial(setup: Setup, invariants: Option<Box<InvariantChecker>>) -> World {
         let members = ServerSet::up_to(setup.servers);
-        let servers = members.iter().map(unmade).collect();
+        let servers = members.iter().map(unstarted_server).collect();
         let mut world = World {
             now: Micros::ZERO,
             events: 0,
             version: 0,
-            queue: Queue::default(),
+            queue: EventQueue::default(),
             servers,
             network: Network::new(setup.seed),
             dials: setup.dials.clone(),
             requests: Requests::default(),
             clients: Clients::default(),
             reads: Reads::default(),
-            happenings: Happenings::default(),
+            happenings: HappeningBuffer::default(),
             milestones: Milestones::default(),
-            chronicle: Chronicle::new(),
+            digest_state: RunningDigest::new(),
             invariants,
             record: Record::new(setup, Vec::new()),
-            watched: None,
+            disk_changes: None,
             output: Output::explained(),
         };
         for id in members.iter() {
-            world.make(id);
+            world.boot(id);
         }
-        world.begin_workload();
-        world.chronicle.seal();
+        world.start_workload();
+        world.digest_state.finish_step();
         world.check_invariants();
         world
     }
 
-    /// Processes one event, the next in order, and sets the clock to it. Returns its moment; `None` when nothing
-    /// is going to happen any more.
+    /// Advances the clock to the next event and processes it. Returns its virtual time, or `None` if no event
+    /// is scheduled.
     pub fn step(&mut self) -> Option<Micros> {
         let (at, event) = self.queue.pop()?;
         self.now = at;
@@ -118,25 +121,26 @@ impl World {
         self.version += 1;
         self.happenings.begin(self.events, at);
         self.begin_check();
-        self.chronicle.ink().time(at);
+        self.digest_state.input().time(at);
         self.process(event);
-        self.chronicle.seal();
+        self.digest_state.finish_step();
         self.check_invariants();
-        self.watch_changes();
-        make_room();
+        self.collect_disk_changes();
+        reserve_memory();
         Some(at)
     }
 
-    /// Processes all events up to and including this moment, and sets the clock to it. A moment that is past
-    /// changes nothing.
+    /// Processes all events up to and including the virtual time `moment`, and sets the clock to it. Does
+    /// nothing if `moment` is in the past.
     pub fn advance_to(&mut self, moment: Micros) {
         self.advance_until_violation(moment, usize::MAX);
     }
 
-    /// Like [`World::advance_to`], but stays at the event with which more than `known` violations of invariants have
-    /// been found; `true` if it does, also when they have been found before.
-    pub fn advance_until_violation(&mut self, moment: Micros, known: usize) -> bool {
-        while self.violations().len() <= known {
+    /// Advances like [`World::advance_to`], but stops as soon as there are more than `known_violations`
+    /// invariant violations. Returns `true` if it stopped for that reason, possibly without processing any
+    /// event.
+    pub fn advance_until_violation(&mut self, moment: Micros, known_violations: usize) -> bool {
+        while self.violations().len() <= known_violations {
             if self.next_event_at().is_none_or(|at| at > moment) {
                 if moment > self.now {
                     self.now = moment;
@@ -149,217 +153,225 @@ impl World {
         true
     }
 
-    /// Sets the clock to a moment if no event stands between; `false` if one does, or the moment is past.
+    /// Advances the clock to `moment` without processing events. Returns `false` and does nothing if an event
+    /// is due earlier or `moment` is in the past.
     pub fn wait_until(&mut self, moment: Micros) -> bool {
-        let free = moment >= self.now && self.next_event_at().is_none_or(|at| at >= moment);
-        if free && moment > self.now {
+        let possible = moment >= self.now && self.next_event_at().is_none_or(|at| at >= moment);
+        if possible && moment > self.now {
             self.now = moment;
             self.version += 1;
         }
-        free
+        possible
     }
 
-    /// What the world was made from.
+    /// Returns the setup from which the cluster was created.
     #[must_use]
     pub fn setup(&self) -> &Setup {
         self.record.setup()
     }
 
-    /// The virtual time.
+    /// Returns the current virtual time.
     #[must_use]
     pub fn now(&self) -> Micros {
         self.now
     }
 
-    /// How many events have been processed.
+    /// Returns the number of events processed so far.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.events
     }
 
-    /// Rises whenever something may have changed that can be seen: with each event, action and advance of time.
+    /// Returns a counter that increases with each event, action and advance of the clock, for change
+    /// detection.
     #[must_use]
     pub fn version(&self) -> u64 {
         self.version
     }
 
-    /// When the next event is due; `None` when nothing is going to happen any more.
+    /// Returns the virtual time of the next event, or `None` if no event is scheduled.
     #[must_use]
     pub fn next_event_at(&self) -> Option<Micros> {
         self.queue.next_at()
     }
 
-    /// All that made this world what it is.
+    /// Returns the record of the run: its setup and all accepted actions.
     #[must_use]
     pub fn record(&self) -> &Record {
         &self.record
     }
 
-    /// The digest of the history: folded on with each event and action, so that equal ones mean that all events
-    /// have been the same.
+    /// Returns the hash of all events and actions so far, which is updated incrementally. Equal digests imply
+    /// equal event histories.
     #[must_use]
     pub fn running_digest(&self) -> Digest {
-        self.chronicle.digest()
+        self.digest_state.digest()
     }
 
-    /// A server of this world.
+    /// Returns the server with this ID, or `None` if it is not a member.
     #[must_use]
     pub fn server(&self, id: ServerId) -> Option<&Server> {
         self.servers.get(id.position())
     }
 
-    /// All servers, in order of their numbers.
+    /// Returns all servers, ordered by ID.
     pub fn servers(&self) -> impl ExactSizeIterator<Item = &Server> {
         self.servers.iter()
     }
 
-    /// The names of all servers.
+    /// Returns the IDs of all servers.
     #[must_use]
     pub fn members(&self) -> ServerSet {
         ServerSet::up_to(self.setup().servers)
     }
 
-    /// The servers that are cut off.
+    /// Returns the servers that are disconnected from all others.
     #[must_use]
     pub fn disconnected(&self) -> ServerSet {
         self.network.disconnected()
     }
 
-    /// Whether what one server sends to another is lost because the link is cut in that direction.
+    /// Returns whether the link from `from` to `to` is cut in that direction.
     #[must_use]
     pub fn cut(&self, from: ServerId, to: ServerId) -> bool {
         self.network.links.cut().contains(&(from, to))
     }
 
-    /// What the link takes on top of the latency in that direction.
+    /// Returns the additional latency of the link from `from` to `to`.
     #[must_use]
     pub fn extra_latency(&self, from: ServerId, to: ServerId) -> Span {
-        self.network.links.extra((from, to))
+        self.network.links.extra_latency((from, to))
     }
 
-    /// The dials as they are now: the setup's, unless they were turned since.
+    /// Returns the current timing and network settings, including changes made by actions.
     #[must_use]
     pub fn dials(&self) -> &Dials {
         &self.dials
     }
 
-    /// The messages on their way, the oldest first.
+    /// Returns the messages in flight between servers, oldest first.
     pub fn in_flight(&self) -> impl Iterator<Item = &InFlight> {
         self.network.in_flight()
     }
 
-    /// The last requests of clients, up to 256, the newest last.
+    /// Returns the last 256 commands accepted through [`Action::Propose`](crate::Action::Propose), with their
+    /// outcomes, oldest first.
     #[must_use]
     pub fn requests(&self) -> &[Request] {
-        self.requests.kept()
+        self.requests.recent()
     }
 
-    /// The last reads of clients, up to 256, the newest last.
+    /// Returns the last 256 reads accepted through [`Action::Read`](crate::Action::Read), with their results,
+    /// oldest first.
     #[must_use]
     pub fn reads(&self) -> &VecDeque<ClientRead> {
-        self.reads.kept()
+        self.reads.recent()
     }
 
-    /// What has happened lately: all of the last event or action, and about 256 before it; the newest last.
+    /// Returns the recent happenings, oldest first: all from the last event or action, and about 256 before
+    /// those.
     #[must_use]
     pub fn recent(&self) -> &VecDeque<Happening> {
         self.happenings.recent()
     }
 
-    /// How much has happened: the number of the last happening.
+    /// Returns the total number of happenings so far, which is also the number of the latest one.
     #[must_use]
-    pub fn happened(&self) -> u64 {
+    pub fn happening_count(&self) -> u64 {
         self.recent().back().map_or(0, |happening| happening.number)
     }
 
-    /// What has happened lately and is no routine, the newest last: at least the last 32, if there were so many, however
-    /// long ago.
+    /// Returns the recent happenings that are not routine, oldest first. At least the last 32 are retained,
+    /// regardless of their age.
     pub fn notable(&self) -> impl DoubleEndedIterator<Item = &Happening> {
         self.happenings.notable()
     }
 
-    /// When a leader has proposed an entry, a client's command or its own no-op; `None` for one that was on a disk before
-    /// the run, or was put there.
+    /// Returns when and by which leader an entry (a command or a no-op) was appended. Returns `None` if no
+    /// leader appended it in this run, for example because it came from a disk edit.
     #[must_use]
     pub fn proposed(&self, entry: EntryId) -> Option<Milestone> {
         self.milestones.proposed(entry)
     }
 
-    /// Whose commitIndex was the first in this run to reach an entry, and when. Whoever has forgotten it since, by a
-    /// restart: this stays.
+    /// Returns when and on which server commitIndex first reached an entry, or `None` if it has not been
+    /// committed in this run. Restarts do not affect the result.
     #[must_use]
     pub fn committed(&self, entry: EntryId) -> Option<Milestone> {
         self.milestones.committed(entry)
     }
 
-    /// The highest index that was committed in this run.
+    /// Returns the highest log index that any server has committed in this run.
     #[must_use]
     pub fn committed_upto(&self) -> Index {
         self.milestones.committed_upto()
     }
 
-    /// The invariants that did not hold, in the order in which that was seen: the first of each kind and place, and at
-    /// most 64. A run goes on after one; what follows may be due to it.
+    /// Returns the invariant violations in order of detection: the first for each invariant, server and term,
+    /// and at most 64. The run continues after a violation, so later ones may be its consequences.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {
         self.invariants.as_ref().map(|invariants| invariants.violations()).unwrap_or_default()
     }
 
-    /// Whether invariants are checked: from the beginning on, or not at all.
+    /// Returns whether invariant checking is enabled. It can be enabled only when the cluster is created.
     #[must_use]
     pub fn checks_invariants(&self) -> bool {
         self.invariants.is_some()
     }
 
-    /// Ends the checking of invariants, for good, and forgets what was found. Nothing else changes: what a world is
-    /// and will be does not depend on it.
+    /// Permanently disables invariant checking, and discards the violations found. The simulation itself is
+    /// unaffected.
     pub fn disregard_invariants(&mut self) {
         self.invariants = None;
     }
 
-    /// An event or action begins.
+    /// Notifies the invariant checker that an event or action starts.
     fn begin_check(&mut self) {
         if let Some(invariants) = &mut self.invariants {
             invariants.begin(self.events, self.now);
         }
     }
 
-    /// An event or action is over.
+    /// Runs the invariant checker, if enabled, at the end of an event or action.
     pub(super) fn check_invariants(&mut self) {
         if let Some(invariants) = &mut self.invariants {
             invariants.check(&self.servers, &self.network);
         }
     }
 
-    /// Begins or ends to keep what changes on the disks for [`World::take_disk_changes`].
+    /// Enables or disables the tracking of disk changes for [`World::take_disk_changes`]. Discards any
+    /// changes collected so far.
     pub fn watch_disks(&mut self, on: bool) {
-        self.watched = on.then(Vec::new);
+        self.disk_changes = on.then(Vec::new);
         for server in &mut self.servers {
             server.disk.watch(on);
         }
     }
 
-    /// All operations on cells of disks since this was last asked, in the order in which they were done; none while
-    /// the disks are not watched.
+    /// Removes and returns the changes to disk cells since the last call, in order. Returns none unless
+    /// enabled with [`World::watch_disks`].
     pub fn take_disk_changes(&mut self) -> Vec<DiskChange> {
-        self.watched.as_mut().map(mem::take).unwrap_or_default()
+        self.disk_changes.as_mut().map(mem::take).unwrap_or_default()
     }
 
-    /// An event or action is over. It has changed one disk, or several of which none knows of another's change.
-    fn watch_changes(&mut self) {
-        let Some(watched) = &mut self.watched else { return };
+    /// Collects the disks' changes at the end of an event or action. Changes to different disks within one
+    /// step are independent, so their order does not matter.
+    fn collect_disk_changes(&mut self) {
+        let Some(disk_changes) = &mut self.disk_changes else { return };
         for server in &mut self.servers {
             let server_id = server.id;
             let changes = server.disk.take_changes();
-            watched.extend(changes.into_iter().map(|change| DiskChange { server: server_id, change }));
+            disk_changes.extend(changes.into_iter().map(|change| DiskChange { server: server_id, change }));
         }
     }
 
-    /// What has happened after the happening with this number, as far as it is still kept.
+    /// Returns the happenings after the one with this number that are still in [`World::recent`], oldest
+    /// first.
     pub fn since(&self, number: u64) -> impl ExactSizeIterator<Item = &Happening> {
         let recent = self.recent();
         let first = recent.front().map_or(0, |happening| happening.number);
-        // What is past a u32's reach is past the end of what is kept, too.
+        // An offset that overflows `usize` is past the end of the buffer anyway.
         let skip = usize::try_from((number + 1).saturating_sub(first)).unwrap_or(usize::MAX);
         recent.range(skip.min(recent.len())..)
     }
@@ -369,8 +381,8 @@ impl World {
     }
 }
 
-/// A server before it is made for the first time.
-fn unmade(id: ServerId) -> Server {
+/// Returns a server in its state before its first start.
+fn unstarted_server(id: ServerId) -> Server {
     Server {
         id,
         incarnation: 0,
@@ -378,5 +390,13 @@ fn unmade(id: ServerId) -> Server {
         state: State::Stopped(StopReason::Crashed),
         disk: Disk::default(),
         frozen: None,
+    }
+}
+
+// Names from earlier releases.
+impl World {
+    #[doc(hidden)]
+    pub fn happened(&self) -> u64 {
+        self.happening_count()
     }
 }

@@ -1,16 +1,16 @@
-//! The world: what it promises about time, chance, disks, networks, clients and records.
+//! Tests of the simulated cluster: time, randomness, disks, network, clients and replay.
 
-mod clients;
-mod cluster;
+mod client_retries;
 mod crash_points;
+mod custom_state_machine;
 mod disks;
 mod faults;
+mod helpers;
 mod history;
 mod invariants;
 mod network;
 mod observer;
 mod replay;
-mod retries;
+mod request_outcomes;
 mod safety;
-mod service;
 mod timers;

@@ -1,33 +1,33 @@
-//! The swarm: every seed chooses a cluster, which faults it meets and how often. First the trouble, with every
-//! invariant checked after every event and clients' histories at the end; then a majority is made well, and has to get
+//! Swarm test: each seed selects a cluster, a set of faults and their rates. Invariants are checked after
+//! every event, and linearizability at the end. A majority is then healed, and must make progress within a
+//! time limit. `docs/dev/tests.md` describes the choices, and how to run many seeds on many machines.
 
-//! on within a bound. `docs/dev/tests.md` says what is chosen, and how to run many seeds on many machines.
-
-mod eye;
 #[path = "../../lab/tests/linearizability/history.rs"]
 mod history;
+mod observer;
 mod plan;
 mod recovery;
 mod report;
 mod run;
 mod seeds;
 mod shrink;
-mod shrinking;
+mod shrink_tests;
 
-use plan::{Kind, Plan};
+use plan::{FaultModel, Plan};
 use raftglass_sim::Invariant;
 use raftglass_sim::chaos::Fault;
 use report::Report;
 use run::Failure;
 use std::collections::BTreeMap;
 
-/// How many seeds; `RAFTGLASS_SWARM_SEEDS=0..100000` chooses others, `RAFTGLASS_SEED=7` only one.
+/// Default seeds. `RAFTGLASS_SWARM_SEEDS=0..100000` selects another range, and `RAFTGLASS_SEED=7` a single
+/// seed.
 const SEEDS: std::ops::Range<u64> = 0..4000;
-/// The same for disks that lie.
+/// Default seeds for runs whose disks lose durable writes.
 const LYING_SEEDS: std::ops::Range<u64> = 0..400;
 
-fn swarm(kind: Kind, seeds: std::ops::Range<u64>) -> Report {
-    let report = report::of_range(kind, seeds);
+fn swarm(kind: FaultModel, seeds: std::ops::Range<u64>) -> Report {
+    let report = report::run_seeds(kind, seeds);
     println!("{}", report.json());
     if let Some((seed, failure)) = report.failures.first() {
         panic!("{}", report::explain(&Plan::of(kind, *seed), failure));
@@ -36,61 +36,65 @@ fn swarm(kind: Kind, seeds: std::ops::Range<u64>) -> Report {
 }
 
 #[test]
-fn raft_keeps_its_promises_in_every_trouble_and_gets_on_when_a_majority_is_well() {
-    let seeds = seeds::chosen(SEEDS);
-    let report = swarm(Kind::Promised, seeds.clone());
+fn raft_keeps_invariants_under_faults_and_recovers_with_a_healthy_majority() {
+    let seeds = seeds::from_env(SEEDS);
+    let report = swarm(FaultModel::Tolerated, seeds.clone());
     if seeds != SEEDS {
         return;
     }
-    // The trouble was real.
+    // Verify that the faults occurred.
     let Report { runs, elections, committed, answered, crashes, torn, lost, .. } = report;
     assert!(elections > 2 * runs && committed > 20 * runs && answered > 8 * runs, "{}", report.json());
     assert!(crashes > runs && torn > runs / 10 && lost > 20 * runs, "{}", report.json());
 }
 
-/// Disks that lie, or are emptied: no promise holds, and whatever goes wrong is told.
+/// With disks that lose writes or are wiped, Raft guarantees nothing, but the checker must report a violation
+/// in every inconsistent run.
 #[test]
-fn servers_that_forget_never_break_a_promise_unseen() {
-    let seeds = seeds::chosen(LYING_SEEDS);
-    let report = swarm(Kind::Lying, seeds.clone());
+fn servers_that_forget_writes_cause_no_undetected_inconsistency() {
+    let seeds = seeds::from_env(LYING_SEEDS);
+    let report = swarm(FaultModel::Lying, seeds.clone());
     if seeds != LYING_SEEDS {
         return;
     }
-    let Report { runs, broken, wrong, .. } = report;
+    let Report { runs, runs_with_violations: broken, runs_with_wrong_results: wrong, .. } = report;
     assert!(broken > runs / 4, "only {broken} of {runs} runs have violations");
-    assert!(wrong > runs / 100, "only {wrong} of {runs} runs end in disagreement that somebody could see");
+    assert!(wrong > runs / 100, "only {wrong} of {runs} runs have an observable inconsistency");
 }
 
-/// Each fault alone, and none: who only sees them together would not notice one that does nothing.
+/// Faults must occur in varying combinations, because one fault can mask another that has no effect.
 #[test]
-fn every_fault_is_met_by_many_runs_and_missed_by_many() {
-    let mut met: BTreeMap<Fault, u64> = BTreeMap::new();
+fn every_fault_is_enabled_in_about_half_of_the_runs() {
+    let mut runs_per_fault: BTreeMap<Fault, u64> = BTreeMap::new();
     for seed in SEEDS {
-        for fault in Plan::of(Kind::Promised, seed).faults {
-            *met.entry(fault).or_default() += 1;
+        for fault in Plan::of(FaultModel::Tolerated, seed).faults {
+            *runs_per_fault.entry(fault).or_default() += 1;
         }
     }
     let runs = SEEDS.end - SEEDS.start;
-    assert_eq!(met.len(), Fault::PROMISED.len());
-    assert!(met.values().all(|times| (runs / 3..runs * 2 / 3).contains(times)), "{met:?}");
-    assert!(!met.contains_key(&Fault::Lie) && !met.contains_key(&Fault::Wipe));
+    assert_eq!(runs_per_fault.len(), Fault::TOLERATED.len());
+    assert!(
+        runs_per_fault.values().all(|times| (runs / 3..runs * 2 / 3).contains(times)),
+        "{runs_per_fault:?}"
+    );
+    assert!(!runs_per_fault.contains_key(&Fault::Lie) && !runs_per_fault.contains_key(&Fault::Wipe));
 }
 
 #[test]
 fn a_run_is_the_same_each_time() {
     for seed in 0..5 {
-        let run = || run::run(&Plan::of(Kind::Promised, seed));
+        let run = || run::run(&Plan::of(FaultModel::Tolerated, seed));
         let (one, other) = (run(), run());
         assert_eq!((one.world.digest(), one.failure), (other.world.digest(), other.failure));
     }
 }
 
-/// A majority that is never made well gets nowhere, and the swarm says so.
+/// Verifies that the swarm can detect a lack of progress.
 #[test]
-fn a_majority_that_stays_ill_is_noticed() {
-    let plan = Plan { heals: false, ..Plan::of(Kind::Promised, 0) };
-    let ill = Plan { faults: vec![Fault::Disconnect, Fault::Freeze], remedies: false, ..plan };
-    assert_eq!(run::run(&ill).failure, Some(Failure::Stuck));
-    assert_eq!(run::run(&Plan { heals: true, ..ill }).failure, None);
+fn unhealed_majority_is_reported_as_stuck() {
+    let plan = Plan { heals: false, ..Plan::of(FaultModel::Tolerated, 0) };
+    let faulty = Plan { faults: vec![Fault::Disconnect, Fault::Freeze], repairs: false, ..plan };
+    assert_eq!(run::run(&faulty).failure, Some(Failure::Stuck));
+    assert_eq!(run::run(&Plan { heals: true, ..faulty }).failure, None);
     assert_ne!(Failure::Stuck, Failure::Broken(Invariant::ElectionSafety));
 }

@@ -6,7 +6,7 @@ use super::happenings::happening;
 use super::units::{grouped, milliseconds, seconds};
 use super::violations::violation;
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{Gist, HappeningKind, LossReason, Micros, Trip, Violation};
+use raftglass_sim::{Gist, HappeningKind, LossReason, MessageSummary, Micros, Violation};
 
 pub use super::timeline::term;
 
@@ -137,8 +137,8 @@ pub enum Ended {
 }
 
 /// The tooltip of a message's arrow.
-pub fn message(trip: &Trip, sent: Micros, ended: Ended) -> Sentence {
-    let Trip { from, to, term, .. } = *trip;
+pub fn message(trip: &MessageSummary, sent: Micros, ended: Ended) -> Sentence {
+    let MessageSummary { from, to, term, .. } = *trip;
     let (what, sent) = (message_kind(trip), seconds(sent.0));
     let sentence = match ended {
         Ended::Flying => {
@@ -176,7 +176,7 @@ pub fn message(trip: &Trip, sent: Micros, ended: Ended) -> Sentence {
     Sentence::new("", sentence)
 }
 
-fn message_kind(trip: &Trip) -> String {
+fn message_kind(trip: &MessageSummary) -> String {
     let kind = trip.kind.name();
     match trip.gist {
         _ if trip.is_heartbeat() => t!("AppendEntries (heartbeat)").to_owned(),

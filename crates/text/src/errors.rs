@@ -74,7 +74,11 @@ pub(super) fn setup_error(error: &SetupError) -> String {
         }
         SetupError::NoEntries { option } => t!("{option} is 0, but must be at least 1", option),
         SetupError::Clients { found } => {
-            t!("{found} clients, but there can only be up to {most}", found, most = ClientSettings::MOST)
+            t!(
+                "{found} clients, but there can only be up to {most}",
+                found,
+                most = ClientSettings::MAX_CLIENTS
+            )
         }
         SetupError::IdleClients => {
             t!("the clients’ attempts and commands per second must be at least 1").to_owned()
@@ -84,7 +88,7 @@ pub(super) fn setup_error(error: &SetupError) -> String {
             dial = dial_name(*dial),
             found,
             shortest,
-            longest = Setup::LONGEST
+            longest = Setup::MAX_DURATION
         ),
         SetupError::Loss { found } => {
             t!("a loss or duplication rate of {found} per million is over 100%", found)

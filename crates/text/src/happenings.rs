@@ -5,7 +5,7 @@ use super::clients::client_step;
 use super::decisions::{Sentence, decision};
 use super::servers::entry_id;
 use raftglass_raft::{DurableId, Kind, Payload, ServerId, Timer};
-use raftglass_sim::{HappeningKind, LossReason, Trip};
+use raftglass_sim::{HappeningKind, LossReason, MessageSummary};
 
 pub fn happening(what: &HappeningKind) -> Sentence {
     match what {
@@ -150,8 +150,8 @@ fn vote_refused(
     Sentence::new("§5.2", sentence)
 }
 
-fn lost(trip: &Trip, why: LossReason) -> String {
-    let Trip { kind, from, to, .. } = trip;
+fn lost(trip: &MessageSummary, why: LossReason) -> String {
+    let MessageSummary { kind, from, to, .. } = trip;
     let message = t!("{from}'s {kind} to {to}", from, kind = kind.name(), to);
     match why {
         LossReason::Chance => t!("The network loses {message}.", message),

@@ -127,7 +127,7 @@ impl OpenRun {
         let end = self.world().now().plus(QUIET);
         loop {
             let before = self.world();
-            let (events_before, place) = (before.happened(), Place::of(before));
+            let (events_before, place) = (before.happening_count(), Place::of(before));
             let goes_on = self.step();
             let world = self.world();
             let event = world.since(events_before).any(|happening| is_worth_telling(&happening.what));

@@ -63,7 +63,7 @@ impl EventsPanel {
             let mut filter = self.list.filter().clone();
             change(&mut filter);
             let journal = timeline.past(run.session).journal;
-            self.list = EventWindow::at(journal, run.session.world().happened(), filter);
+            self.list = EventWindow::at(journal, run.session.world().happening_count(), filter);
             self.model.generation += 1;
         };
         let mut seek = None;
@@ -151,7 +151,7 @@ impl EventsPanel {
     fn shown_decision(&self, world: &World) -> Option<&Rc<EventLine>> {
         let here = |line: &&Rc<EventLine>| line.event == world.events();
         self.decided.as_ref().filter(here).or_else(|| {
-            let now = world.happened();
+            let now = world.happening_count();
             let lines = self.decisions.lines();
             lines.get(lines.partition_point(|line| line.number <= now).checked_sub(1)?)
         })
@@ -160,7 +160,7 @@ impl EventsPanel {
     fn refresh(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         timeline.keep_journal(run.session);
         let past = timeline.past(run.session);
-        let now = run.session.world().happened();
+        let now = run.session.world().happening_count();
         let decider = run.selection.server();
         if !self.visible || self.decider != decider {
             self.decider = decider;
@@ -187,7 +187,7 @@ impl EventsPanel {
     fn keep_up(&mut self, session: &PageSession, past: Past<'_>) {
         let other_branch = self.branch != past.branch;
         self.branch = past.branch;
-        let now = session.world().happened();
+        let now = session.world().happening_count();
         let mut restarted = false;
         for (list, load) in
             [(&mut self.list, &mut self.load_list), (&mut self.decisions, &mut self.load_decisions)]

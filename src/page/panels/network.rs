@@ -16,7 +16,7 @@ use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::stage::ring::Overlay;
 use crate::page::widgets::part::part;
 use raftglass_raft::ServerSet;
-use raftglass_sim::chaos::{Unrest, healing};
+use raftglass_sim::chaos::{FaultInjector, healing_actions};
 use raftglass_sim::{Action, Dials, Micros, World};
 use raftglass_view::kit::geometry::Ring;
 use raftglass_view::kit::knobs::{self, Knob};
@@ -39,7 +39,7 @@ pub struct NetworkPanel {
     preview: Option<(Knob, u64)>,
     /// Why the text last typed into a dial's field was rejected.
     input_error: Option<(Knob, AttrValue)>,
-    chaos: Option<Unrest>,
+    chaos: Option<FaultInjector>,
     chaos_seed: u64,
     /// The world's time at the last update, to detect a seek backwards.
     last_time: Micros,
@@ -69,7 +69,7 @@ impl NetworkView {
             has_leader: views::leader(world).is_some(),
             dials: world.dials().clone(),
             initial_dials: world.setup().dials.clone(),
-            can_heal: !healing(world).is_empty(),
+            can_heal: !healing_actions(world).is_empty(),
         }
     }
 
@@ -124,14 +124,15 @@ impl NetworkPanel {
                 act(run, dials.into_iter().map(|dial| Action::Turn { dial }).collect());
             }
             NetworkMsg::Chaos(level) => {
-                self.chaos = level.map(|level| Unrest::new(self.chaos_seed, level, world.now()));
+                self.chaos = level.map(|level| FaultInjector::new(self.chaos_seed, level, world.now()));
                 self.last_time = world.now();
             }
             NetworkMsg::ChaosSeed(seed) => {
                 self.chaos_seed = seed;
-                self.chaos = self.chaos.as_ref().map(|chaos| Unrest::new(seed, chaos.dose(), world.now()));
+                self.chaos =
+                    self.chaos.as_ref().map(|chaos| FaultInjector::new(seed, chaos.dose(), world.now()));
             }
-            NetworkMsg::HealEverything => act(run, healing(world)),
+            NetworkMsg::HealEverything => act(run, healing_actions(world)),
         }
     }
 
@@ -229,7 +230,7 @@ impl PanelState for NetworkPanel {
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        let (model, level) = (&self.model, self.chaos.as_ref().map(Unrest::dose));
+        let (model, level) = (&self.model, self.chaos.as_ref().map(FaultInjector::dose));
         html! {
             <>
                 { part(groups::GroupsPart { model: model.clone(), plan: self.plan, on: on.clone() }) }

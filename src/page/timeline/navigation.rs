@@ -142,7 +142,7 @@ impl Timeline {
     pub(super) fn step_back(&mut self, run: &mut RunState) {
         self.keep_journal(run.session);
         let world = run.session.world();
-        let (here, now) = (world.events(), world.happened() + 1);
+        let (here, now) = (world.events(), world.happening_count() + 1);
         let notable = |happening: &&Happening| happening.event < here && is_worth_telling(&happening.what);
         let previous = self.journal.before(now).find(notable).map(|happening| happening.event);
         let Some(events) = previous else { return self.stride(run, false, Stride::Event) };

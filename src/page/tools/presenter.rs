@@ -95,7 +95,7 @@ impl Presenter {
     }
 
     fn seek(&mut self, run: &mut RunState) {
-        let last_happening = run.session.world().happened();
+        let last_happening = run.session.world().happening_count();
         run.session.condone();
         let end = run.session.now().plus(SEEK_LIMIT);
         self.seeking = Some(Seeking { pace: Pace::default(), last_happening, end });
@@ -112,7 +112,7 @@ impl Presenter {
             let world = run.session.world();
             let notable =
                 world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
-            seeking.last_happening = world.happened();
+            seeking.last_happening = world.happening_count();
             if notable || run.session.broken() {
                 self.stop(run);
                 return true;

@@ -20,7 +20,7 @@ impl LiveRegion {
     }
 
     pub fn refresh(&mut self, run: &RunState, journal: &Journal) {
-        match self.speaker.speak(run.playback.playing, journal, run.session.world().happened()) {
+        match self.speaker.speak(run.playback.playing, journal, run.session.world().happening_count()) {
             Some(Utterance::One(happening)) => {
                 self.announcement = text::happening(&happening.what).sentence.into()
             }

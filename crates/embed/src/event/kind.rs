@@ -5,7 +5,7 @@ use crate::view::{ViolationView, WhyStopped, command_of, loss, names, number};
 use raftglass_node::kv::RequestTag;
 use raftglass_raft::{Decision, DurableId, Ignored, ServerId, Timer};
 use raftglass_script::script;
-use raftglass_sim::{Action, Gist, HappeningKind, Trip};
+use raftglass_sim::{Action, Gist, HappeningKind, MessageSummary};
 use serde::Serialize;
 
 /// What happened, with its fields. In JavaScript `kind` says which.
@@ -209,8 +209,8 @@ impl EventKind {
     }
 }
 
-impl From<&Trip> for Passing {
-    fn from(trip: &Trip) -> Passing {
+impl From<&MessageSummary> for Passing {
+    fn from(trip: &MessageSummary) -> Passing {
         Passing {
             id: trip.id.to_string(),
             kind: trip.kind.name(),

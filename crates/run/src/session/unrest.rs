@@ -4,11 +4,11 @@
 use super::Session;
 use raftglass_node::store::Storage;
 use raftglass_sim::Micros;
-use raftglass_sim::chaos::Unrest;
+use raftglass_sim::chaos::FaultInjector;
 
 impl<S: Storage> Session<S> {
     /// Like [`Session::advance`], with trouble on the way.
-    pub fn advance_with(&mut self, unrest: &mut Unrest, wall_ms: f64, speed_millionths: u32) {
+    pub fn advance_with(&mut self, unrest: &mut FaultInjector, wall_ms: f64, speed_millionths: u32) {
         let passed = self.pace.pass(wall_ms, speed_millionths);
         let end = self.now().plus(passed);
         while !self.broken() && unrest.due() <= end {
@@ -21,7 +21,7 @@ impl<S: Storage> Session<S> {
     }
 
     /// Like [`Session::step`]: on to the next event or to the next trouble, whichever comes first.
-    pub fn step_with(&mut self, unrest: &mut Unrest) {
+    pub fn step_with(&mut self, unrest: &mut FaultInjector) {
         if self.world.next_event_at().is_none_or(|at| unrest.due() < at) {
             self.pass_until(unrest.due());
             self.suffer(unrest);
@@ -34,7 +34,7 @@ impl<S: Storage> Session<S> {
         self.pass(moment.since(self.now()));
     }
 
-    fn suffer(&mut self, unrest: &mut Unrest) {
+    fn suffer(&mut self, unrest: &mut FaultInjector) {
         if let Some(action) = unrest.action(&self.world) {
             // What is not possible is not done.
             let _ = self.act(action);

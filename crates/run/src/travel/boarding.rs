@@ -69,7 +69,7 @@ impl Boarding {
         let mut left = max_events;
         loop {
             let slice = left.min(Boarding::NOTED);
-            let arrived = record.lead(&mut self.world, until, slice).map_err(BoardError::Replay)?;
+            let arrived = record.advance_world(&mut self.world, until, slice).map_err(BoardError::Replay)?;
             self.history.note(&self.world);
             if arrived && self.stored.advance(record.actions(), &self.history, slice) {
                 return self.arrive(session).map(Some);

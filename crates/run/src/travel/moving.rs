@@ -42,7 +42,7 @@ impl Travel {
     fn fetch(&mut self, branch: BranchId, until: ReplayEnd) -> Option<World> {
         let mut replay = self.history.seek(branch, until)?;
         while !replay.advance(Travel::WAYMARK).ok()? {
-            self.history.pass_by(branch, replay.world());
+            self.history.note_replayed(branch, replay.world());
         }
         Some(replay.into_world())
     }
@@ -191,7 +191,8 @@ impl Travel {
         let broken = session.world.violations().len();
         let slice = if branch.head().violations().len() > broken { 1 } else { u64::MAX };
         // The record is that of the branch's head, and the world is of the branch: it leads there.
-        while let Some(Ok(false)) = self.history.lead(self.viewed, &mut session.world, until, slice) {
+        while let Some(Ok(false)) = self.history.advance_world(self.viewed, &mut session.world, until, slice)
+        {
             if session.world.violations().len() > broken {
                 return true;
             }

@@ -93,7 +93,8 @@ impl Stored {
             let Some((branch, mut world)) = going else { return true };
             let before = world.events();
             // One that an earlier version has made is brought as far as it goes.
-            let under_way = branch.record.lead(&mut world, ReplayEnd::Place(branch.end), left) == Ok(false);
+            let under_way =
+                branch.record.advance_world(&mut world, ReplayEnd::Place(branch.end), left) == Ok(false);
             left = left.saturating_sub(world.events() - before);
             if under_way {
                 self.going = Some((branch, world));
@@ -117,5 +118,5 @@ fn kept_before(branch: &SharedBranch, actions: &Actions, history: &History) -> O
     let leaves = theirs.get(shared).map_or(branch.end.events, |next| next.after.min(branch.end.events));
     // Right where it leaves, the clock of one may be ahead of the other's.
     let until = ReplayEnd::Steps { events: leaves.saturating_sub(1), actions: shared };
-    history.before(history.active(), until).cloned()
+    history.snapshot_before(history.active(), until).cloned()
 }

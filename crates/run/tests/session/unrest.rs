@@ -2,7 +2,7 @@
 
 use super::desk::Desk;
 use raftglass_run::{Session, WhyMemory};
-use raftglass_sim::chaos::{Dose, Unrest};
+use raftglass_sim::chaos::{Dose, FaultInjector};
 use raftglass_sim::{Micros, Place, Record, Setup, World};
 
 const REAL: u32 = 1_000_000;
@@ -15,7 +15,7 @@ fn session() -> Session<Desk> {
 fn troubled(seed: u64, frame: f64) -> World {
     let mut session = session();
     session.pass(Micros::from_millis(400));
-    let mut unrest = Unrest::new(seed, Dose::Wild, session.now());
+    let mut unrest = FaultInjector::new(seed, Dose::Wild, session.now());
     for _ in 0..(3_000.0 / frame) as u32 {
         session.advance_with(&mut unrest, frame, REAL);
     }
@@ -39,7 +39,7 @@ fn steps_go_through_the_same_trouble() {
     let expected = troubled(11, 100.0);
     let mut session = session();
     session.pass(Micros::from_millis(400));
-    let mut unrest = Unrest::new(11, Dose::Wild, session.now());
+    let mut unrest = FaultInjector::new(11, Dose::Wild, session.now());
     for _ in 0..2_000 {
         session.step_with(&mut unrest);
     }

@@ -194,7 +194,7 @@ impl Attempt {
                 _ if here >= events => return Ok(true),
                 _ => ReplayEnd::Steps { events: here + 1, actions: done },
             };
-            record.lead(&mut self.now.world, until, u64::MAX)?;
+            record.advance_world(&mut self.now.world, until, u64::MAX)?;
             let world = &self.now.world;
             if (world.events(), world.record().actions().len()) == (here, done) {
                 // Nothing happens any more.

@@ -7,7 +7,7 @@ use super::entries::LogEntry;
 use super::message::Pattern;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{Index, Kind, Log, Role, ServerId};
-use raftglass_sim::{ClientStep, Server, Trip, World};
+use raftglass_sim::{ClientStep, MessageSummary, Server, World};
 use std::collections::BTreeMap;
 
 /// What of the past conditions speak of.
@@ -21,12 +21,12 @@ pub(super) struct Tally {
 
 #[derive(Clone, Debug)]
 struct Counted {
-    trip: Trip,
+    trip: MessageSummary,
     count: u64,
 }
 
 impl Tally {
-    pub(super) fn add(&mut self, trip: Trip) {
+    pub(super) fn add(&mut self, trip: MessageSummary) {
         let counted =
             self.sent.entry((trip.kind, trip.from, trip.to)).or_insert_with(|| Counted { trip, count: 0 });
         counted.count += 1;

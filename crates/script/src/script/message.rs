@@ -3,7 +3,7 @@
 use super::error::{Expected, LineError};
 use super::reader::Reader;
 use raftglass_raft::{Body, Index, Kind, Message, ServerId, Term};
-use raftglass_sim::{InFlight, MessageId, Trip, World};
+use raftglass_sim::{InFlight, MessageId, MessageSummary, World};
 use std::fmt;
 
 /// Messages of a kind between two servers; `any` for what does not matter.
@@ -60,7 +60,7 @@ const KIND_WORDS: [&str; KINDS.len() + 1] = [
 impl Pattern {
     /// Whether a message from one server to another is one of these.
     #[must_use]
-    pub fn fits(&self, trip: &Trip) -> bool {
+    pub fn fits(&self, trip: &MessageSummary) -> bool {
         self.kind.is_none_or(|kind| kind == trip.kind)
             && self.from.is_none_or(|from| from == trip.from)
             && self.to.is_none_or(|to| to == trip.to)
@@ -84,7 +84,7 @@ impl MessageName {
     /// The full name of a message on its way in this world.
     #[must_use]
     pub fn of(world: &World, flight: &InFlight) -> MessageName {
-        let Trip { kind, from, to, .. } = flight.trip();
+        let MessageSummary { kind, from, to, .. } = flight.trip();
         let mut name = MessageName {
             pattern: Pattern { kind: Some(kind), from: Some(from), to: Some(to) },
             term: Some(flight.message.term),
@@ -108,7 +108,7 @@ impl MessageName {
     pub(super) fn entries_after_heartbeat(&self, world: &World) -> Option<u32> {
         let trips = || world.in_flight().filter(|flight| self.fits(flight)).map(InFlight::trip).zip(1..);
         let (_, meant) = trips().find(|(trip, nth)| *nth == self.nth && trip.is_heartbeat())?;
-        let has_entries = |trip: &Trip| trip.kind == Kind::AppendEntries && !trip.is_heartbeat();
+        let has_entries = |trip: &MessageSummary| trip.kind == Kind::AppendEntries && !trip.is_heartbeat();
         trips().find(|(trip, nth)| *nth > meant && has_entries(trip)).map(|(_, nth)| nth)
     }
 

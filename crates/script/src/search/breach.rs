@@ -92,7 +92,7 @@ fn is_well(server: &Server) -> bool {
         && server.frozen().is_none()
         && !disk.full()
         && !disk.failing()
-        && disk.extra() == Span::NONE
+        && disk.extra_latency() == Span::NONE
 }
 
 fn reaches(world: &World, from: ServerId, to: ServerId) -> bool {

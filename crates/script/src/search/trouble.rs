@@ -83,7 +83,7 @@ impl Trouble {
             return setup;
         }
         if self.chance.below(2) == 0 {
-            setup.dials.election_timeout = Span::always(Setup::LONGEST);
+            setup.dials.election_timeout = Span::always(Setup::MAX_DURATION);
             setup.dials.latency = Span::always(Micros::from_millis(10));
             setup.dials.disk = Span::always(Micros::from_millis(2));
         } else {

@@ -1,4 +1,4 @@
-//! The kinds of faults, which of them Raft promises to survive, and how each is made.
+//! The kinds of fault, and the generation of a random action for each.
 
 use super::{Chaos, pick};
 use crate::action::Action;
@@ -8,57 +8,58 @@ use crate::time::Span;
 use crate::world::World;
 use raftglass_raft::{ServerId, ServerSet};
 
-/// A kind of fault.
+/// Kind of fault that [`Chaos`] can inject.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Fault {
-    /// A server's timer fires too early.
+    /// A server's timer fires early.
     Timeout,
     /// A server crashes, and later restarts.
     Crash,
-    /// A server crashes and restarts at once.
+    /// A server crashes and restarts immediately.
     Reload,
-    /// All servers restart, and all messages are lost.
+    /// All running servers restart, and all messages in flight are lost.
     ReloadAll,
     /// One message is lost.
     Drop,
-    /// A server is cut off.
+    /// A server is disconnected from all others.
     Disconnect,
     /// One direction of one link is cut.
     Cut,
-    /// The network falls into groups, which may overlap.
+    /// The network is partitioned into groups, which may overlap.
     Partition,
-    /// One direction of one link is slow, or clogged.
+    /// One direction of one link has additional latency.
     SlowLink,
-    /// One message comes twice.
+    /// One message is duplicated.
     Duplicate,
-    /// One message is held back, and later goes on.
+    /// One message is held, and later released.
     Hold,
-    /// A server is paused, and later goes on.
+    /// A server is paused, and later resumed.
     Pause,
-    /// A server's timers stand still.
+    /// A server's timers are frozen.
     Freeze,
-    /// A server's timer runs out at another time.
+    /// A server's timer is rescheduled to a random time.
     SetTimer,
     /// A disk is full.
     FillDisk,
-    /// A write to a disk is in error.
+    /// A disk write fails with an I/O error.
     FailDisk,
-    /// A disk is slow.
+    /// A disk has additional write latency.
     SlowDisk,
-    /// A dial is turned: latency, loss, duplication, disk time, timeouts.
+    /// A setting changes: latency, loss rate, duplication rate, write time, election timeout or heartbeat
+    /// interval.
     Turn,
-    /// A leader is told to hand over.
+    /// A leader is asked to transfer its leadership.
     Transfer,
-    /// A disk calls durable what its server's next crash loses.
+    /// A disk reports writes as durable, but loses them when its server crashes.
     Lie,
-    /// A stopped server's disk is emptied.
+    /// A stopped server's disk is erased.
     Wipe,
 }
 
 impl Fault {
-    /// All that Raft promises to survive: it is safe whatever the network and the clocks do, whoever crashes, and
-    /// whatever a disk does that keeps what it has called durable (§2, §5.5, §5.6).
-    pub const PROMISED: &'static [Fault] = &[
+    /// All faults that Raft tolerates. It stays safe under any behavior of network and clocks, any crash, and
+    /// any disk fault that preserves durable writes (§2, §5.5, §5.6).
+    pub const TOLERATED: &'static [Fault] = &[
         Fault::Timeout,
         Fault::Crash,
         Fault::Reload,
@@ -80,10 +81,11 @@ impl Fault {
         Fault::Transfer,
     ];
 
-    /// What no promise covers: a server that forgets what it has said (§5.2, §5.4: votes and acknowledged entries).
-    pub const BEYOND: &'static [Fault] = &[Fault::Lie, Fault::Wipe];
+    /// Faults outside Raft's fault model: they make a server lose its votes and acknowledged entries (§5.2,
+    /// §5.4).
+    pub const NOT_TOLERATED: &'static [Fault] = &[Fault::Lie, Fault::Wipe];
 
-    /// How often it is made, and mended, in the mean.
+    /// Returns the mean weights of injecting and of repairing this fault.
     pub(super) fn weights(self) -> (u64, u64) {
         match self {
             Fault::Crash | Fault::Reload | Fault::Drop | Fault::Timeout | Fault::Duplicate => (4, 30),
@@ -97,73 +99,76 @@ impl Fault {
 }
 
 impl Chaos {
-    /// Makes a fault somewhere.
-    pub(super) fn fault(&mut self, fault: Fault, world: &World) -> Option<Action> {
-        let server = self.victim(world)?;
-        Some(match fault {
+    /// Returns an action that injects `fault` at a random target, or `None` if there is no target.
+    pub(super) fn random_fault(&mut self, random_fault: Fault, world: &World) -> Option<Action> {
+        let server = self.pick_target(world)?;
+        Some(match random_fault {
             Fault::Timeout => Action::Timeout { server },
             Fault::Crash => Action::Crash { server },
             Fault::Reload => Action::Reload { server },
             Fault::ReloadAll => Action::ReloadAll,
-            Fault::Drop => Action::Drop { message: self.message(world, |_| true)? },
+            Fault::Drop => Action::Drop { message: self.pick_message(world, |_| true)? },
             Fault::Disconnect => Action::Disconnect { server },
             Fault::Cut => {
-                let (from, to) = self.way(server, world)?;
+                let (from, to) = self.pick_direction(server, world)?;
                 Action::Cut { from, to }
             }
-            Fault::Partition => Action::Partition { groups: self.groups(world) },
+            Fault::Partition => Action::Partition { groups: self.random_groups(world) },
             Fault::SlowLink => {
-                let ((from, to), extra) = (self.way(server, world)?, self.extra());
+                let ((from, to), extra) = (self.pick_direction(server, world)?, self.random_delay());
                 Action::SlowLink { from, to, extra }
             }
-            Fault::Duplicate => Action::Duplicate { message: self.message(world, |_| true)? },
-            Fault::Hold => Action::Hold { message: self.message(world, |_| true)? },
+            Fault::Duplicate => Action::Duplicate { message: self.pick_message(world, |_| true)? },
+            Fault::Hold => Action::Hold { message: self.pick_message(world, |_| true)? },
             Fault::Pause => Action::Pause { server },
             Fault::Freeze => Action::Freeze { server },
-            Fault::SetTimer => Action::SetTimer { server, after: self.chance.within(Span::millis(0, 500)) },
+            Fault::SetTimer => Action::SetTimer { server, after: self.rng.within(Span::millis(0, 500)) },
             Fault::FillDisk => Action::FillDisk { server },
             Fault::FailDisk => Action::FailDisk { server },
-            Fault::SlowDisk => Action::SlowDisk { server, extra: self.extra() },
-            Fault::Turn => Action::Turn { dial: self.dial() },
+            Fault::SlowDisk => Action::SlowDisk { server, extra: self.random_delay() },
+            Fault::Turn => Action::Turn { dial: self.random_dial() },
             Fault::Transfer => {
-                let server = self.leader(world)?;
-                Action::Transfer { server, to: self.one(world, |other| other.id() != server)? }
+                let server = self.pick_leader(world)?;
+                Action::Transfer { server, to: self.pick_server(world, |other| other.id() != server)? }
             }
-            Fault::Lie => Action::Lie { server: self.liar(world)? },
+            Fault::Lie => Action::Lie { server: self.pick_unreliable_disk(world)? },
             Fault::Wipe => {
-                let liars = self.liars;
-                let stopped = |it: &Server| it.raft().is_none() && liars.contains(it.id());
-                Action::Wipe { server: self.one(world, stopped)? }
+                let unreliable_disks = self.unreliable_disks;
+                let stopped = |candidate: &Server| {
+                    candidate.raft().is_none() && unreliable_disks.contains(candidate.id())
+                };
+                Action::Wipe { server: self.pick_server(world, stopped)? }
             }
         })
     }
 
-    fn liar(&mut self, world: &World) -> Option<ServerId> {
-        let liars = self.liars;
-        self.one(world, |server| liars.contains(server.id()))
+    fn pick_unreliable_disk(&mut self, world: &World) -> Option<ServerId> {
+        let unreliable_disks = self.unreliable_disks;
+        self.pick_server(world, |server| unreliable_disks.contains(server.id()))
     }
 
-    /// One direction of one of a server's links.
-    fn way(&mut self, server: ServerId, world: &World) -> Option<(ServerId, ServerId)> {
-        let other = self.one(world, |other| other.id() != server)?;
-        Some(if self.chance.below(2) == 0 { (server, other) } else { (other, server) })
+    /// Picks a random direction of a random link of `server`.
+    fn pick_direction(&mut self, server: ServerId, world: &World) -> Option<(ServerId, ServerId)> {
+        let other = self.pick_server(world, |other| other.id() != server)?;
+        Some(if self.rng.below(2) == 0 { (server, other) } else { (other, server) })
     }
 
-    /// A little longer, or so long that it is as good as never.
-    fn extra(&mut self) -> Span {
+    /// Returns a random range of additional latency, from 1–10 ms up to 500–2000 ms.
+    fn random_delay(&mut self) -> Span {
         let extra =
             [Span::millis(1, 10), Span::millis(20, 80), Span::millis(100, 400), Span::millis(500, 2000)];
-        *pick(&extra, &mut self.chance).unwrap_or(&Span::NONE)
+        *pick(&extra, &mut self.rng).unwrap_or(&Span::NONE)
     }
 
-    /// Two or three groups. One time in four somebody is in two of them, as where some links of a network fail.
-    fn groups(&mut self, world: &World) -> Vec<ServerSet> {
-        let mut groups = vec![ServerSet::EMPTY; 2 + self.chance.below(2) as usize];
+    /// Assigns the servers to at most three groups. A quarter of them are assigned twice, which simulates
+    /// partial partitions.
+    fn random_groups(&mut self, world: &World) -> Vec<ServerSet> {
+        let mut groups = vec![ServerSet::EMPTY; 2 + self.rng.below(2) as usize];
         for server in world.members().iter() {
-            let times = if self.chance.below(4) == 0 { 2 } else { 1 };
+            let times = if self.rng.below(4) == 0 { 2 } else { 1 };
             for _ in 0..times {
-                let place = self.chance.below(groups.len() as u64) as usize;
-                if let Some(group) = groups.get_mut(place) {
+                let index = self.rng.below(groups.len() as u64) as usize;
+                if let Some(group) = groups.get_mut(index) {
                     group.insert(server);
                 }
             }
@@ -172,9 +177,22 @@ impl Chaos {
         groups
     }
 
-    pub(super) fn message(&mut self, world: &World, which: impl Fn(&InFlight) -> bool) -> Option<MessageId> {
+    pub(super) fn pick_message(
+        &mut self,
+        world: &World,
+        filter: impl Fn(&InFlight) -> bool,
+    ) -> Option<MessageId> {
         let messages: Vec<MessageId> =
-            world.in_flight().filter(|flight| which(flight)).map(|flight| flight.id).collect();
-        pick(&messages, &mut self.chance).copied()
+            world.in_flight().filter(|flight| filter(flight)).map(|flight| flight.id).collect();
+        pick(&messages, &mut self.rng).copied()
     }
+}
+
+// Names from earlier releases.
+impl Fault {
+    #[doc(hidden)]
+    pub const PROMISED: &'static [Fault] = Self::TOLERATED;
+
+    #[doc(hidden)]
+    pub const BEYOND: &'static [Fault] = Self::NOT_TOLERATED;
 }

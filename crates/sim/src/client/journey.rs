@@ -1,5 +1,5 @@
-//! The way of a client's command through the cluster, to be shown. Nothing in the world depends on it, and it is in no
-//! digest.
+//! Per-command traces of the servers that a client contacted. They are for display only, and affect neither
+//! the simulation nor its digests.
 
 use super::WhyGaveUp;
 use crate::time::Micros;
@@ -8,147 +8,155 @@ use raftglass_raft::{EntryId, ServerId};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// A client's command: whom it was brought to, who sent it elsewhere, which entries were made of it, how it ended.
+/// Trace of one client command: the servers contacted, the response of each, and the final result.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Journey {
-    /// Its client and its number.
+    /// Client ID and serial number of the command.
     pub tag: RequestTag,
     /// The command, without the tag.
     pub command: String,
-    /// When the client was given it.
+    /// Virtual time at which the command was submitted to the client.
     pub since: Micros,
-    /// The last servers that were asked, in their order, at most [`Journey::MOST_LEGS`].
+    /// The most recent requests to servers, oldest first; at most [`Journey::MAX_LEGS`].
     pub legs: Vec<Leg>,
-    /// How many were asked before those.
+    /// Number of earlier requests that were dropped from `legs`.
     pub omitted: u32,
-    /// When the client's waiting ended, and how; `None` while it waits.
+    /// Virtual time and result of the command's completion, or `None` while the client is waiting.
     pub end: Option<(Micros, JourneyEnd)>,
 }
 
-/// A server that was asked.
+/// One request from a client to one server, as part of a [`Journey`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Leg {
-    /// Which.
+    /// Server to which the request was sent.
     pub server: ServerId,
-    /// Which attempt it is part of, counted from 1. In one, servers send the client to others; the next one begins
-    /// when it has heard nothing for too long.
+    /// Number of the attempt, starting at 1. Redirects stay within an attempt; a timeout starts the next one.
     pub attempt: u32,
-    /// What the server did.
-    pub fate: Fate,
-    /// Whether the client has heard of it.
+    /// Outcome of the request so far.
+    pub fate: LegOutcome,
+    /// Whether the client has received the server's response.
     pub heard: bool,
 }
 
-/// What became of asking a server.
+/// Outcome of one request from a client to a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Fate {
-    /// The command is on its way to it.
+pub enum LegOutcome {
+    /// The request is in flight.
     Asked,
-    /// It never got there: the network has lost it, or the server was stopped.
+    /// The request was lost by the network, or the server was stopped.
     Lost,
-    /// The server says nothing: too much is uncommitted.
+    /// The leader dropped the request without a response, because too many entries are uncommitted.
     Ignored,
-    /// It does not lead, and names the leader that it knows of (§8).
+    /// The server is not the leader or is transferring its leadership, and redirected the client (§8).
     Redirected {
-        /// Who that is.
+        /// Leader to try next, if the server knows one.
         leader: Option<ServerId>,
     },
-    /// It leads, and has appended the command to its log. It owes the answer.
+    /// The leader appended the command to its log and has not replied yet.
     Taken {
-        /// The entry made of it.
+        /// Log entry that holds the command.
         entry: EntryId,
     },
-    /// Another entry was committed in the place of the one it had made, and it has said so.
+    /// A different entry was committed at the command's index, and the server sent a rejection.
     Replaced {
-        /// The entry that it had made.
+        /// The replaced log entry.
         entry: EntryId,
     },
-    /// It has applied the entry, and answered.
+    /// The server applied the command and sent the reply.
     Answered {
-        /// The entry.
+        /// The applied log entry.
         entry: EntryId,
     },
 }
 
-/// How a client's waiting ended.
+/// Final result of a client's command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum JourneyEnd {
-    /// It was answered.
+    /// The client received this reply.
     Answered(Answer),
-    /// It waits no longer, and does not know whether the command was done.
+    /// The client stopped waiting. The command may or may not be executed.
     GaveUp(WhyGaveUp),
 }
 
 impl Journey {
-    /// How many servers are remembered.
-    pub const MOST_LEGS: usize = 24;
+    /// Maximum number of requests kept in [`Journey::legs`].
+    pub const MAX_LEGS: usize = 24;
 
-    /// How often the client has begun to ask.
+    /// Returns the number of attempts that the client has started for this command.
     #[must_use]
     pub fn attempts(&self) -> u32 {
         self.legs.last().map_or(0, |leg| leg.attempt)
     }
 
-    /// The entries that were made of it, in the order in which that was done.
+    /// Returns the log entries created for this command by the retained requests, in the order of those
+    /// requests.
     pub fn entries(&self) -> impl Iterator<Item = EntryId> {
         self.legs.iter().filter_map(|leg| leg.fate.entry())
     }
 }
 
-impl Fate {
-    /// The entry that the server has made.
+impl LegOutcome {
+    /// Returns the log entry that the server created for the command, if any.
     #[must_use]
     pub fn entry(self) -> Option<EntryId> {
         match self {
-            Fate::Taken { entry } | Fate::Replaced { entry } | Fate::Answered { entry } => Some(entry),
-            Fate::Asked | Fate::Lost | Fate::Ignored | Fate::Redirected { .. } => None,
+            LegOutcome::Taken { entry } | LegOutcome::Replaced { entry } | LegOutcome::Answered { entry } => {
+                Some(entry)
+            }
+            LegOutcome::Asked | LegOutcome::Lost | LegOutcome::Ignored | LegOutcome::Redirected { .. } => {
+                None
+            }
         }
     }
 }
 
-/// The ways of the last commands.
+/// Traces of the most recent client commands.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Journeys {
-    /// In the order in which they began.
-    kept: VecDeque<Arc<Journey>>,
+    /// Oldest first.
+    recent: VecDeque<Arc<Journey>>,
 }
 
 impl Journeys {
-    /// How many are kept. A copy of the world has them, too, each a few hundred bytes.
-    const KEPT: usize = 64;
+    /// Maximum number of traces. Each takes a few hundred bytes, and clones of the `World` retain them.
+    const CAPACITY: usize = 64;
 
-    pub(crate) fn kept(&self) -> &VecDeque<Arc<Journey>> {
-        &self.kept
+    pub(crate) fn recent(&self) -> &VecDeque<Arc<Journey>> {
+        &self.recent
     }
 
     pub(crate) fn begin(&mut self, tag: RequestTag, command: String, since: Micros) {
-        if self.kept.len() == Journeys::KEPT {
-            // Of those that are over the oldest, if there is one.
-            let over = self.kept.iter().position(|journey| journey.end.is_some());
-            self.kept.remove(over.unwrap_or(0));
+        if self.recent.len() == Journeys::CAPACITY {
+            // Evict the oldest finished trace, or else the oldest one.
+            let finished = self.recent.iter().position(|journey| journey.end.is_some());
+            self.recent.remove(finished.unwrap_or(0));
         }
         let journey = Journey { tag, command, since, legs: Vec::new(), omitted: 0, end: None };
-        self.kept.push_back(Arc::new(journey));
+        self.recent.push_back(Arc::new(journey));
     }
 
-    pub(crate) fn ask(&mut self, tag: RequestTag, server: ServerId, attempt: u32) {
+    pub(crate) fn add_leg(&mut self, tag: RequestTag, server: ServerId, attempt: u32) {
         let Some(journey) = self.get_mut(tag) else { return };
-        if journey.legs.len() == Journey::MOST_LEGS {
+        if journey.legs.len() == Journey::MAX_LEGS {
             journey.legs.remove(0);
             journey.omitted += 1;
         }
-        journey.legs.push(Leg { server, attempt, fate: Fate::Asked, heard: false });
+        journey.legs.push(Leg { server, attempt, fate: LegOutcome::Asked, heard: false });
     }
 
-    /// Something has come of asking a server. In an attempt, only the last one asked can still do something.
-    pub(crate) fn came(&mut self, (tag, server, attempt): (RequestTag, ServerId, u32), fate: Fate) {
+    /// Records the outcome of the latest request to `server` in `attempt`.
+    pub(crate) fn set_outcome(
+        &mut self,
+        (tag, server, attempt): (RequestTag, ServerId, u32),
+        outcome: LegOutcome,
+    ) {
         if let Some(leg) = self.leg_mut(tag, server, attempt) {
-            leg.fate = fate;
+            leg.fate = outcome;
         }
     }
 
-    /// The client hears from a server.
-    pub(crate) fn heard(&mut self, tag: RequestTag, server: ServerId, attempt: u32) {
+    /// Records that the client received the response of `server`.
+    pub(crate) fn mark_reply_received(&mut self, tag: RequestTag, server: ServerId, attempt: u32) {
         if let Some(leg) = self.leg_mut(tag, server, attempt) {
             leg.heard = true;
         }
@@ -161,11 +169,17 @@ impl Journeys {
     }
 
     fn get_mut(&mut self, tag: RequestTag) -> Option<&mut Journey> {
-        self.kept.iter_mut().rev().find(|journey| journey.tag == tag).map(Arc::make_mut)
+        self.recent.iter_mut().rev().find(|journey| journey.tag == tag).map(Arc::make_mut)
     }
 
     fn leg_mut(&mut self, tag: RequestTag, server: ServerId, attempt: u32) -> Option<&mut Leg> {
         let mut legs = self.get_mut(tag)?.legs.iter_mut().rev();
         legs.find(|leg| (leg.server, leg.attempt) == (server, attempt))
     }
+}
+
+// Names from earlier releases.
+impl Journey {
+    #[doc(hidden)]
+    pub const MOST_LEGS: usize = Self::MAX_LEGS;
 }

@@ -1,24 +1,23 @@
-//! How clients ask, and whether there are some from the beginning on.
+//! Settings for client retries and for the generated workload.
 
 use crate::time::{Micros, Span};
 
-/// How clients ask (§8), and how many of them ask without being told to.
+/// Settings of the simulated clients: retries (§8), deduplication and the generated workload.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ClientSettings {
-    /// How long a client waits for an answer before it asks the next server; from 1 ms to [`Setup::LONGEST`].
-    ///
-    /// [`Setup::LONGEST`]: crate::Setup::LONGEST
+    /// Time that a client waits for a reply before it tries the next server, from 1 ms to
+    /// [`Setup::MAX_DURATION`](crate::Setup::MAX_DURATION). Default: 400 ms.
     pub patience: Micros,
-    /// How often it begins to ask for one command before it gives up; at least 1.
+    /// Maximum number of attempts per command, at least 1. Default: 20.
     pub attempts: u32,
-    /// Whether the service knows a command that it has had before, and does it only once. Off, it does a command as
-    /// often as it is committed.
+    /// Whether the service detects retried commands and executes each only once. If `false`, a command is
+    /// executed every time it is committed. Default: `true`.
     pub duplicate_table: bool,
-    /// How many clients ask from the beginning on, c1 to at most c[`ClientSettings::MOST`]. Each asks for commands of
-    /// all kinds on three keys, one after the other.
+    /// Number of clients (`c1`, `c2`, …) that generate random commands on three keys from the start of the
+    /// run, at most [`ClientSettings::MAX_CLIENTS`]. Default: 0.
     pub count: u8,
-    /// How many commands these ask for in a second, all together, if each is answered at once; at least 1. A client
-    /// that waits for an answer asks for nothing new.
+    /// Total rate of generated commands per virtual second if replies were instant, at least 1. The actual
+    /// rate is lower, because each client waits for its reply. Default: 2.
     pub per_second: u32,
 }
 
@@ -35,12 +34,19 @@ impl Default for ClientSettings {
 }
 
 impl ClientSettings {
-    /// The largest number of clients from the beginning on.
-    pub const MOST: u8 = 99;
+    /// Maximum number of clients that generate commands ([`ClientSettings::count`]).
+    pub const MAX_CLIENTS: u8 = 99;
 
-    /// From an answer to the next command: drawn evenly, and in the mean each client's share of the second.
-    pub(crate) fn pause(&self) -> Span {
+    /// Returns the range of the delay between a reply and a client's next command. Its mean is
+    /// `count / per_second` seconds.
+    pub(crate) fn think_time(&self) -> Span {
         let mean = 1_000_000 * u64::from(self.count) / u64::from(self.per_second.max(1));
         Span { min: Micros::ZERO, max: Micros(2 * mean) }
     }
+}
+
+// Names from earlier releases.
+impl ClientSettings {
+    #[doc(hidden)]
+    pub const MOST: u8 = Self::MAX_CLIENTS;
 }

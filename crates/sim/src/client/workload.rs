@@ -1,11 +1,11 @@
-//! What clients ask for when nobody tells them what to ask for.
+//! Random commands for the generated client workload.
 
 use super::Client;
 
 impl Client {
-    /// A command of any kind on one of three keys. Values that are set are different ones each time, so that who reads
-    /// one knows whose it is.
-    pub(crate) fn invent(&mut self) -> String {
+    /// Returns a random command on one of three keys. Written values are unique, so that a read identifies
+    /// the write.
+    pub(crate) fn random_command(&mut self) -> String {
         let key = ["x", "y", "z"].get(self.generator.below(3) as usize).unwrap_or(&"x");
         let value = 100 * (self.serial + 1) + self.id.0;
         match self.generator.below(10) {

@@ -1,12 +1,12 @@
-//! Two branches side by side, up to where they go different ways.
+//! Incremental search for the point at which two branches diverge.
 
 use super::{BranchId, Difference, History};
 use crate::record::{Place, Record};
 use crate::replay::{Replay, ReplayEnd, ReplayError};
 use crate::world::World;
 
-/// A comparison of two branches, in slices: first to the place at which something was done in one of them that was not
-/// done in the other, then event by event in both.
+/// An incremental search for the point at which two branches diverge. Replays both up to their first
+/// differing action, then compares them event by event.
 #[derive(Debug)]
 pub struct Comparison {
     difference: Option<Difference>,
@@ -15,75 +15,76 @@ pub struct Comparison {
 
 #[derive(Debug)]
 enum Stage {
-    /// To right before the first action that only one of them has.
-    Shared(Box<[BranchEnd; 2]>, Box<[Replay; 2]>),
-    /// On from there.
-    Apart(Box<[BranchEnd; 2]>, Box<[World; 2]>),
-    Over(Box<Compared>),
+    /// Replaying up to just before the first differing action.
+    CommonPrefix(Box<[BranchEnd; 2]>, Box<[Replay; 2]>),
+    /// Comparing the branches event by event.
+    Lockstep(Box<[BranchEnd; 2]>, Box<[World; 2]>),
+    Finished(Box<Compared>),
 }
 
-/// Where one of them leads.
+/// The record and the final position of a branch.
 #[derive(Clone, Debug)]
 struct BranchEnd {
     record: Record,
     head: Place,
 }
 
-/// What came of a comparison.
+/// Result of a [`Comparison`] of two branches.
 #[derive(Clone, Debug)]
 pub struct Compared {
-    /// The first place at which something was done in one that was not done in the other; `None` if the same was done in
-    /// both, and then the same happened, too, as far as both have come.
+    /// Position of the first action in which the branches differ. `None` if their actions are identical, in
+    /// which case their events are identical up to the end of the shorter branch.
     pub done: Option<Place>,
-    /// The number of the first event at which something else happened, from 1; `None` if nothing did before one of them
-    /// ends.
+    /// Number of the first event that differs, starting at 1, or `None` if a branch ends before any does.
     pub event: Option<u64>,
-    /// Both worlds right after that event, or as far as both have come. Their running digests are not those of their
-    /// histories.
+    /// State of each branch right after the first differing event, or at the end of the shorter branch. The
+    /// comparison resets their running digests, so those are not valid.
     pub worlds: [World; 2],
-    /// How to get there, in each branch.
+    /// Replay target in each branch that reproduces the state in `worlds`.
     pub until: [ReplayEnd; 2],
 }
 
 impl History {
-    /// Begins to compare two branches; `None` if one of them is not there.
+    /// Starts a comparison of two branches. Returns `None` if either does not exist.
     #[must_use]
     pub fn compare(&self, one: BranchId, other: BranchId) -> Option<Comparison> {
         let branches = [self.branch(one)?, self.branch(other)?];
-        let ways = branches
+        let ends = branches
             .map(|branch| BranchEnd { record: branch.record().clone(), head: Place::of(branch.head()) });
-        let difference = Difference::of(&ways[0].record, &ways[1].record);
-        // Before the first difference one is as good as the other, as far as both have come.
-        let shortest = ways.iter().map(|way| way.head.events).min().unwrap_or(0);
+        let difference = Difference::of(&ends[0].record, &ends[1].record);
+        // The branches are identical up to the first differing action, or the end of the shorter one.
+        let shortest = ends.iter().map(|end| end.head.events).min().unwrap_or(0);
         let before = difference.map_or(ReplayEnd::Steps { events: shortest, actions: usize::MAX }, |first| {
-            ReplayEnd::Steps { events: first.place.events.min(shortest), actions: first.number }
+            ReplayEnd::Steps { events: first.place.events.min(shortest), actions: first.index }
         });
         let replays = [self.seek(one, before)?, self.seek(other, before)?];
-        Some(Comparison { difference, stage: Stage::Shared(Box::new(ways), Box::new(replays)) })
+        Some(Comparison { difference, stage: Stage::CommonPrefix(Box::new(ends), Box::new(replays)) })
     }
 }
 
 impl Comparison {
-    /// Goes on by about this many events. `None` while there is more to do.
+    /// Continues the comparison for about `max_events` events. Returns the result, or `None` if the
+    /// comparison is not finished.
     ///
     /// # Errors
-    /// [`ReplayError`], never for branches of a history.
+    /// Returns [`ReplayError`] if a record cannot be replayed, which does not happen for branches of a
+    /// [`History`].
     pub fn advance(&mut self, max_events: u64) -> Result<Option<Compared>, ReplayError> {
         match &mut self.stage {
-            Stage::Over(compared) => return Ok(Some((**compared).clone())),
-            Stage::Shared(ways, replays) => {
+            Stage::Finished(compared) => return Ok(Some((**compared).clone())),
+            Stage::CommonPrefix(ends, replays) => {
                 for replay in replays.iter_mut() {
                     if !replay.advance(max_events)? {
                         return Ok(None);
                     }
                 }
-                self.stage = Stage::Apart(ways.clone(), Box::new(replays.clone().map(Replay::into_world)));
+                self.stage = Stage::Lockstep(ends.clone(), Box::new(replays.clone().map(Replay::into_world)));
             }
-            Stage::Apart(ways, worlds) => {
+            Stage::Lockstep(ends, worlds) => {
                 for _ in 0..max_events {
-                    if let Some(event) = step(ways, worlds)? {
-                        let compared = compared(self.difference, event, (**worlds).clone());
-                        self.stage = Stage::Over(Box::new(compared.clone()));
+                    if let Some(event) = step_both(ends, worlds)? {
+                        let compared = build_result(self.difference, event, (**worlds).clone());
+                        self.stage = Stage::Finished(Box::new(compared.clone()));
                         return Ok(Some(compared));
                     }
                 }
@@ -92,10 +93,10 @@ impl Comparison {
         Ok(None)
     }
 
-    /// As [`Comparison::advance`], to the end, however long that takes.
+    /// Runs the comparison to completion and returns the result.
     ///
     /// # Errors
-    /// As there.
+    /// Returns the errors of [`Comparison::advance`].
     pub fn finish(mut self) -> Result<Compared, ReplayError> {
         loop {
             if let Some(compared) = self.advance(u64::MAX)? {
@@ -105,22 +106,23 @@ impl Comparison {
     }
 }
 
-fn compared(difference: Option<Difference>, event: Option<u64>, worlds: [World; 2]) -> Compared {
+fn build_result(difference: Option<Difference>, event: Option<u64>, worlds: [World; 2]) -> Compared {
     let until = worlds
         .each_ref()
         .map(|world| ReplayEnd::Steps { events: world.events(), actions: world.record().actions().len() });
     Compared { done: difference.map(|first| first.place), event, worlds, until }
 }
 
-/// One event in both, after what was done before it. When that is the end, the number of the event if it differs.
-fn step(ways: &[BranchEnd; 2], worlds: &mut [World; 2]) -> Result<Option<Option<u64>>, ReplayError> {
-    for (way, world) in ways.iter().zip(worlds.iter_mut()) {
+/// Applies the due actions and processes one event in both branches. Returns `None` to continue, `Some(None)`
+/// if a branch has ended, or `Some(Some(n))` if event `n` differs.
+fn step_both(ends: &[BranchEnd; 2], worlds: &mut [World; 2]) -> Result<Option<Option<u64>>, ReplayError> {
+    for (end, world) in ends.iter().zip(worlds.iter_mut()) {
         let due = ReplayEnd::Steps { events: world.events(), actions: usize::MAX };
-        way.record.lead(world, due, u64::MAX)?;
+        end.record.advance_world(world, due, u64::MAX)?;
     }
-    if ways.iter().zip(worlds.iter()).any(|(way, world)| world.events() >= way.head.events) {
+    if ends.iter().zip(worlds.iter()).any(|(end, world)| world.events() >= end.head.events) {
         return Ok(Some(None));
     }
-    let [one, other] = worlds.each_mut().map(World::step_alone);
+    let [one, other] = worlds.each_mut().map(World::step_and_digest);
     Ok((one != other).then(|| Some(worlds[0].events())))
 }

@@ -1,48 +1,47 @@
-//! Copies of a world at places that are never far apart.
+//! Keyframes: periodic snapshots of the simulated cluster, from which replays start.
 
 use crate::record::Place;
 use crate::replay::ReplayEnd;
 use crate::world::World;
 use std::sync::Arc;
 
-/// Worlds of one run, the oldest first. What is between two of them is made again when it is wanted.
+/// Snapshots of one branch, oldest first. The states between them are reproduced by replay.
 ///
-/// There are at most [`Keyframes::MOST`]; when there would be more, every other one goes, and from then on they are twice
-/// as far apart. So their memory is bounded, and the way to a place grows with the length of the run.
+/// When there are more than [`Keyframes::MAX_KEYFRAMES`], every second one is dropped and the spacing
+/// doubles. Memory is therefore bounded, while seek time grows with the length of the run.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes {
-    /// Never empty: the first is where the history begins.
+    /// Never empty. The first element is the start of the history.
     worlds: Vec<Arc<World>>,
-    /// How many events lie between two.
+    /// Minimum number of events between two keyframes.
     spacing: u64,
 }
 
 impl Keyframes {
-    /// How many events lie between two at first: what a browser replays in a blink.
-    const SPACING: u64 = 5_000;
-    /// How many there are at most.
-    const MOST: usize = 192;
+    /// Initial number of events between two keyframes, which a browser replays without noticeable delay.
+    const INITIAL_SPACING: u64 = 5_000;
+    const MAX_KEYFRAMES: usize = 192;
 
     pub(super) fn new(world: &World) -> Keyframes {
-        Keyframes { worlds: vec![Arc::new(world.clone())], spacing: Keyframes::SPACING }
+        Keyframes { worlds: vec![Arc::new(world.clone())], spacing: Keyframes::INITIAL_SPACING }
     }
 
     pub(super) fn len(&self) -> usize {
         self.worlds.len()
     }
 
-    /// Keeps a copy if those before and after it are far enough away.
-    pub(super) fn note(&mut self, world: &World) {
-        let place = self.worlds.partition_point(|keyframe| keyframe.events() <= world.events());
-        let before = place.checked_sub(1).and_then(|before| self.worlds.get(before));
+    /// Stores a clone of `world` if the neighboring keyframes are at least `spacing` events away.
+    pub(super) fn insert_if_due(&mut self, world: &World) {
+        let index = self.worlds.partition_point(|keyframe| keyframe.events() <= world.events());
+        let before = index.checked_sub(1).and_then(|before| self.worlds.get(before));
         let far = |one: u64, other: u64| other >= one.saturating_add(self.spacing);
-        let free = before.is_none_or(|before| far(before.events(), world.events()))
-            && self.worlds.get(place).is_none_or(|after| far(world.events(), after.events()));
-        if !free {
+        let is_due = before.is_none_or(|before| far(before.events(), world.events()))
+            && self.worlds.get(index).is_none_or(|after| far(world.events(), after.events()));
+        if !is_due {
             return;
         }
-        self.worlds.insert(place, Arc::new(world.clone()));
-        if self.worlds.len() > Keyframes::MOST {
+        self.worlds.insert(index, Arc::new(world.clone()));
+        if self.worlds.len() > Keyframes::MAX_KEYFRAMES {
             let mut number = 0;
             self.worlds.retain(|_| {
                 number += 1;
@@ -52,21 +51,22 @@ impl Keyframes {
         }
     }
 
-    /// The last one that is not past the end of a replay; the first if all are.
+    /// Returns the last keyframe that is not past `until`, or the first if all are.
     pub(super) fn before(&self, until: ReplayEnd) -> &World {
-        let after = self.worlds.partition_point(|world| until.covers(world));
-        // Never empty, and `after` is at most its length.
+        let after = self.worlds.partition_point(|world| until.is_at_or_after(world));
+        // `worlds` is never empty, and `after` is at most its length.
         &self.worlds[after.saturating_sub(1)]
     }
 
-    /// The last one in which something had not happened yet, by its number; the first if it had in all.
+    /// Returns the last keyframe that precedes the happening with this number, or the first if none does.
     pub(super) fn before_happening(&self, number: u64) -> &World {
-        let after = self.worlds.partition_point(|world| world.happened() < number);
-        // Never empty, and `after` is at most its length.
+        let after = self.worlds.partition_point(|world| world.happening_count() < number);
+        // `worlds` is never empty, and `after` is at most its length.
         &self.worlds[after.saturating_sub(1)]
     }
 
-    /// Those that a branch shares which leaves at this place, after so many actions; if there is none, this world.
+    /// Returns the keyframes shared with a branch that forks at `place` after `actions` actions, or just
+    /// `world` if there are none.
     pub(super) fn up_to(&self, place: Place, actions: usize, world: &World) -> Keyframes {
         let shared = |keyframe: &&Arc<World>| {
             Place::of(keyframe) <= place && keyframe.record().actions().len() <= actions

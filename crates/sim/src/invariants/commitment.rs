@@ -1,96 +1,108 @@
-//! What is committed: by a leader's own term, on a majority of disks, in every later leader's log, for good (§5.3,
-//! §5.4).
+//! Checks of committed entries: they are committed in the leader's own term, are on a majority of disks and
+//! in every later leader's log, and never change (§5.3, §5.4).
 
-use super::logs::last_id;
-use super::shadow::{Memory, Part};
+use super::logs::entry_id_at;
+use super::shadow::{RaftSnapshot, RoleKind};
 use super::violation::Invariant;
-use super::{Invariants, WorldView};
+use super::{InvariantChecker, WorldView};
 use raftglass_raft::{Index, Log, Raft, Role, ServerId, ServerSet, Term};
 
-/// What all logs have to agree on, up to an index: somebody's log, whose blocks it shares.
+/// A prefix on which all logs must agree. Shares its blocks with the log that last extended it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Prefix {
+pub(super) struct AgreedPrefix {
     log: Log,
     upto: Index,
-    /// Who has brought it so far.
-    by: ServerSet,
+    /// Server that last extended the prefix.
+    extended_by: ServerSet,
 }
 
-impl Prefix {
-    /// Another log is to agree from `from` to `to`, and to continue it if it reaches further. Returns where it does
-    /// not agree.
-    pub(super) fn go_along(&mut self, id: ServerId, log: &Log, from: Index, to: Index) -> Option<Index> {
-        let known = (from.0..=to.0.min(self.upto.0)).map(Index);
-        let different = known.into_iter().find(|index| self.log.get(*index) != log.get(*index));
-        if different.is_none() && to > self.upto {
+impl AgreedPrefix {
+    /// Compares `log` with the prefix from `from` to `to`, and returns the first index that differs. If none
+    /// does, extends the prefix to `to`.
+    pub(super) fn check_and_extend(
+        &mut self,
+        id: ServerId,
+        log: &Log,
+        from: Index,
+        to: Index,
+    ) -> Option<Index> {
+        let overlap = (from.0..=to.0.min(self.upto.0)).map(Index);
+        let mismatch = overlap.into_iter().find(|index| self.log.get(*index) != log.get(*index));
+        if mismatch.is_none() && to > self.upto {
             (self.log, self.upto) = (log.clone(), to);
-            self.by = [id].into_iter().collect();
+            self.extended_by = [id].into_iter().collect();
         }
-        different
+        mismatch
     }
 
-    pub(super) fn by(&self) -> ServerSet {
-        self.by
+    pub(super) fn extended_by(&self) -> ServerSet {
+        self.extended_by
     }
 }
 
-impl Invariants {
-    /// A server knows of more that is committed.
-    pub(super) fn committed(&mut self, raft: &Raft, (before, now): (Memory, Memory), sight: WorldView) {
+impl InvariantChecker {
+    /// Checks an increase of a server's commitIndex.
+    pub(super) fn check_commit(
+        &mut self,
+        raft: &Raft,
+        (before, now): (RaftSnapshot, RaftSnapshot),
+        view: WorldView,
+    ) {
         let (id, log) = (raft.id(), raft.log());
         let (from, to) = (before.commit.next(), now.commit);
-        let counted = now.part == Part::Leader;
-        if counted && log.term_at(to) != Some(now.term) {
-            self.found.alone(Invariant::CommitOwnTerm, id, now.term, to);
+        let is_leader = now.role == RoleKind::Leader;
+        if is_leader && log.term_at(to) != Some(now.term) {
+            self.found.add_single(Invariant::CommitOwnTerm, id, now.term, to);
         }
-        let new = to > self.committed.upto;
-        if new && !counted {
+        let extends = to > self.committed.upto;
+        if extends && !is_leader {
             let index = self.committed.upto.next();
-            self.found.alone(Invariant::CommitIndexIsCommitted, id, now.term, index);
+            self.found.add_single(Invariant::CommitIndexIsCommitted, id, now.term, index);
         }
-        let to = if counted { to } else { to.min(self.committed.upto) };
-        let by = self.committed.by();
-        if let Some(index) = self.committed.go_along(id, log, from, to) {
+        let to = if is_leader { to } else { to.min(self.committed.upto) };
+        let others = self.committed.extended_by();
+        if let Some(index) = self.committed.check_and_extend(id, log, from, to) {
             let term = log.term_at(index).unwrap_or_default();
-            self.found.add(Invariant::CommittedStays, id, by, term, index);
-        } else if counted && new {
-            self.recount = true;
-            self.elections.committed(now.term, to);
-            self.later_leaders_lack_nothing(now.term, to, sight);
+            self.found.add(Invariant::CommittedStays, id, others, term, index);
+        } else if is_leader && extends {
+            self.needs_disk_count = true;
+            self.elections.record_commit(now.term, to);
+            self.check_later_leaders(now.term, to, view);
         }
     }
 
-    /// The leaders there are of terms after this one have what it has committed.
-    fn later_leaders_lack_nothing(&mut self, term: Term, upto: Index, sight: WorldView) {
-        for server in sight.servers {
-            let leads = |raft: &&Raft| raft.term() > term && matches!(raft.role(), Role::Leader(_));
-            if let Some(raft) = server.raft().filter(leads) {
-                self.lacks_nothing(server.id, raft.log(), raft.term(), upto);
+    /// Checks that the current leaders of terms after `term` have the entries committed up to `upto`.
+    fn check_later_leaders(&mut self, term: Term, upto: Index, view: WorldView) {
+        for server in view.servers {
+            let is_later_leader = |raft: &&Raft| raft.term() > term && matches!(raft.role(), Role::Leader(_));
+            if let Some(raft) = server.raft().filter(is_later_leader) {
+                self.check_leader_completeness(server.id, raft.log(), raft.term(), upto);
             }
         }
     }
 
-    /// Leader Completeness, for the leader of `term` and what was committed before, up to an index: by Log Matching
-    /// the last entry stands for all.
-    pub(super) fn lacks_nothing(&mut self, id: ServerId, log: &Log, term: Term, upto: Index) {
-        if !log.contains(last_id(&self.committed.log, upto)) {
-            self.found.alone(Invariant::LeaderCompleteness, id, term, upto);
+    /// Checks that the leader of `term` has the entries committed up to `upto`. By Log Matching, checking the
+    /// last one suffices.
+    pub(super) fn check_leader_completeness(&mut self, id: ServerId, log: &Log, term: Term, upto: Index) {
+        if !log.contains(entry_id_at(&self.committed.log, upto)) {
+            self.found.add_single(Invariant::LeaderCompleteness, id, term, upto);
         }
     }
 
-    /// Whether a disk's change may touch what is committed.
+    /// Returns whether a disk change from index `from` on overlaps the committed prefix.
     pub(super) fn touches_committed(&self, from: Index) -> bool {
         from <= self.committed.upto
     }
 
-    /// The last committed entry is on a majority of disks, and by Log Matching so are all before it.
-    pub(super) fn count_disks(&mut self, sight: WorldView) {
-        let last = last_id(&self.committed.log, self.committed.upto);
+    /// Checks that the last committed entry is on a majority of disks. By Log Matching, all earlier entries
+    /// then are too.
+    pub(super) fn check_committed_on_majority(&mut self, view: WorldView) {
+        let last = entry_id_at(&self.committed.log, self.committed.upto);
         let lacks = |server: &&crate::server::Server| !server.disk().durable().log().contains(last);
-        let lacking: ServerSet = sight.servers.iter().filter(lacks).map(|server| server.id).collect();
-        let committer = self.shadows.iter().find(|shadow| self.committed.by.contains(shadow.id));
+        let lacking: ServerSet = view.servers.iter().filter(lacks).map(|server| server.id).collect();
+        let committer = self.shadows.iter().find(|shadow| self.committed.extended_by.contains(shadow.id));
         if let Some(committer) = committer
-            && 2 * lacking.len() >= sight.servers.len()
+            && 2 * lacking.len() >= view.servers.len()
         {
             let id = committer.id;
             self.found.add(Invariant::CommittedOnMajority, id, lacking, last.term, last.index);

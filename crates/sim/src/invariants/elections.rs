@@ -1,119 +1,131 @@
-//! Elections: one leader and one vote a term, a majority, and a candidate as up-to-date as its voters (§5.2, §5.4.1).
+//! Checks of elections: one leader and one vote per term, a majority of votes, and the election restriction
+//! (§5.2, §5.4.1).
 
-use super::Invariants;
-use super::shadow::Memory;
+use super::InvariantChecker;
+use super::shadow::RaftSnapshot;
 use super::violation::{Invariant, Violations};
 use crate::setup::Setup;
 use raftglass_raft::{EntryId, Index, Raft, ServerId, ServerSet, Term};
 
-/// What is known of the newest terms, in order.
+/// Election data of the most recent terms, sorted by term.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Elections {
-    terms: Vec<Facts>,
+    terms: Vec<TermInfo>,
 }
 
-/// What is known of a term.
+/// The leader, commit index and votes of one term.
 #[derive(Clone, Copy, Debug)]
-struct Facts {
+struct TermInfo {
     term: Term,
     leader: Option<ServerId>,
-    /// How far its leader has committed.
+    /// Highest index that the term's leader committed.
     committed: Index,
-    /// At each server's position whom it has voted for, a bit for each position: what it has said or its disk holds.
+    /// For each voter's position, a bit set of the candidates that it voted for, in a message or on its disk.
     votes: [u16; Setup::MAX_SERVERS as usize],
 }
 
 impl Elections {
-    /// How many terms are kept, so that a run of any length needs little. A server that falls further back than
-    /// this, through its disk, is seen by other invariants.
-    const KEPT: usize = 1024;
+    /// Maximum number of terms tracked, which bounds memory in long runs. Other invariants detect a server
+    /// whose disk reverts to an older term.
+    const MAX_TERMS: usize = 1024;
 
-    fn known(&self, term: Term) -> Option<&Facts> {
-        let place = self.terms.binary_search_by_key(&term, |facts| facts.term).ok()?;
-        self.terms.get(place)
+    fn get(&self, term: Term) -> Option<&TermInfo> {
+        let position = self.terms.binary_search_by_key(&term, |info| info.term).ok()?;
+        self.terms.get(position)
     }
 
-    /// What is known of a term, to add to it; `None` of one that is too old.
-    fn facts(&mut self, term: Term) -> Option<&mut Facts> {
-        let place = self.terms.partition_point(|facts| facts.term < term);
-        if self.terms.get(place).is_none_or(|facts| facts.term != term) {
-            if place == 0 && self.terms.len() >= Elections::KEPT / 2 {
+    /// Returns the data of `term`, inserting it if necessary, or `None` if the term is too old to be tracked.
+    fn get_or_insert(&mut self, term: Term) -> Option<&mut TermInfo> {
+        let position = self.terms.partition_point(|info| info.term < term);
+        if self.terms.get(position).is_none_or(|info| info.term != term) {
+            if position == 0 && self.terms.len() >= Elections::MAX_TERMS / 2 {
                 return None;
             }
             let votes = [0; Setup::MAX_SERVERS as usize];
-            self.terms.insert(place, Facts { term, leader: None, committed: Index::ZERO, votes });
+            self.terms.insert(position, TermInfo { term, leader: None, committed: Index::ZERO, votes });
         }
-        if self.terms.len() > Elections::KEPT {
-            self.terms.drain(..Elections::KEPT / 2);
+        if self.terms.len() > Elections::MAX_TERMS {
+            self.terms.drain(..Elections::MAX_TERMS / 2);
         }
-        let place = self.terms.binary_search_by_key(&term, |facts| facts.term).ok()?;
-        self.terms.get_mut(place)
+        let position = self.terms.binary_search_by_key(&term, |info| info.term).ok()?;
+        self.terms.get_mut(position)
     }
 
-    /// Whether a server's vote of a term went to a candidate; `None` if it has voted for nobody.
-    pub(super) fn went_to(&self, voter: ServerId, term: Term, candidate: Option<ServerId>) -> Option<bool> {
-        let votes = *self.known(term)?.votes.get(voter.position())?;
+    /// Returns whether `voter` voted for `candidate` in `term`, or `None` if no vote is recorded.
+    pub(super) fn voted_for(&self, voter: ServerId, term: Term, candidate: Option<ServerId>) -> Option<bool> {
+        let votes = *self.get(term)?.votes.get(voter.position())?;
         (votes != 0).then(|| candidate.is_some_and(|candidate| votes & bit(candidate) != 0))
     }
 
-    /// A vote that was told to others, or is durable.
-    pub(super) fn count(&mut self, voter: ServerId, candidate: ServerId, term: Term, found: &mut Violations) {
-        let Some(facts) = self.facts(term) else { return };
-        let Some(votes) = facts.votes.get_mut(voter.position()) else { return };
+    /// Records a vote that was sent or became durable, and reports a second vote in the same term.
+    pub(super) fn record_vote(
+        &mut self,
+        voter: ServerId,
+        candidate: ServerId,
+        term: Term,
+        violations: &mut Violations,
+    ) {
+        let Some(info) = self.get_or_insert(term) else { return };
+        let Some(votes) = info.votes.get_mut(voter.position()) else { return };
         let first = *votes;
         *votes |= bit(candidate);
         if *votes != first && first != 0 {
             let both = ServerSet::up_to(Setup::MAX_SERVERS).iter().filter(|id| *votes & bit(*id) != 0);
-            found.add(Invariant::OneVotePerTerm, voter, both.collect(), term, Index::ZERO);
+            violations.add(Invariant::OneVotePerTerm, voter, both.collect(), term, Index::ZERO);
         }
     }
 
-    /// A leader has committed up to an index.
-    pub(super) fn committed(&mut self, term: Term, index: Index) {
-        if let Some(facts) = self.facts(term) {
-            facts.committed = facts.committed.max(index);
+    /// Records that the leader of `term` committed up to `index`.
+    pub(super) fn record_commit(&mut self, term: Term, index: Index) {
+        if let Some(info) = self.get_or_insert(term) {
+            info.committed = info.committed.max(index);
         }
     }
 
-    /// What the leaders of earlier terms have committed.
+    /// Returns the commit index of the latest term before `term` whose leader committed entries.
     fn committed_before(&self, term: Term) -> Index {
-        let earlier = self.terms.iter().rev().skip_while(|facts| facts.term >= term);
-        earlier.map(|facts| facts.committed).find(|index| *index > Index::ZERO).unwrap_or_default()
+        let earlier = self.terms.iter().rev().skip_while(|info| info.term >= term);
+        earlier.map(|info| info.committed).find(|index| *index > Index::ZERO).unwrap_or_default()
     }
 }
 
-/// A server's place among the votes. A stranger, as an edited disk may name one, has none.
+/// Returns the bit of a server in a vote set, or 0 if its ID is too large, as on an edited disk.
 fn bit(id: ServerId) -> u16 {
-    u32::try_from(id.position()).ok().and_then(|place| 1u16.checked_shl(place)).unwrap_or(0)
+    u32::try_from(id.position()).ok().and_then(|position| 1u16.checked_shl(position)).unwrap_or(0)
 }
 
-impl Invariants {
-    /// A server has become leader.
-    pub(super) fn elected(&mut self, raft: &Raft) {
+impl InvariantChecker {
+    /// Checks a new leader for Election Safety, a majority of votes and Leader Completeness.
+    pub(super) fn check_elected(&mut self, raft: &Raft) {
         let (id, term) = (raft.id(), raft.term());
         let before = self.elections.committed_before(term);
-        let Some(facts) = self.elections.facts(term) else { return };
-        match facts.leader {
-            None => facts.leader = Some(id),
+        let Some(info) = self.elections.get_or_insert(term) else { return };
+        match info.leader {
+            None => info.leader = Some(id),
             Some(first) => {
                 let first = [first].into_iter().collect();
                 self.found.add(Invariant::ElectionSafety, id, first, term, Index::ZERO);
             }
         }
-        let given = facts.votes.iter().zip(&self.shadows).filter(|(votes, _)| **votes & bit(id) != 0);
+        let given = info.votes.iter().zip(&self.shadows).filter(|(votes, _)| **votes & bit(id) != 0);
         let mut voters: ServerSet = given.map(|(_, shadow)| shadow.id).collect();
         voters.insert(id);
         if voters.len() <= self.shadows.len() / 2 {
             self.found.add(Invariant::ElectedByMajority, id, voters, term, Index::ZERO);
         }
         if let Some(shadow) = self.shadows.get_mut(id.position()) {
-            shadow.matched.fill(Index::ZERO);
+            shadow.match_indexes.fill(Index::ZERO);
         }
-        self.lacks_nothing(id, raft.log(), term, before);
+        self.check_leader_completeness(id, raft.log(), term, before);
     }
 
-    /// A server's vote has changed in its memory.
-    pub(super) fn voted(&mut self, id: ServerId, (before, now): (Memory, Memory), asked: Option<EntryId>) {
+    /// Checks a change of a server's votedFor: one vote per term, and only for an up-to-date candidate.
+    pub(super) fn check_vote(
+        &mut self,
+        id: ServerId,
+        (before, now): (RaftSnapshot, RaftSnapshot),
+        candidate_last: Option<EntryId>,
+    ) {
         let Some(candidate) = now.vote else { return };
         if let Some(first) = before.vote
             && before.term == now.term
@@ -122,7 +134,7 @@ impl Invariants {
             self.found.add(Invariant::VoteSetOnce, id, both, now.term, Index::ZERO);
         }
         if candidate != id
-            && let Some(theirs) = asked
+            && let Some(theirs) = candidate_last
             && theirs < before.last
         {
             let index = before.last.index;

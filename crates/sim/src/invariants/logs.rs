@@ -1,52 +1,58 @@
-//! Logs: Leader Append-Only, Log Matching, and terms in order (§5.3).
+//! Checks of logs: Leader Append-Only, Log Matching, and non-decreasing terms (§5.3).
 
-use super::Invariants;
-use super::shadow::{Memory, Note, Shadow};
+use super::InvariantChecker;
+use super::shadow::{RaftSnapshot, Shadow, StepChanges};
 use super::violation::Invariant;
 use raftglass_raft::{EntryId, Index, Log, Raft, ServerId, Term};
 use std::mem;
 
-impl Invariants {
-    /// A running server's log has changed, and by what it says from this index on; [`Note::NEVER`] if it says
-    /// nothing.
-    pub(super) fn log_changed(&mut self, raft: &Raft, (before, now): (Memory, Memory), from: Index) {
+impl InvariantChecker {
+    /// Checks a change of a running server's log. `from` is the first changed index according to its writes,
+    /// or [`StepChanges::UNCHANGED`] if it requested none.
+    pub(super) fn check_log_change(
+        &mut self,
+        raft: &Raft,
+        (before, now): (RaftSnapshot, RaftSnapshot),
+        from: Index,
+    ) {
         let (id, log) = (raft.id(), raft.log());
         let Some(shadow) = self.shadows.get_mut(id.position()) else { return };
         let old = mem::replace(&mut shadow.log, log.clone());
-        let from = if from == Note::NEVER { first_difference(&old, log) } else { from.max(Index(1)) };
+        let from =
+            if from == StepChanges::UNCHANGED { first_difference(&old, log) } else { from.max(Index(1)) };
         if from <= shadow.acknowledged.index {
-            shadow.acknowledged = last_id(log, from.previous());
+            shadow.acknowledged = entry_id_at(log, from.previous());
         }
-        if let Some((index, term)) = lost(&old, log, from, old.last_index()) {
-            if before.leads(now.term) && now.leads(now.term) {
-                self.found.alone(Invariant::LeaderAppendOnly, id, now.term, index);
+        if let Some((index, term)) = first_lost_entry(&old, log, from, old.last_index()) {
+            if before.is_leader_in(now.term) && now.is_leader_in(now.term) {
+                self.found.add_single(Invariant::LeaderAppendOnly, id, now.term, index);
             }
             if index <= before.commit {
-                self.found.alone(Invariant::CommittedStays, id, term, index);
+                self.found.add_single(Invariant::CommittedStays, id, term, index);
             }
         }
-        self.entries_came(id, log, from, now.term);
+        self.check_new_entries(id, log, from, now.term);
     }
 
-    /// A server has another log, all at once: it crashed, was made anew, or its disk was changed while it was down.
-    pub(super) fn log_replaced(&mut self, id: ServerId, log: &Log, current: Term) {
+    /// Checks a log that was replaced as a whole by a crash, a restart or a disk edit.
+    pub(super) fn check_replaced_log(&mut self, id: ServerId, log: &Log, current_term: Term) {
         let Some(shadow) = self.shadows.get_mut(id.position()) else { return };
-        // Quick where both share their blocks.
+        // Fast if the logs share their blocks.
         if shadow.log == *log {
             return;
         }
         let old = mem::replace(&mut shadow.log, log.clone());
-        self.entries_came(id, log, first_difference(&old, log), current);
+        self.check_new_entries(id, log, first_difference(&old, log), current_term);
     }
 
-    /// From an index on, the entries of a log are new to it. All before are as they were, so that Log Matching is
-    /// theirs by induction: here each entry has to agree with those of its index and term in other logs, and so has
-    /// the one before it.
-    fn entries_came(&mut self, id: ServerId, log: &Log, from: Index, current: Term) {
+    /// Checks term order and Log Matching for the entries from `from` on. Earlier entries are unchanged, so
+    /// by induction it suffices to compare each new entry, and the term of its predecessor, with the other
+    /// logs.
+    fn check_new_entries(&mut self, id: ServerId, log: &Log, from: Index, current_term: Term) {
         let mut before = log.term_at(from.previous()).unwrap_or_default();
         for (index, entry) in log.iter_from(from) {
-            if entry.term < before || entry.term > current {
-                self.found.alone(Invariant::TermsInOrder, id, entry.term, index);
+            if entry.term < before || entry.term > current_term {
+                self.found.add_single(Invariant::TermsInOrder, id, entry.term, index);
             }
             let differs = |other: &&Shadow| {
                 let Some(theirs) = other.log.get(index).filter(|theirs| theirs.term == entry.term) else {
@@ -63,26 +69,26 @@ impl Invariants {
     }
 }
 
-/// The first entry of an old log, from `from` to `to`, that the new one does not have.
-fn lost(old: &Log, new: &Log, from: Index, to: Index) -> Option<(Index, Term)> {
+/// Returns the index and term of the first entry of `old`, from `from` to `to`, that `new` lacks.
+fn first_lost_entry(old: &Log, new: &Log, from: Index, to: Index) -> Option<(Index, Term)> {
     old.iter_from(from)
         .take_while(|(index, _)| *index <= to)
         .find(|(index, entry)| new.get(*index) != Some(entry))
         .map(|(index, entry)| (index, entry.term))
 }
 
-/// The first index at which two logs are not equal.
+/// Returns the first index at which two logs differ.
 fn first_difference(one: &Log, other: &Log) -> Index {
-    let lost = lost(one, other, Index(1), one.last_index());
+    let lost = first_lost_entry(one, other, Index(1), one.last_index());
     lost.map_or(one.last_index().next(), |(index, _)| index)
 }
 
-/// Whether a log holds an entry, which mostly is its last one.
-pub(super) fn holds(log: &Log, id: EntryId) -> bool {
+/// Returns whether `log` contains an entry, with a fast path for the last one.
+pub(super) fn contains_entry(log: &Log, id: EntryId) -> bool {
     log.last() == id || log.contains(id)
 }
 
-/// The entry at an index, by its name; `0@0` if there is none.
-pub(super) fn last_id(log: &Log, index: Index) -> EntryId {
+/// Returns the ID of the entry at `index`, or `0@0` if there is none.
+pub(super) fn entry_id_at(log: &Log, index: Index) -> EntryId {
     log.term_at(index).map_or_else(EntryId::default, |term| EntryId { term, index })
 }

@@ -1,96 +1,101 @@
-//! What the checker remembers of each server from one event to the next.
+//! The invariant checker's shadow state of each server, kept between events.
 
 use raftglass_raft::{EntryId, Index, Log, Raft, Role, ServerId, Term};
 
-/// A server as it was after the event before, and what this event has done to it.
+/// State of a server after the previous event, and the changes made by the current one.
 #[derive(Clone, Debug)]
 pub(super) struct Shadow {
     pub(super) id: ServerId,
-    pub(super) note: Note,
-    /// `None` while it does not run.
-    pub(super) memory: Option<Memory>,
-    /// The log in memory; of a server that does not run the one on its disk.
+    pub(super) changes: StepChanges,
+    /// `None` while the server is stopped.
+    pub(super) state: Option<RaftSnapshot>,
+    /// The in-memory log, or the log on disk while the server is stopped.
     pub(super) log: Log,
-    /// The last entry that was handed to its service.
-    pub(super) handed: Index,
-    /// The newest term in which it has said anything.
-    pub(super) claimed: Term,
-    /// The last entry that it has acknowledged and that no leader has taken from it since.
+    /// Index of the last entry passed to the state machine.
+    pub(super) last_applied: Index,
+    /// Highest term in any message that the server sent.
+    pub(super) max_sent_term: Term,
+    /// Last entry that the server acknowledged and that no leader has overwritten since.
     pub(super) acknowledged: EntryId,
-    /// matchIndex as it was when it led last, at the follower's position.
-    pub(super) matched: Vec<Index>,
+    /// matchIndex for each follower's position, from the server's latest term as leader.
+    pub(super) match_indexes: Vec<Index>,
 }
 
 impl Shadow {
     pub(super) fn new(id: ServerId, servers: usize) -> Shadow {
         Shadow {
             id,
-            note: Note::NOTHING,
-            memory: None,
+            changes: StepChanges::NONE,
+            state: None,
             log: Log::default(),
-            handed: Index::ZERO,
-            claimed: Term::ZERO,
+            last_applied: Index::ZERO,
+            max_sent_term: Term::ZERO,
             acknowledged: EntryId::default(),
-            matched: vec![Index::ZERO; servers],
+            match_indexes: vec![Index::ZERO; servers],
         }
     }
 }
 
-/// What an event has done to a server.
+/// Changes that the current event made to a server.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Note {
-    /// It was made from its disk.
+pub(super) struct StepChanges {
+    /// Whether the server started from its disk.
     pub(super) started: bool,
-    /// The first index at which its log may differ in memory; [`Note::NEVER`] for none.
+    /// First index at which the in-memory log may have changed, or [`StepChanges::UNCHANGED`].
     pub(super) log_from: Index,
-    /// The same on its disk.
+    /// First index at which the log on disk may have changed, or [`StepChanges::UNCHANGED`].
     pub(super) disk_from: Index,
-    /// Who sent the message that it was handed.
-    pub(super) heard_from: Option<ServerId>,
-    /// The last entry of the candidate that asked for its vote.
-    pub(super) asked: Option<EntryId>,
+    /// Sender of the message that the server received.
+    pub(super) sender: Option<ServerId>,
+    /// Last log entry of the candidate whose RequestVote the server received.
+    pub(super) candidate_last: Option<EntryId>,
 }
 
-impl Note {
-    /// After all entries.
-    pub(super) const NEVER: Index = Index(u64::MAX);
-    pub(super) const NOTHING: Note =
-        Note { started: false, log_from: Note::NEVER, disk_from: Note::NEVER, heard_from: None, asked: None };
+impl StepChanges {
+    /// Sentinel for "no change", greater than every log index.
+    pub(super) const UNCHANGED: Index = Index(u64::MAX);
+    pub(super) const NONE: StepChanges = StepChanges {
+        started: false,
+        log_from: StepChanges::UNCHANGED,
+        disk_from: StepChanges::UNCHANGED,
+        sender: None,
+        candidate_last: None,
+    };
 }
 
 /// Follower, candidate or leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Part {
+pub(super) enum RoleKind {
     Follower,
     Candidate,
     Leader,
 }
 
-/// What a running server has in memory, small enough to be compared after each event.
+/// Summary of a running server's Raft state, small enough to compare after each event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Memory {
+pub(super) struct RaftSnapshot {
     pub(super) term: Term,
     pub(super) vote: Option<ServerId>,
-    pub(super) part: Part,
+    pub(super) role: RoleKind,
     pub(super) leader: Option<ServerId>,
     pub(super) commit: Index,
     pub(super) applied: Index,
     pub(super) last: EntryId,
-    /// Whether it steps down when it leads nobody.
+    /// Whether check-quorum is enabled, so that a leader without a quorum steps down.
     pub(super) checks_quorum: bool,
 }
 
-impl Memory {
-    pub(super) fn of(raft: &Raft) -> Memory {
-        let part = match raft.role() {
-            Role::Follower(_) => Part::Follower,
-            Role::Candidate(_) => Part::Candidate,
-            Role::Leader(_) => Part::Leader,
+impl RaftSnapshot {
+    pub(super) fn of(raft: &Raft) -> RaftSnapshot {
+        let role = match raft.role() {
+            Role::Follower(_) => RoleKind::Follower,
+            Role::Candidate(_) => RoleKind::Candidate,
+            Role::Leader(_) => RoleKind::Leader,
         };
-        Memory {
+        RaftSnapshot {
             term: raft.term(),
             vote: raft.voted_for(),
-            part,
+            role,
             leader: raft.leader(),
             commit: raft.commit_index(),
             applied: raft.last_applied(),
@@ -99,8 +104,7 @@ impl Memory {
         }
     }
 
-    /// Whether it leads in a term.
-    pub(super) fn leads(&self, term: Term) -> bool {
-        self.part == Part::Leader && self.term == term
+    pub(super) fn is_leader_in(&self, term: Term) -> bool {
+        self.role == RoleKind::Leader && self.term == term
     }
 }

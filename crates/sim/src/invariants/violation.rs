@@ -1,29 +1,29 @@
-//! What was broken, as data. Sentences are made elsewhere.
+//! The list of invariants, and the types that report violations. Their user-facing text is in `crates/text`.
 
 use crate::time::Micros;
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 
-/// Names the invariants once, for the type and for all who go through them.
+/// Defines the `Invariant` enum, and the lists of its variants and their names.
 macro_rules! invariants {
     ($($(#[$doc:meta])* $name:ident,)*) => {
-        /// Something that Raft promises, or that its rules imply, at every moment of every run.
+        /// A property that Raft guarantees, or that its rules imply, at every moment of every run.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Invariant {
             $($(#[$doc])* $name,)*
         }
 
         impl Invariant {
-            /// All of them, in the order of their families.
+            /// All invariants, in declaration order.
             pub const ALL: &'static [Invariant] = &[$(Invariant::$name,)*];
 
-            /// Their names, in the same order.
+            /// Names of all invariants, in the order of [`Invariant::ALL`].
             pub const NAMES: &'static [&'static str] = &[$(stringify!($name),)*];
         }
     };
 }
 
 invariants! {
-    /// "At most one leader can be elected in a given term" (Figure 3), ever, by any of its servers.
+    /// "At most one leader can be elected in a given term" (Figure 3), over the whole run.
     ElectionSafety,
     /// "A leader never overwrites or deletes entries in its log; it only appends new entries" (Figure 3).
     LeaderAppendOnly,
@@ -36,35 +36,37 @@ invariants! {
     /// "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a
     /// different log entry for the same index" (Figure 3).
     StateMachineSafety,
-    /// "Each server will vote for at most one candidate in a given term" (§5.2), also when it restarts in between:
-    /// what it has told others, and what was on its disk, counts.
+    /// "Each server will vote for at most one candidate in a given term" (§5.2), even across restarts. Votes
+    /// count once they are sent or durable.
     OneVotePerTerm,
     /// A leader has "votes from a majority of the servers in the full cluster for the same term" (§5.2).
     ElectedByMajority,
     /// "The voter denies its vote if its own log is more up-to-date than that of the candidate" (§5.4.1).
     VoteForUpToDate,
-    /// What is committed stands on the disks of a majority, from the moment on at which a leader commits it (§5.3).
+    /// An entry is on the disks of a majority from the moment that a leader commits it (§5.3).
     CommittedOnMajority,
-    /// What is committed at an index never changes, on no server: not what one of them knows to be committed, and
-    /// not by another's committing something else there (§5.3).
+    /// A committed entry never changes: no server overwrites an entry that it has committed, or commits a
+    /// different one at the same index (§5.3).
     CommittedStays,
-    /// commitIndex is the "highest log entry known to be committed" (Figure 2): by a leader, not by a guess.
+    /// commitIndex is the "highest log entry known to be committed" (Figure 2): no server's commitIndex
+    /// exceeds what a leader has committed.
     CommitIndexIsCommitted,
     /// "Only log entries from the leader's current term are committed by counting replicas" (§5.4.2).
     CommitOwnTerm,
-    /// Along a log, terms never decrease, and none is newer than its server's current term (§5.3, §5.4.1).
+    /// Terms never decrease along a log, and none exceeds the server's current term (§5.3, §5.4.1).
     TermsInOrder,
-    /// currentTerm, votedFor and what of the log was acknowledged are there again after a restart (Figure 2,
-    /// "Persistent state on all servers").
+    /// currentTerm, votedFor and all acknowledged entries survive a restart (Figure 2, "Persistent state on
+    /// all servers").
     SurvivesRestart,
-    /// The term in a message is on its sender's disk before the message leaves (Figure 2, "Updated on stable storage
-    /// before responding to RPCs").
+    /// The term in a message is on the sender's disk before the message is sent (Figure 2, "Updated on stable
+    /// storage before responding to RPCs").
     TermDurableFirst,
-    /// A vote is on the voter's disk before anybody is told of it, the candidate's own included.
+    /// A vote is on the voter's disk before it is sent, including a candidate's vote for itself.
     VoteDurableFirst,
-    /// What is acknowledged stands on the follower's disk, as its leader has it.
+    /// Entries are on a follower's disk, and match the leader's, before the follower acknowledges them.
     EntriesDurableFirst,
-    /// An AppendEntries carries what stands in its leader's log, and a leaderCommit that its leader has (Figure 2).
+    /// An AppendEntries matches the leader's log, and its leaderCommit is at most the leader's commitIndex
+    /// (Figure 2).
     AppendEntriesFromLog,
     /// currentTerm "increases monotonically" (Figure 2).
     TermNeverFalls,
@@ -74,63 +76,65 @@ invariants! {
     LastAppliedNeverFalls,
     /// lastApplied is at most commitIndex, and commitIndex at most the last index of the log (Figure 2).
     AppliedIsCommitted,
-    /// Entries are applied in the order of the log, each once, none left out (§5.3).
+    /// Entries are applied in log order, exactly once and without gaps (§5.3).
     AppliedInOrder,
     /// Within a term, votedFor is set once (§5.2).
     VoteSetOnce,
-    /// Within a term, a server hears from one leader only (§5.2).
+    /// Within a term, a server recognizes only one leader (§5.2).
     LeaderSetOnce,
     /// Candidates and leaders have voted for themselves (§5.2).
     VotedForItself,
-    /// Followers become candidates, candidates leaders, and a new term makes anybody a follower (Figure 4): no other
-    /// ways.
+    /// Roles change only as in Figure 4: follower to candidate, candidate to leader, and back to follower. A
+    /// leader steps down only for a higher term or through check-quorum.
     RoleTransitions,
-    /// A leader has a heartbeat timer, others an election timer, and nobody both (Figure 2, Rules for Servers), except
-    /// for a leader that checks its quorum or hands over.
+    /// A leader runs only a heartbeat timer, and any other server only an election timer (Figure 2, Rules for
+    /// Servers). With check-quorum or during a leadership transfer, a leader runs both.
     TimersFitRole,
-    /// A leader counts itself for what is on its disk, no more and no less.
+    /// A leader counts itself towards a majority for exactly the entries that are on its disk.
     LeaderCountsDisk,
     /// matchIndex is at most the leader's last index (Figure 2).
     MatchIndexInLog,
-    /// matchIndex "increases monotonically" while the leader leads (Figure 2).
+    /// matchIndex "increases monotonically" during a leader's term (Figure 2).
     MatchIndexNeverFalls,
-    /// nextIndex is after matchIndex, except while a leader looks for the place of agreement with a follower that has
-    /// refused what came later.
+    /// nextIndex is greater than matchIndex, except while the leader probes for the last matching entry after
+    /// a rejection.
     NextIndexAfterMatchIndex,
-    /// nextIndex is from 1 to one past the leader's last index (Figure 2).
+    /// nextIndex is between 1 and one past the leader's last index (Figure 2).
     NextIndexInReach,
 }
 
 impl Invariant {
-    /// Its name, in one word.
+    /// Returns the name of the variant, such as `"ElectionSafety"`.
     #[must_use]
     pub fn name(self) -> &'static str {
-        // Both lists are made of the same names.
+        // `NAMES` has one element per variant, so the lookup succeeds.
         Invariant::NAMES.get(self as usize).copied().unwrap_or_default()
     }
 }
 
-/// An invariant that did not hold, and where.
+/// A detected violation of an [`Invariant`], with the servers, log position and time involved.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Violation {
-    /// Which.
+    /// The violated invariant.
     pub invariant: Invariant,
-    /// The server whose doing was seen.
+    /// Server at which the violation was detected.
     pub server: ServerId,
-    /// Those with whom it does not go together, or of whom it says something wrong; empty where it is alone with it.
+    /// Other servers involved, such as those with conflicting state. Empty if the violation concerns only
+    /// `server`.
     pub others: ServerSet,
-    /// The term that it is about: of the entry where it is about one, else of the server.
+    /// Term of the affected log entry, or the server's term if no entry is involved.
     pub term: Term,
-    /// The index that it is about; 0 where it is about none.
+    /// Affected log index, or 0 if there is none.
     pub index: Index,
-    /// When.
+    /// Virtual time of the violation.
     pub at: Micros,
-    /// How many events had been processed, the one with which it came included.
+    /// Number of events processed, including the one that caused the violation.
     pub event: u64,
 }
 
 impl Violation {
-    /// The gravest of those that the newest event has brought: Figure 3 comes first.
+    /// Returns the most severe violation of the latest event in `violations`, or `None` if the slice is
+    /// empty. The properties of Figure 3 rank highest.
     #[must_use]
     pub fn gravest(violations: &[Violation]) -> Option<&Violation> {
         let newest = violations.last()?.event;
@@ -141,7 +145,7 @@ impl Violation {
     }
 }
 
-/// The violations found, the first of each kind and place.
+/// Detected violations: the first for each invariant, server and term.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Violations {
     violations: Vec<Violation>,
@@ -150,14 +154,14 @@ pub(super) struct Violations {
 }
 
 impl Violations {
-    /// How many are kept. Where one rule is off, one thing leads to another.
-    const MOST: usize = 64;
+    /// Maximum number of violations kept. With a rule disabled, one violation causes many more.
+    const MAX_VIOLATIONS: usize = 64;
 
     pub(super) fn all(&self) -> &[Violation] {
         &self.violations
     }
 
-    /// Something is broken. The same of the same server in the same term is told once.
+    /// Records a violation, unless the list is full or has one for the same invariant, server and term.
     #[cold]
     #[inline(never)]
     pub(super) fn add(
@@ -172,14 +176,14 @@ impl Violations {
             .violations
             .iter()
             .any(|known| (known.invariant, known.server, known.term) == (invariant, server, term));
-        if !known && self.violations.len() < Violations::MOST {
+        if !known && self.violations.len() < Violations::MAX_VIOLATIONS {
             let Violations { at, event, .. } = *self;
             self.violations.push(Violation { invariant, server, others, term, index, at, event });
         }
     }
 
-    /// One that concerns a server by itself.
-    pub(super) fn alone(&mut self, invariant: Invariant, server: ServerId, term: Term, index: Index) {
+    /// Records a violation that involves a single server.
+    pub(super) fn add_single(&mut self, invariant: Invariant, server: ServerId, term: Term, index: Index) {
         self.add(invariant, server, ServerSet::EMPTY, term, index);
     }
 }

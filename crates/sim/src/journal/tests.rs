@@ -2,14 +2,14 @@ use super::*;
 use crate::{Action, Generator, Micros, ReplayEnd, Setup};
 use raftglass_raft::ServerId;
 
-/// Everything that a record leads to, in a world that goes all its way once.
-fn straight(head: &World) -> Vec<String> {
+/// Returns all happenings of the record of `head`, from one uninterrupted replay.
+fn replay_all(head: &World) -> Vec<String> {
     let mut world = World::new(head.setup().clone()).expect("a world");
-    let mut all: Vec<String> = world.recent().iter().map(told).collect();
+    let mut all: Vec<String> = world.recent().iter().map(describe).collect();
     loop {
-        let before = world.happened();
+        let before = world.happening_count();
         match step(&mut world, head) {
-            Progress::NotYet => all.extend(world.since(before).map(told)),
+            Progress::NotYet => all.extend(world.since(before).map(describe)),
             progress => {
                 assert_eq!(progress, Progress::There);
                 return all;
@@ -18,23 +18,23 @@ fn straight(head: &World) -> Vec<String> {
     }
 }
 
-fn told(happening: &Happening) -> String {
+fn describe(happening: &Happening) -> String {
     format!("{happening:?}")
 }
 
-/// Somebody who does this and that with a run: lets it go on, goes back, does something else there, takes things back.
-struct Restless {
+/// Simulated user who randomly advances a run, seeks, forks and undoes actions.
+struct RandomUser {
     history: History,
     world: World,
     random: Generator,
 }
 
-impl Restless {
+impl RandomUser {
     fn below(&mut self, end: u64) -> u64 {
         self.random.below(end.max(1))
     }
 
-    fn pass(&mut self) {
+    fn advance(&mut self) {
         let end = self.world.now().plus(Micros::from_millis(1 + self.below(1_500)));
         while self.world.next_event_at().is_some_and(|at| at <= end) {
             self.world.step();
@@ -52,12 +52,12 @@ impl Restless {
             2 => Action::Timeout { server },
             _ => Action::Propose { server, command: format!("set x {}", self.world.events()) },
         };
-        // Not all of it is possible at all times.
+        // A random action may be rejected.
         let _ = self.world.act(action);
         self.history.set_head(&self.world);
     }
 
-    /// Back to a place of a branch, which is left there, with or without something else being done.
+    /// Forks a random branch at `until`, with or without a new action.
     fn branch_off(&mut self, until: ReplayEnd) {
         let from = self.any_branch();
         let mut replay = self.history.seek(from, until).expect("a branch");
@@ -82,14 +82,14 @@ impl Restless {
         }
     }
 
-    fn turn_to(&mut self, branch: BranchId) {
+    fn switch_branch(&mut self, branch: BranchId) {
         self.history.activate(branch);
-        self.world = self.history.branch(branch).expect("it is kept").head().clone();
+        self.world = self.history.branch(branch).expect("the branch exists").head().clone();
     }
 
-    fn do_something(&mut self) {
+    fn random_step(&mut self) {
         match self.below(8) {
-            0..=2 => self.pass(),
+            0..=2 => self.advance(),
             3 | 4 => self.act(),
             5 => {
                 let events = self.below(self.world.events());
@@ -98,7 +98,7 @@ impl Restless {
             6 => self.undo(),
             _ => {
                 let branch = self.any_branch();
-                self.turn_to(branch);
+                self.switch_branch(branch);
                 let other = self.any_branch();
                 self.history.delete(other);
             }
@@ -107,28 +107,28 @@ impl Restless {
 }
 
 #[test]
-fn after_any_jumps_branches_and_undos_it_is_that_of_a_straight_replay() {
+fn journal_matches_full_replay_after_seeks_forks_and_undos() {
     for seed in 0..12 {
         let world = World::new(Setup::new(seed, 3)).expect("a world");
         let random = Generator::new(seed, b"restless", 0);
-        let mut run = Restless { history: History::new(&world), world, random };
+        let mut run = RandomUser { history: History::new(&world), world, random };
         let mut journal = Journal::default();
         for _ in 0..30 {
-            run.do_something();
-            let (steps, number) = (1 + run.below(3_000), 1 + run.below(run.world.happened()));
+            run.random_step();
+            let (steps, number) = (1 + run.below(3_000), 1 + run.below(run.world.happening_count()));
             let source =
                 Source { history: Some(&run.history), branch: run.history.active(), head: &run.world };
             journal.follow(source);
-            // Somebody looks at a place, and does not always stay until it is there.
+            // Start a read, which may be left unfinished.
             journal.read(source, number, steps);
-            let all = straight(&run.world);
+            let all = replay_all(&run.world);
             assert_eq!(journal.last(), all.len() as u64);
-            for (number, happening) in &journal.kept {
-                assert_eq!(told(happening), all[*number as usize - 1], "seed {seed}");
+            for (number, happening) in &journal.cache {
+                assert_eq!(describe(happening), all[*number as usize - 1], "seed {seed}");
             }
             while journal.read(source, number, steps) == Progress::NotYet {}
-            let after: Vec<String> = journal.since(number - 1).map(told).collect();
-            let before: Vec<String> = journal.before(number + 1).map(told).collect();
+            let after: Vec<String> = journal.since(number - 1).map(describe).collect();
+            let before: Vec<String> = journal.before(number + 1).map(describe).collect();
             assert!(!after.is_empty() && !before.is_empty());
             assert_eq!(after, all[number as usize - 1..][..after.len()]);
             assert!(before.iter().eq(all[..number as usize].iter().rev().take(before.len())));

@@ -1,9 +1,10 @@
-//! What clients do in the world, and what servers do for them (§8).
+//! Client requests, retries and redirects in the simulated cluster, and the servers' replies (§8).
 
 use super::World;
 use crate::action::{Action, ActionError, Outcome};
 use crate::client::{
-    Call, Client, ClientMessage, ClientStep, Fate, Journey, JourneyEnd, Owed, Says, WhyGaveUp,
+    Call, Client, ClientMessage, ClientMessageBody, ClientStep, Journey, JourneyEnd, LegOutcome,
+    PendingReply, WhyGaveUp,
 };
 use crate::happening::HappeningKind;
 use crate::network::MessageId;
@@ -14,10 +15,10 @@ use raftglass_raft::{EntryId, Refusal, ServerId, ServerSet};
 use std::mem;
 use std::sync::Arc;
 
-/// What clients did, in the chronicle's bytes.
+/// Tags that identify client activity in the running digest.
 #[derive(Clone, Copy)]
 #[repr(u8)]
-enum Mark {
+enum DigestTag {
     Began = 160,
     Sent,
     Arrived,
@@ -27,46 +28,46 @@ enum Mark {
 }
 
 impl World {
-    /// All clients that ever asked, in the order of their first commands.
+    /// Returns all simulated clients, in order of creation.
     #[must_use]
     pub fn clients(&self) -> &[Client] {
         &self.clients.all
     }
 
-    /// What is on its way between clients and servers, the oldest first.
+    /// Returns the messages in flight between clients and servers, oldest first.
     #[must_use]
     pub fn client_messages(&self) -> &[ClientMessage] {
         &self.clients.messages
     }
 
-    /// The ways of the last commands of clients, up to 64, the newest last.
+    /// Returns the traces of the last 64 client commands, oldest first.
     pub fn journeys(&self) -> impl DoubleEndedIterator<Item = &Arc<Journey>> {
-        self.clients.journeys.kept().iter()
+        self.clients.journeys.recent().iter()
     }
 
-    /// The clients that ask from the beginning on.
-    pub(super) fn begin_workload(&mut self) {
+    /// Creates the clients of the generated workload, and schedules their first commands.
+    pub(super) fn start_workload(&mut self) {
         for number in 1..=self.setup().clients.count {
             let id = ClientId(u64::from(number));
-            if self.client(id).is_some() {
-                self.plan_next(id);
+            if self.get_or_create_client(id).is_some() {
+                self.schedule_next_command(id);
             }
         }
     }
 
-    /// A client is given a command.
+    /// Submits a command through a client, creating the client if necessary.
     pub(super) fn ask(&mut self, id: ClientId, command: &str) -> Result<Outcome, ActionError> {
-        if command.len() > Action::LONGEST_COMMAND {
+        if command.len() > Action::MAX_COMMAND_BYTES {
             return Err(ActionError::CommandTooLong { bytes: command.len() });
         }
         if self.clients.get_mut(id).is_some_and(|client| client.call.is_some()) {
             return Err(ActionError::ClientWaits { client: id });
         }
-        let tag = self.begin(id, command.to_owned());
+        let tag = self.begin_call(id, command.to_owned());
         tag.map(|tag| Outcome::Asked { tag }).ok_or(ActionError::ClientWaits { client: id })
     }
 
-    fn client(&mut self, id: ClientId) -> Option<&mut Client> {
+    fn get_or_create_client(&mut self, id: ClientId) -> Option<&mut Client> {
         if self.clients.get_mut(id).is_none() {
             let client = Client::new(id, self.setup().seed, self.members())?;
             self.clients.all.push(client);
@@ -74,146 +75,150 @@ impl World {
         self.clients.get_mut(id)
     }
 
-    fn begin(&mut self, id: ClientId, command: String) -> Option<RequestTag> {
+    fn begin_call(&mut self, id: ClientId, command: String) -> Option<RequestTag> {
         let now = self.now;
-        let client = self.client(id)?;
+        let client = self.get_or_create_client(id)?;
         client.serial += 1;
         let tag = RequestTag { client: id, serial: client.serial };
-        client.call = Some(Call { tag, command: command.clone(), since: now, attempt: 0, hops: 0 });
-        self.chronicle.ink().tag(Mark::Began as u8).asked_by(tag).bytes(command.as_bytes());
+        client.call = Some(Call { tag, command: command.clone(), since: now, attempt: 0, redirects: 0 });
+        self.digest_state.input().tag(DigestTag::Began as u8).request_tag(tag).bytes(command.as_bytes());
         self.clients.journeys.begin(tag, command.clone(), now);
-        self.tell(tag, ClientStep::Began { command });
-        self.attempt(id);
+        self.report_client_step(tag, ClientStep::Began { command });
+        self.start_attempt(id);
         Some(tag)
     }
 
-    /// Asks the server that it takes for the leader, and waits as long as its patience lasts.
-    fn attempt(&mut self, id: ClientId) {
+    /// Sends the command to the presumed leader, and starts the timeout.
+    fn start_attempt(&mut self, id: ClientId) {
         let until = self.now.plus(self.setup().clients.patience);
         let Some(call) = self.clients.get_mut(id).and_then(|client| client.call.as_mut()) else { return };
         call.attempt += 1;
-        call.hops = 0;
+        call.redirects = 0;
         self.set_client_timer(id, until);
-        self.ask_contact(id);
+        self.send_to_contact(id);
     }
 
-    fn ask_contact(&mut self, id: ClientId) {
+    fn send_to_contact(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(id) else { return };
         let (Some(Call { tag, command, attempt, .. }), server) = (client.call.clone(), client.contact) else {
             return;
         };
-        self.clients.journeys.ask(tag, server, attempt);
-        self.tell(tag, ClientStep::Asks { server, attempt });
-        self.send_client_message(tag, attempt, server, Says::Ask { command });
+        self.clients.journeys.add_leg(tag, server, attempt);
+        self.report_client_step(tag, ClientStep::Asks { server, attempt });
+        self.send_client_message(tag, attempt, server, ClientMessageBody::Ask { command });
     }
 
-    /// Its patience is at an end, or it is time for something new.
-    pub(super) fn client_timer(&mut self, id: ClientId) {
+    /// Handles a client's timer: retries or gives up after a timeout, or sends the next generated command.
+    pub(super) fn on_client_timer(&mut self, id: ClientId) {
         let (attempts, members) = (self.setup().clients.attempts, self.members());
         let Some(client) = self.clients.get_mut(id) else { return };
         client.timer = None;
         match &client.call {
             None => {
-                let command = client.invent();
-                self.begin(id, command);
+                let command = client.random_command();
+                self.begin_call(id, command);
             }
             Some(call) if call.attempt >= attempts => self.give_up(id, WhyGaveUp::NoAnswer),
             Some(_) => {
                 client.contact = next_after(members, client.contact);
-                self.attempt(id);
+                self.start_attempt(id);
             }
         }
     }
 
-    pub(super) fn client_message_arrives(&mut self, id: MessageId) {
+    pub(super) fn on_client_message(&mut self, id: MessageId) {
         let Some(message) = self.clients.take_message(id) else { return };
         if message.lost {
             return self.lose_client_message(&message);
         }
-        if !matches!(message.says, Says::Ask { .. }) {
-            self.clients.journeys.heard(message.tag, message.server, message.attempt);
+        if !matches!(message.says, ClientMessageBody::Ask { .. }) {
+            self.clients.journeys.mark_reply_received(message.tag, message.server, message.attempt);
         }
         match message.says {
-            Says::Ask { .. } => self.asked(message),
-            Says::NotLeader { leader } => {
-                self.mark_client_message(Mark::Arrived, id);
-                self.sent_elsewhere(message.tag, message.attempt, leader);
+            ClientMessageBody::Ask { .. } => self.on_client_request(message),
+            ClientMessageBody::NotLeader { leader } => {
+                self.digest_client_message(DigestTag::Arrived, id);
+                self.on_redirect(message.tag, message.attempt, leader);
             }
-            Says::Answer(answer) => {
-                self.mark_client_message(Mark::Arrived, id);
-                self.answered(message.tag, answer);
+            ClientMessageBody::Answer(answer) => {
+                self.digest_client_message(DigestTag::Arrived, id);
+                self.on_reply(message.tag, answer);
             }
         }
     }
 
-    /// A client's message reaches a server.
-    fn asked(&mut self, message: ClientMessage) {
+    /// Handles a client's request on a server.
+    fn on_client_request(&mut self, message: ClientMessage) {
         let ClientMessage { id, tag, server, attempt, ref says, .. } = message;
-        let Says::Ask { command } = says else { return };
+        let ClientMessageBody::Ask { command } = says else { return };
         let text = format!("{tag} {command}");
-        if self.running(server).is_err() {
+        if self.require_running(server).is_err() {
             return self.lose_client_message(&message);
         }
-        self.mark_client_message(Mark::Arrived, id);
-        let asked = (tag, server, attempt);
-        let leader = match self.run(server, |raft, output| raft.propose(text.as_bytes(), output)) {
+        self.digest_client_message(DigestTag::Arrived, id);
+        let leg = (tag, server, attempt);
+        let leader = match self.step_server(server, |raft, output| raft.propose(text.as_bytes(), output)) {
             Some(Ok(entry)) => {
-                self.clients.owed.push(Owed { server, entry, tag, attempt });
-                self.clients.journeys.came(asked, Fate::Taken { entry });
-                return self.tell(tag, ClientStep::Taken { server, entry });
+                self.clients.pending_replies.push(PendingReply { server, entry, tag, attempt });
+                self.clients.journeys.set_outcome(leg, LegOutcome::Taken { entry });
+                return self.report_client_step(tag, ClientStep::Taken { server, entry });
             }
             Some(Err(Refusal::NotLeader { leader })) => leader,
             Some(Err(Refusal::HandingOver { to })) => Some(to),
-            // Too much is uncommitted, so it says nothing: asking others at once would not help.
-            Some(Err(_)) | None => return self.clients.journeys.came(asked, Fate::Ignored),
+            // Too many entries are uncommitted. Send no response, since an immediate retry elsewhere would
+            // not help.
+            Some(Err(_)) | None => return self.clients.journeys.set_outcome(leg, LegOutcome::Ignored),
         };
-        self.clients.journeys.came(asked, Fate::Redirected { leader });
-        self.send_client_message(tag, attempt, server, Says::NotLeader { leader });
+        self.clients.journeys.set_outcome(leg, LegOutcome::Redirected { leader });
+        self.send_client_message(tag, attempt, server, ClientMessageBody::NotLeader { leader });
     }
 
-    /// A server has applied an entry: whoever waits there for this index is told.
-    pub(super) fn applied_for_clients(&mut self, server: ServerId, entry: EntryId, answer: Option<&Answer>) {
-        let concerned = |owed: &Owed| owed.server == server && owed.entry.index == entry.index;
-        for owed in self.clients.take_owed(concerned) {
-            let (says, fate) = match answer {
-                Some(answer) if owed.entry == entry => {
-                    (Says::Answer(answer.clone()), Fate::Answered { entry })
+    /// Responds to the clients that are waiting on `server` for the index of an applied entry.
+    pub(super) fn reply_to_clients(&mut self, server: ServerId, entry: EntryId, answer: Option<&Answer>) {
+        let matches = |pending: &PendingReply| pending.server == server && pending.entry.index == entry.index;
+        for pending in self.clients.take_pending_replies(matches) {
+            let (says, outcome) = match answer {
+                Some(answer) if pending.entry == entry => {
+                    (ClientMessageBody::Answer(answer.clone()), LegOutcome::Answered { entry })
                 }
-                _ => (Says::NotLeader { leader: None }, Fate::Replaced { entry: owed.entry }),
+                _ => (
+                    ClientMessageBody::NotLeader { leader: None },
+                    LegOutcome::Replaced { entry: pending.entry },
+                ),
             };
-            self.clients.journeys.came((owed.tag, server, owed.attempt), fate);
-            self.send_client_message(owed.tag, owed.attempt, server, says);
+            self.clients.journeys.set_outcome((pending.tag, server, pending.attempt), outcome);
+            self.send_client_message(pending.tag, pending.attempt, server, says);
         }
     }
 
-    /// A server is gone, and with it all answers that it owed.
-    pub(super) fn forget_owed(&mut self, server: ServerId) {
-        self.clients.take_owed(|owed| owed.server == server);
+    /// Discards the pending replies of a stopped server.
+    pub(super) fn drop_pending_replies(&mut self, server: ServerId) {
+        self.clients.take_pending_replies(|pending| pending.server == server);
     }
 
-    /// Follows a server's hint, or tries the next one; not for ever, for two servers may send it from one to the
-    /// other.
-    fn sent_elsewhere(&mut self, tag: RequestTag, attempt: u32, leader: Option<ServerId>) {
-        let (members, most) = (self.members(), 2 * u32::from(self.setup().servers));
+    /// Follows a redirect, or tries the next server if it names no leader. Redirects are limited, because two
+    /// servers may redirect to each other.
+    fn on_redirect(&mut self, tag: RequestTag, attempt: u32, leader: Option<ServerId>) {
+        let (members, max_redirects) = (self.members(), 2 * u32::from(self.setup().servers));
         let Some(client) = self.clients.get_mut(tag.client) else { return };
         let Some(call) = client.call.as_mut().filter(|call| (call.tag, call.attempt) == (tag, attempt))
         else {
             return;
         };
-        call.hops += 1;
-        if call.hops > most {
+        call.redirects += 1;
+        if call.redirects > max_redirects {
             return;
         }
         client.contact = leader.unwrap_or_else(|| next_after(members, client.contact));
-        self.ask_contact(tag.client);
+        self.send_to_contact(tag.client);
     }
 
-    fn answered(&mut self, tag: RequestTag, answer: Answer) {
+    fn on_reply(&mut self, tag: RequestTag, answer: Answer) {
         if self.end_call(tag) {
-            self.chronicle.ink().tag(Mark::Answered as u8).asked_by(tag);
+            self.digest_state.input().tag(DigestTag::Answered as u8).request_tag(tag);
             self.clients.journeys.end(tag, self.now, JourneyEnd::Answered(answer.clone()));
-            self.tell(tag, ClientStep::Answered { answer });
-            self.plan_next(tag.client);
+            self.report_client_step(tag, ClientStep::Answered { answer });
+            self.schedule_next_command(tag.client);
         }
     }
 
@@ -222,30 +227,31 @@ impl World {
             return;
         };
         if self.end_call(tag) {
-            self.chronicle.ink().tag(Mark::GaveUp as u8).asked_by(tag);
+            self.digest_state.input().tag(DigestTag::GaveUp as u8).request_tag(tag);
             self.clients.journeys.end(tag, self.now, JourneyEnd::GaveUp(why));
-            self.tell(tag, ClientStep::GaveUp { why });
-            self.plan_next(id);
+            self.report_client_step(tag, ClientStep::GaveUp { why });
+            self.schedule_next_command(id);
         }
     }
 
-    /// Ends the waiting for a command; `false` if nobody waits for it.
+    /// Clears an outstanding command and cancels its timeout. Returns `false` if the command is not
+    /// outstanding.
     fn end_call(&mut self, tag: RequestTag) -> bool {
         let Some(client) = self.clients.get_mut(tag.client) else { return false };
         if client.call.take_if(|call| call.tag == tag).is_none() {
             return false;
         }
         if let Some(key) = client.timer.take() {
-            self.queue.call_off(key);
+            self.queue.cancel(key);
         }
         true
     }
 
-    /// The page is loaded again: who waited is gone, and so is all that was on its way.
+    /// Handles a page reload: drops all client messages, and makes all waiting clients give up.
     pub(super) fn reload_clients(&mut self) {
-        self.clients.owed.clear();
+        self.clients.pending_replies.clear();
         for message in mem::take(&mut self.clients.messages) {
-            self.queue.call_off(message.key);
+            self.queue.cancel(message.key);
             self.lose_client_message(&message);
         }
         let ids: Vec<ClientId> = self.clients.all.iter().map(|client| client.id).collect();
@@ -254,21 +260,21 @@ impl World {
         }
     }
 
-    /// Takes a client's message off the network; `false` if it is not there.
+    /// Drops a client message in flight. Returns `false` if there is none with this ID.
     pub(super) fn drop_client_message(&mut self, id: MessageId) -> bool {
         let Some(message) = self.clients.take_message(id) else { return false };
-        self.queue.call_off(message.key);
+        self.queue.cancel(message.key);
         self.lose_client_message(&message);
         true
     }
 
-    /// Plans the next command of an automatic client.
-    fn plan_next(&mut self, id: ClientId) {
+    /// Schedules the next command of a client, if it is part of the generated workload.
+    fn schedule_next_command(&mut self, id: ClientId) {
         let settings = &self.setup().clients;
-        let (pause, count) = (settings.pause(), u64::from(settings.count));
+        let (think_time, count) = (settings.think_time(), u64::from(settings.count));
         let now = self.now;
         if let Some(client) = self.clients.get_mut(id).filter(|_| (1..=count).contains(&id.0)) {
-            let at = now.plus(client.generator.within(pause));
+            let at = now.plus(client.generator.within(think_time));
             self.set_client_timer(id, at);
         }
     }
@@ -276,42 +282,48 @@ impl World {
     fn set_client_timer(&mut self, id: ClientId, at: Micros) {
         let Some(client) = self.clients.get_mut(id) else { return };
         if let Some(key) = client.timer.take() {
-            self.queue.call_off(key);
+            self.queue.cancel(key);
         }
-        client.timer = Some(self.queue.plan(at, Event::Client(id)));
+        client.timer = Some(self.queue.schedule(at, Event::Client(id)));
     }
 
-    fn send_client_message(&mut self, tag: RequestTag, attempt: u32, server: ServerId, says: Says) {
+    fn send_client_message(
+        &mut self,
+        tag: RequestTag,
+        attempt: u32,
+        server: ServerId,
+        says: ClientMessageBody,
+    ) {
         let dials = self.dials.clone();
         let Some(client) = self.clients.get_mut(tag.client) else { return };
         // Always two draws, as for messages between servers.
         let arrives = self.now.plus(client.generator.within(dials.latency));
         let lost = client.generator.chance(dials.loss_ppm);
         let id = self.network.next_id();
-        let key = self.queue.plan(arrives, Event::ClientMessage(id));
+        let key = self.queue.schedule(arrives, Event::ClientMessage(id));
         let message = ClientMessage { id, tag, server, says, arrives, lost, attempt, key };
-        self.chronicle.ink().tag(Mark::Sent as u8).client_message(&message);
+        self.digest_state.input().tag(DigestTag::Sent as u8).client_message(&message);
         self.clients.messages.push(message);
     }
 
     fn lose_client_message(&mut self, message: &ClientMessage) {
         let ClientMessage { tag, server, attempt, says, .. } = message;
-        if matches!(says, Says::Ask { .. }) {
-            self.clients.journeys.came((*tag, *server, *attempt), Fate::Lost);
+        if matches!(says, ClientMessageBody::Ask { .. }) {
+            self.clients.journeys.set_outcome((*tag, *server, *attempt), LegOutcome::Lost);
         }
-        self.mark_client_message(Mark::Lost, message.id);
+        self.digest_client_message(DigestTag::Lost, message.id);
     }
 
-    fn mark_client_message(&mut self, mark: Mark, id: MessageId) {
-        self.chronicle.ink().tag(mark as u8).number(id.0);
+    fn digest_client_message(&mut self, digest_tag: DigestTag, id: MessageId) {
+        self.digest_state.input().tag(digest_tag as u8).number(id.0);
     }
 
-    fn tell(&mut self, tag: RequestTag, step: ClientStep) {
+    fn report_client_step(&mut self, tag: RequestTag, step: ClientStep) {
         self.happenings.add(HappeningKind::Client { tag, step });
     }
 }
 
-/// The next server in order; after the last one comes the first.
+/// Returns the server after `server` in ID order, wrapping around.
 fn next_after(members: ServerSet, server: ServerId) -> ServerId {
     members.iter().find(|next| *next > server).or_else(|| members.iter().next()).unwrap_or(server)
 }

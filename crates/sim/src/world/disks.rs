@@ -1,11 +1,11 @@
-//! What is done to a disk from outside.
+//! Actions on disks: edits, repairs and injected faults.
 
 use super::World;
-use super::actions::Mark;
+use super::actions::DigestTag;
 use crate::action::ActionError;
 use crate::happening::HappeningKind;
 use crate::server::Server;
-use crate::setup::{Dial, bounded};
+use crate::setup::{Dial, check_range};
 use crate::time::{Micros, Span};
 use raftglass_node::store::{self, Change};
 use raftglass_raft::{Index, ServerId};
@@ -21,19 +21,19 @@ impl World {
             Some(value) => Change::Set { key: key.into(), value: value.into() },
             None => Change::Remove { key: key.into() },
         };
-        self.known(id)?;
+        self.require_server(id)?;
         self.change_cells(id, &[change]);
         Ok(())
     }
 
     pub(super) fn wipe(&mut self, id: ServerId) -> Result<(), ActionError> {
-        let changes = store::wipe(self.stopped(id)?.disk.cells());
+        let changes = store::wipe(self.require_stopped(id)?.disk.cells());
         self.change_cells(id, &changes);
         Ok(())
     }
 
     pub(super) fn repair(&mut self, id: ServerId) -> Result<(), ActionError> {
-        let cells = self.stopped(id)?.disk.cells();
+        let cells = self.require_stopped(id)?.disk.cells();
         if store::recover(cells).is_ok() {
             return Err(ActionError::NothingToDo { server: id });
         }
@@ -42,69 +42,69 @@ impl World {
         Ok(())
     }
 
-    /// Changes a disk behind its server's back.
+    /// Changes the cells of a disk directly, without notifying its server.
     fn change_cells(&mut self, id: ServerId, changes: &[Change]) {
         let Some(server) = self.server_mut(id) else { return };
         let stopped = server.running().is_none();
-        server.disk.change(changes, stopped);
+        server.disk.edit(changes, stopped);
         if let Some(invariants) = &mut self.invariants {
-            invariants.disk_changed(id, Index::ZERO);
+            invariants.on_disk_change(id, Index::ZERO);
         }
-        self.changed(id, Mark::Cells, HappeningKind::DiskChanged { server: id });
+        self.record_change(id, DigestTag::Cells, HappeningKind::DiskChanged { server: id });
         for change in changes {
-            self.chronicle.ink().change(change);
+            self.digest_state.input().change(change);
         }
     }
 
     pub(super) fn fill_disk(&mut self, id: ServerId) -> Result<(), ActionError> {
-        self.or_as_before(id, Mark::Filled, |server| server.disk.fill())?;
+        self.modify_server(id, DigestTag::Filled, |server| server.disk.fill())?;
         self.happenings.add(HappeningKind::DiskChanged { server: id });
         self.fail_write(id);
         Ok(())
     }
 
     pub(super) fn free_disk(&mut self, id: ServerId) -> Result<(), ActionError> {
-        self.or_as_before(id, Mark::Freed, |server| server.disk.free())?;
+        self.modify_server(id, DigestTag::Freed, |server| server.disk.free())?;
         self.happenings.add(HappeningKind::DiskChanged { server: id });
         Ok(())
     }
 
     pub(super) fn fail_disk(&mut self, id: ServerId) -> Result<(), ActionError> {
-        self.or_as_before(id, Mark::Failing, |server| server.disk.set_failing())?;
+        self.modify_server(id, DigestTag::Failing, |server| server.disk.set_failing())?;
         self.fail_write(id);
         Ok(())
     }
 
-    /// The write under way fails at once; that of a paused server when it goes on.
+    /// Fails the write in progress immediately. On a paused server it fails after the server resumes.
     fn fail_write(&mut self, id: ServerId) {
         if self.server(id).is_some_and(|server| server.disk.pending().len() > 0 && !server.paused()) {
-            self.write_done(id);
+            self.complete_write(id);
         }
     }
 
     pub(super) fn set_lying(&mut self, id: ServerId, lies: bool) -> Result<(), ActionError> {
-        let mark = if lies { Mark::Lies } else { Mark::Honest };
-        self.or_as_before(id, mark, |server| server.disk.set_lying(lies))
+        let tag = if lies { DigestTag::LyingStarted } else { DigestTag::LyingStopped };
+        self.modify_server(id, tag, |server| server.disk.set_lying(lies))
     }
 
     pub(super) fn slow_disk(&mut self, id: ServerId, extra: Span) -> Result<(), ActionError> {
-        bounded(Dial::Disk, extra, Micros::ZERO).map_err(ActionError::OutOfBounds)?;
-        self.or_as_before(id, Mark::SlowDisk, |server| server.disk.set_extra(extra))?;
-        self.chronicle.ink().span(extra);
+        check_range(Dial::Disk, extra, Micros::ZERO).map_err(ActionError::OutOfBounds)?;
+        self.modify_server(id, DigestTag::SlowDisk, |server| server.disk.set_extra_latency(extra))?;
+        self.digest_state.input().span(extra);
         Ok(())
     }
 
-    /// Changes something about a server, unless it is that way already.
-    pub(super) fn or_as_before(
+    /// Applies `change` to a server, and fails with `NothingToDo` if it returns `false`.
+    pub(super) fn modify_server(
         &mut self,
         id: ServerId,
-        mark: Mark,
+        tag: DigestTag,
         change: impl FnOnce(&mut Server) -> bool,
     ) -> Result<(), ActionError> {
-        if !change(self.known(id)?) {
+        if !change(self.require_server(id)?) {
             return Err(ActionError::NothingToDo { server: id });
         }
-        self.mark(id, mark);
+        self.digest_mark(id, tag);
         Ok(())
     }
 }

@@ -1,4 +1,4 @@
-//! Carrying out what a server wants: its host's part.
+//! Starting and stopping servers, and executing their output: writes, messages, timers and applied entries.
 
 use super::World;
 use crate::action::Outcome;
@@ -17,11 +17,11 @@ use raftglass_raft::{
 use std::convert::Infallible;
 use std::mem;
 
-/// What a server did, in the chronicle's bytes.
+/// Tags that identify a server's effects in the running digest.
 #[derive(Clone, Copy)]
 #[repr(u8)]
-enum Mark {
-    Made = 32,
+enum DigestTag {
+    Started = 32,
     Refused,
     Stopped,
     Writes,
@@ -33,13 +33,13 @@ enum Mark {
 }
 
 impl World {
-    /// Makes a server anew from what its disk's cells hold. It refuses to start when they make no sense.
-    pub(super) fn make(&mut self, id: ServerId) -> Outcome {
+    /// Loads a server's disk and starts the server. The server stays stopped if the disk is corrupt.
+    pub(super) fn boot(&mut self, id: ServerId) -> Outcome {
         let Some(server) = self.server_mut(id) else { return Outcome::RefusedToStart };
         server.version += 1;
-        if let Err(corruption) = server.disk.read() {
+        if let Err(corruption) = server.disk.load() {
             server.state = State::Stopped(StopReason::Corrupt(corruption));
-            self.chronicle.ink().tag(Mark::Refused as u8).server(id);
+            self.digest_state.input().tag(DigestTag::Refused as u8).server(id);
             self.happenings.add(HappeningKind::RefusedToStart { server: id });
             return Outcome::RefusedToStart;
         }
@@ -71,63 +71,64 @@ impl World {
             paused: None,
         });
         if let Some(invariants) = &mut self.invariants {
-            invariants.started(id);
+            invariants.on_start(id);
         }
-        self.chronicle.ink().tag(Mark::Made as u8).server(id).number(u64::from(incarnation));
+        self.digest_state.input().tag(DigestTag::Started as u8).server(id).number(u64::from(incarnation));
         self.happenings.add(HappeningKind::Started { server: id, incarnation, term });
-        self.carry_out(id, output);
+        self.execute_output(id, output);
     }
 
-    /// Takes a running server out of memory, with its timers and the messages that wait. What its disk is at is
-    /// the caller's business.
-    pub(super) fn unmake(&mut self, id: ServerId, reason: StopReason) -> Option<Running> {
+    /// Stops a running server, cancels its timers and deferred events, and returns its volatile state. The
+    /// caller must handle its pending writes.
+    pub(super) fn shut_down(&mut self, id: ServerId, reason: StopReason) -> Option<Running> {
         let server = self.server_mut(id)?;
         server.version += 1;
         let State::Running(mut running) = mem::replace(&mut server.state, State::Stopped(reason)) else {
             return None;
         };
         for armed in [running.election, running.heartbeat].into_iter().flatten() {
-            self.queue.call_off(armed.key);
+            self.queue.cancel(armed.key);
         }
-        self.forsake(&mut running);
-        self.forget_owed(id);
-        self.reads.abandoned(id, self.now);
+        self.drop_deferred_messages(&mut running);
+        self.drop_pending_replies(id);
+        self.reads.fail_pending(id, self.now);
         if let Some(invariants) = &mut self.invariants {
             invariants.touch(id);
         }
-        self.chronicle.ink().tag(Mark::Stopped as u8).server(id);
+        self.digest_state.input().tag(DigestTag::Stopped as u8).server(id);
         Some(running)
     }
 
-    /// Lets a running server do something, and carries out what it wants.
-    pub(super) fn run<T>(
+    /// Calls `call` on a server's Raft instance, and executes the resulting output. Returns `None` if the
+    /// server is not running.
+    pub(super) fn step_server<T>(
         &mut self,
         id: ServerId,
         call: impl FnOnce(&mut Raft, &mut Output) -> T,
     ) -> Option<T> {
         let mut output = mem::take(&mut self.output);
         let server = self.servers.get_mut(id.position())?;
-        let before = server.glimpse();
+        let before = server.visible_state();
         let raft = &mut server.running_mut()?.raft;
         let end = raft.log().last_index();
         let result = call(raft, &mut output);
-        self.milestones.note(raft, end, self.now);
+        self.milestones.record(raft, end, self.now);
         if let Some(invariants) = &mut self.invariants {
             invariants.touch(id);
         }
-        self.carry_out(id, output);
+        self.execute_output(id, output);
         let server = self.servers.get_mut(id.position())?;
-        if server.glimpse() != before {
+        if server.visible_state() != before {
             server.version += 1;
         }
         Some(result)
     }
 
-    fn carry_out(&mut self, id: ServerId, mut output: Output) {
+    fn execute_output(&mut self, id: ServerId, mut output: Output) {
         for decision in output.decisions.iter_mut().flat_map(|decisions| decisions.drain(..)) {
             self.happenings.add(HappeningKind::Decided { server: id, decision });
         }
-        let Ok(()) = execute_output(&mut output, &mut HostOf { world: self, server: id });
+        let Ok(()) = execute_output(&mut output, &mut ServerHost { world: self, server: id });
         self.output = output;
     }
 
@@ -140,10 +141,10 @@ impl World {
         };
         let (TimerChange::Armed { timer, .. } | TimerChange::Stopped { timer }) = change;
         if let Some(armed) = running.timer_mut(timer).take() {
-            self.queue.call_off(armed.key);
+            self.queue.cancel(armed.key);
         }
         let TimerChange::Armed { why, .. } = change else {
-            self.chronicle.ink().tag(Mark::Disarmed as u8).tag(timer as u8);
+            self.digest_state.input().tag(DigestTag::Disarmed as u8).tag(timer as u8);
             return;
         };
         let length = match timer {
@@ -153,25 +154,26 @@ impl World {
         };
         let fires = now.plus(length);
         self.arm(id, timer, Armed { since: now, fires, why, key: EventKey::NONE });
-        self.chronicle.ink().tag(Mark::Armed as u8).tag(timer as u8).time(fires);
+        self.digest_state.input().tag(DigestTag::Armed as u8).tag(timer as u8).time(fires);
     }
 
     fn write(&mut self, id: ServerId, write: Write) {
         let now = self.now;
         let Some(server) = self.servers.get_mut(id.position()) else { return };
-        let span = self.dials.disk.plus(server.disk.extra());
-        let begun = server.disk.free_at(now);
+        let span = self.dials.disk.plus(server.disk.extra_latency());
+        let begun = server.disk.next_write_start(now);
         let Some(running) = server.running_mut() else { return };
         let done = begun.plus(running.generator.within(span));
-        let key = self.queue.plan(done, Event::Written(id));
-        self.chronicle.ink().tag(Mark::Writes as u8).write(write.id()).time(done);
+        let key = self.queue.schedule(done, Event::Written(id));
+        self.digest_state.input().tag(DigestTag::Writes as u8).durable_id(write.id()).time(done);
         if let Some(invariants) = &mut self.invariants {
-            invariants.wrote(id, write.changed_from);
+            invariants.on_write(id, write.changed_from);
         }
-        server.disk.queue(PendingWrite { write, begun, done, key });
+        server.disk.enqueue(PendingWrite { write, begun, done, key });
     }
 
-    /// Sends what the disk bears out; the rest waits, or will never leave.
+    /// Sends the messages whose state is durable. The others wait for a write, or are discarded if their
+    /// state can never become durable.
     pub(super) fn send_all(&mut self, id: ServerId, messages: impl IntoIterator<Item = Gated>) {
         for gated in messages {
             let Some(server) = self.servers.get_mut(id.position()) else { return };
@@ -192,46 +194,46 @@ impl World {
     }
 
     fn send(&mut self, message: Message) {
-        let doubled = self.carry(&message, false);
-        if doubled {
+        let duplicated = self.transmit(&message, false);
+        if duplicated {
             self.send_copy(message);
         }
     }
 
-    /// A copy that the network has made.
+    /// Sends a duplicate, which is not itself duplicated at random.
     pub(super) fn send_copy(&mut self, message: Message) {
-        self.carry(&message, true);
+        self.transmit(&message, true);
     }
 
-    /// Puts a message on its way; `true` if the network makes a copy of it.
-    fn carry(&mut self, message: &Message, copy: bool) -> bool {
+    /// Puts a message in flight. Returns whether the network duplicates it.
+    fn transmit(&mut self, message: &Message, copy: bool) -> bool {
         let id = self.network.next_id();
-        let fate = self.network.fate(message, self.now, &self.dials);
+        let delivery = self.network.plan_delivery(message, self.now, &self.dials);
         let mut flight = InFlight {
             id,
             message: message.clone(),
             sent: self.now,
-            arrives: fate.arrives,
+            arrives: delivery.arrives,
             bytes: 0,
-            doomed: fate.doomed,
+            doomed: delivery.loss,
             copy,
             held: None,
             key: EventKey::NONE,
         };
-        let ink = self.chronicle.ink().tag(Mark::Sent as u8).number(id.0).time(flight.ends());
-        let before = ink.len();
-        let bytes = ink.message(message).len() - before;
+        let input = self.digest_state.input().tag(DigestTag::Sent as u8).number(id.0).time(flight.ends());
+        let before = input.len();
+        let bytes = input.message(message).len() - before;
         flight.bytes = u32::try_from(bytes).unwrap_or(u32::MAX);
-        flight.key = self.queue.plan(flight.ends(), Event::Message(id));
+        flight.key = self.queue.schedule(flight.ends(), Event::Message(id));
         self.happenings.add(HappeningKind::Sent(flight.trip()));
-        self.network.carry(flight);
-        fate.doubled
+        self.network.insert(flight);
+        delivery.duplicated
     }
 
-    /// A read that waited may be answered, or never will be.
+    /// Completes a pending read with the key's value, or marks it as lost.
     pub(super) fn answer_read(&mut self, id: ServerId, outcome: ReadOutcome) {
         let at = self.now;
-        self.chronicle.ink().tag(Mark::Read as u8).number(outcome.read.0);
+        self.digest_state.input().tag(DigestTag::Read as u8).number(outcome.read.0);
         let Some(read) = self.reads.get_mut(outcome.read) else { return };
         let kv = self.servers.get(id.position()).and_then(Server::kv);
         read.result = match (outcome.index, kv) {
@@ -244,30 +246,31 @@ impl World {
 
     fn apply(&mut self, id: ServerId, apply: Apply) {
         let entry = EntryId { term: apply.entry.term, index: apply.index };
-        self.chronicle.ink().tag(Mark::Applied as u8).entry(entry);
+        self.digest_state.input().tag(DigestTag::Applied as u8).entry(entry);
         let Some(running) = self.servers.get_mut(id.position()).and_then(|server| server.running_mut())
         else {
             return;
         };
         if let Some(invariants) = &mut self.invariants {
-            invariants.handed(id, &apply, running.raft.log());
+            invariants.on_apply(id, &apply, running.raft.log());
         }
         let answer = running.kv.apply(&apply);
         debug_assert!(answer.is_ok(), "{answer:?}: entries are applied in order, once");
         let answer = answer.unwrap_or_default();
-        self.requests.applied(id, entry, answer.as_ref(), self.now);
-        self.applied_for_clients(id, entry, answer.as_ref());
+        self.requests.on_apply(id, entry, answer.as_ref(), self.now);
+        self.reply_to_clients(id, entry, answer.as_ref());
         self.happenings.add(HappeningKind::Applied { server: id, apply, answer });
     }
 }
 
-/// The world as one server's host. A disk that fails does so when the write is due, and ends the server then.
-struct HostOf<'a> {
+/// Implements `Effects` for one simulated server. Writes fail asynchronously, at their completion event,
+/// which stops the server.
+struct ServerHost<'a> {
     world: &'a mut World,
     server: ServerId,
 }
 
-impl Effects for HostOf<'_> {
+impl Effects for ServerHost<'_> {
     type Error = Infallible;
 
     fn change_timer(&mut self, change: TimerChange) {

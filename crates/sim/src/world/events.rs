@@ -1,48 +1,48 @@
-//! What each event does.
+//! Processing of simulation events: message deliveries, timers and write completions.
 
 use super::World;
 use crate::disk::WriteError;
 use crate::happening::HappeningKind;
 use crate::network::{InFlight, LossReason, MessageId};
 use crate::queue::Event;
-use crate::refusal::{refuses_vote, vote_refused};
 use crate::server::StopReason;
+use crate::vote_refusal::{refuses_vote, vote_refused};
 use raftglass_raft::{ServerId, Timer};
 use std::mem;
 
-/// What happened, in the chronicle's bytes.
+/// Tags that identify events in the running digest.
 #[derive(Clone, Copy)]
 #[repr(u8)]
-enum Mark {
+enum DigestTag {
     Delivered = 1,
     Lost,
     Fired,
     Written,
     DiskFull,
-    Waits,
+    Deferred,
     DiskFailed,
 }
 
 impl World {
     pub(super) fn process(&mut self, event: Event) {
-        if self.waits(event) {
-            self.chronicle.ink().tag(Mark::Waits as u8);
+        if self.defer_if_paused(event) {
+            self.digest_state.input().tag(DigestTag::Deferred as u8);
             return;
         }
         match event {
-            Event::Message(id) => self.end_of_trip(id),
+            Event::Message(id) => self.on_message_due(id),
             Event::Fire(server, timer) => self.fire(server, timer),
-            Event::Written(server) => self.write_done(server),
-            Event::Client(client) => self.client_timer(client),
-            Event::ClientMessage(id) => self.client_message_arrives(id),
+            Event::Written(server) => self.complete_write(server),
+            Event::Client(client) => self.on_client_timer(client),
+            Event::ClientMessage(id) => self.on_client_message(id),
         }
     }
 
-    fn end_of_trip(&mut self, id: MessageId) {
-        // Whoever takes a message off the network takes its event with it.
+    fn on_message_due(&mut self, id: MessageId) {
+        // Removing a message also cancels its event, so the message exists.
         let Some(flight) = self.network.take(id) else { return };
         match flight.doomed {
-            Some(doom) => self.lose(&flight, doom.why),
+            Some(loss) => self.report_loss(&flight, loss.why),
             None => self.deliver(flight),
         }
     }
@@ -50,36 +50,36 @@ impl World {
     fn deliver(&mut self, flight: InFlight) {
         let to = flight.message.to;
         if self.server(to).is_none_or(|server| server.running().is_none()) {
-            return self.lose(&flight, LossReason::ReceiverStopped);
+            return self.report_loss(&flight, LossReason::ReceiverStopped);
         }
-        self.chronicle.ink().tag(Mark::Delivered as u8).number(flight.id.0);
+        self.digest_state.input().tag(DigestTag::Delivered as u8).number(flight.id.0);
         self.happenings.add(HappeningKind::Delivered(flight.trip()));
         if let Some(invariants) = &mut self.invariants {
-            invariants.received(&flight.message);
+            invariants.on_receive(&flight.message);
         }
         let refused = refuses_vote(&flight.message.body);
-        self.run(to, |raft, output| raft.receive(flight.message, output));
+        self.step_server(to, |raft, output| raft.receive(flight.message, output));
         if refused {
-            self.tell_refusal(to);
+            self.report_vote_refusal(to);
         }
     }
 
-    /// What a server has made of the refusal of a vote is told as what it is.
-    fn tell_refusal(&mut self, candidate: ServerId) {
-        let told = self.happenings.recent().back().and_then(|last| match &last.what {
+    /// Reports a candidate's decision to ignore a denied vote as `HappeningKind::VoteRefused`.
+    fn report_vote_refusal(&mut self, candidate: ServerId) {
+        let refusal = self.happenings.recent().back().and_then(|last| match &last.what {
             HappeningKind::Decided { decision, .. } => {
                 vote_refused(self.server(candidate)?.raft()?, decision)
             }
             _ => None,
         });
-        if let Some(what) = told {
-            self.happenings.tell_last_as(what);
+        if let Some(kind) = refusal {
+            self.happenings.replace_last(kind);
         }
     }
 
-    /// A message that is off the network will not arrive.
-    pub(super) fn lose(&mut self, flight: &InFlight, why: LossReason) {
-        self.chronicle.ink().tag(Mark::Lost as u8).number(flight.id.0);
+    /// Records the loss of a message that was already removed from the network.
+    pub(super) fn report_loss(&mut self, flight: &InFlight, why: LossReason) {
+        self.digest_state.input().tag(DigestTag::Lost as u8).number(flight.id.0);
         self.happenings.add(HappeningKind::Lost { trip: flight.trip(), why });
     }
 
@@ -87,46 +87,46 @@ impl World {
         let Some(running) = self.server_mut(server).and_then(|server| server.running_mut()) else { return };
         let armed = running.timer_mut(timer).take();
         if let Some(armed) = armed {
-            // It is still planned when a timeout is an action.
-            self.queue.call_off(armed.key);
+            // The timer is still scheduled if an action fired it.
+            self.queue.cancel(armed.key);
         }
-        self.chronicle.ink().tag(Mark::Fired as u8).server(server).tag(timer as u8);
+        self.digest_state.input().tag(DigestTag::Fired as u8).server(server).tag(timer as u8);
         self.happenings.add(HappeningKind::Fired { server, timer });
-        self.run(server, |raft, output| raft.timeout(timer, output));
+        self.step_server(server, |raft, output| raft.timeout(timer, output));
     }
 
-    /// The write that the disk is at is done, or fails because there is no room.
-    pub(super) fn write_done(&mut self, id: ServerId) {
+    /// Completes a server's write in progress, or stops the server if the write fails.
+    pub(super) fn complete_write(&mut self, id: ServerId) {
         let Some(server) = self.server_mut(id) else { return };
         let changed_from = server.disk.pending().next().map(|pending| pending.write.changed_from);
-        match server.disk.finish() {
+        match server.disk.finish_write() {
             None => {}
             Some(Ok(name)) => {
                 if let Some(invariants) = &mut self.invariants {
-                    invariants.disk_changed(id, changed_from.unwrap_or_default());
+                    invariants.on_disk_change(id, changed_from.unwrap_or_default());
                 }
-                self.chronicle.ink().tag(Mark::Written as u8).server(id).write(name);
+                self.digest_state.input().tag(DigestTag::Written as u8).server(id).durable_id(name);
                 self.happenings.add(HappeningKind::Durable { server: id, name });
                 self.after_write(id);
             }
             Some(Err(WriteError::Failed)) => {
-                self.chronicle.ink().tag(Mark::DiskFailed as u8).server(id);
+                self.digest_state.input().tag(DigestTag::DiskFailed as u8).server(id);
                 self.happenings.add(HappeningKind::DiskFailed { server: id });
                 self.stop(id, StopReason::DiskFailed);
             }
-            Some(Err(WriteError::NoRoom)) => {
-                self.chronicle.ink().tag(Mark::DiskFull as u8).server(id);
+            Some(Err(WriteError::Full)) => {
+                self.digest_state.input().tag(DigestTag::DiskFull as u8).server(id);
                 self.happenings.add(HappeningKind::DiskFull { server: id });
                 self.stop(id, StopReason::DiskFull);
             }
         }
     }
 
-    /// The server learns of it first, then the messages that waited for it leave.
+    /// Notifies the Raft instance of a durable write, then sends the messages that were waiting for it.
     fn after_write(&mut self, id: ServerId) {
         let Some(server) = self.server(id) else { return };
         let durable = server.disk.durable().clone();
-        self.run(id, |raft, output| raft.written(&durable, output));
+        self.step_server(id, |raft, output| raft.written(&durable, output));
         let Some(running) = self.server_mut(id).and_then(|server| server.running_mut()) else { return };
         let waiting = mem::take(&mut running.waiting);
         self.send_all(id, waiting);

@@ -1,44 +1,44 @@
-//! A crash at every point of a run: after each write that was asked for, each that became durable, each message that
-//! left, and between any two of them. Then the server restarts, the run goes on, and every invariant holds.
+//! Tests that crash servers at every point of a run: after each requested write, completed write and sent
+//! message. The servers then restart, the run continues, and every invariant must hold.
 
-use super::cluster::{leader, outcome, pass, propose};
+use super::helpers::{advance_ms, leader, outcome, propose};
 use raftglass_raft::{DurableId, Rules, ServerId};
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{
     Action, HappeningKind, Invariant, MessageId, Micros, RequestOutcome, Setup, Violation, World,
 };
 
-/// Looks at a run after each event, and tries crashes there.
+/// Observer that tries crashes on clones of a run after each event.
 #[derive(Default)]
 struct Sweep {
-    seen: u64,
-    /// The last write under way on each disk.
+    last_happening: u64,
+    /// Last pending write on each disk.
     last_writes: Vec<(ServerId, Option<(Micros, DurableId)>)>,
-    /// What a crash came after.
-    asked: u64,
+    /// Numbers of crash points by kind: requested writes, completed writes and sent messages.
+    writes_requested: u64,
     durable: u64,
     sent: u64,
-    /// Crashes tried, and those that tore a write.
+    /// Numbers of crashes tried, and of writes that they interrupted.
     crashes: u64,
     torn: u64,
-    /// Whether a command has to be answered in the end, as in a cluster that loses no message.
-    answers: bool,
-    /// What was broken, with who crashed after which event.
-    broken: Vec<(Violation, Vec<ServerId>, u64)>,
+    /// Whether the cluster must serve a command after each crash, which is expected without message loss.
+    expects_reply: bool,
+    /// Violations found, each with the crashed servers and the event number of the crash.
+    violations: Vec<(Violation, Vec<ServerId>, u64)>,
 }
 
-/// What an event has done that a crash may come after.
+/// The servers that wrote or sent something in one event, and the messages that they sent.
 #[derive(Default)]
-struct Point {
+struct CrashPoint {
     servers: Vec<ServerId>,
     sent: Vec<MessageId>,
 }
 
 impl Sweep {
-    fn look(&mut self, world: &World) {
-        let point = self.point(world);
+    fn observe(&mut self, world: &World) {
+        let point = self.crash_point(world);
         for server in &point.servers {
-            // All that was sent has left; none of it has; all but the first is still there to be sent.
+            // Crash after all messages were sent, after none, and after only the first.
             self.crash(world, &[*server], &[]);
             if !point.sent.is_empty() {
                 self.crash(world, &[*server], &point.sent);
@@ -48,18 +48,18 @@ impl Sweep {
             }
         }
         if !point.servers.is_empty() {
-            // A power cut.
+            // Simulate a power failure of the whole cluster.
             let all: Vec<ServerId> = world.members().iter().collect();
             self.crash(world, &all, &[]);
             self.crash(world, &all, &point.sent);
         }
     }
 
-    /// Who has asked for a write, made one durable or sent something since this was asked last.
-    fn point(&mut self, world: &World) -> Point {
-        let mut point = Point::default();
-        for happening in world.since(self.seen) {
-            self.seen = happening.number;
+    /// Returns the servers that requested or completed a write or sent a message since the last call.
+    fn crash_point(&mut self, world: &World) -> CrashPoint {
+        let mut point = CrashPoint::default();
+        for happening in world.since(self.last_happening) {
+            self.last_happening = happening.number;
             match happening.what {
                 HappeningKind::Sent(trip) => {
                     self.sent += 1;
@@ -81,7 +81,7 @@ impl Sweep {
             .collect();
         for (server, last) in &last_writes {
             if last.is_some() && !self.last_writes.contains(&(*server, *last)) {
-                self.asked += 1;
+                self.writes_requested += 1;
                 point.servers.push(*server);
             }
         }
@@ -91,7 +91,7 @@ impl Sweep {
         point
     }
 
-    /// These servers crash before these messages have left, and come back: one at once, one a while later.
+    /// On a clone of `world`, drops `unsent`, crashes `servers`, restarts them, and collects the violations.
     fn crash(&mut self, world: &World, servers: &[ServerId], unsent: &[MessageId]) {
         let event = world.events();
         let mut world = world.clone();
@@ -100,98 +100,101 @@ impl Sweep {
             world.act(Action::Drop { message: *message }).unwrap();
         }
         for server in servers {
-            // It may be down already.
+            // The server may already be stopped.
             self.crashes += u64::from(world.act(Action::Crash { server: *server }).is_ok());
         }
-        let torn = |what: &HappeningKind| matches!(what, HappeningKind::Torn { .. });
+        let torn = |kind: &HappeningKind| matches!(kind, HappeningKind::Torn { .. });
         self.torn += world.since(before).filter(|happening| torn(&happening.what)).count() as u64;
-        // By turns at once and when the others have gone on.
-        pass(&mut world, if self.crashes.is_multiple_of(2) { 0 } else { 400 });
+        // Alternate between restarting immediately and after 400 ms.
+        advance_ms(&mut world, if self.crashes.is_multiple_of(2) { 0 } else { 400 });
         chaos::heal(&mut world);
-        pass(&mut world, 600);
-        self.broken.extend(world.violations().iter().map(|violation| (*violation, servers.to_vec(), event)));
-        if self.answers {
-            assert!(answered(&mut world), "{servers:?} crash after event {event}");
+        advance_ms(&mut world, 600);
+        self.violations
+            .extend(world.violations().iter().map(|violation| (*violation, servers.to_vec(), event)));
+        if self.expects_reply {
+            assert!(serves_a_command(&mut world), "{servers:?} crash after event {event}");
         }
     }
 }
 
-/// Whether the cluster takes a command and answers it, in the end.
-fn answered(world: &mut World) -> bool {
+/// Returns whether the cluster replies to a command within ten attempts.
+fn serves_a_command(world: &mut World) -> bool {
     (0..10).any(|_| {
         let Some(leader) = leader(world) else {
-            pass(world, 300);
+            advance_ms(world, 300);
             return false;
         };
         let request = propose(world, leader, "set done yes");
-        pass(world, 200);
+        advance_ms(world, 200);
         matches!(outcome(world, request), RequestOutcome::Answered { .. })
     })
 }
 
-/// An election, commands, a leader that is cut off with what it could not commit, another one, and its return: a vote
-/// and a log that change on every disk. All of it is swept.
-fn two_leaders(setup: Setup, sweep: &mut Sweep) {
+/// Sweeps a run in which votes and logs change on every disk: a leader is disconnected with an uncommitted
+/// entry, is replaced, and reconnects.
+fn sweep_leader_change(setup: Setup, sweep: &mut Sweep) {
     let mut world = World::new(setup).unwrap();
-    (sweep.seen, sweep.last_writes) = (0, Vec::new());
-    let mut go_on = |world: &mut World, millis| {
+    (sweep.last_happening, sweep.last_writes) = (0, Vec::new());
+    let mut advance = |world: &mut World, millis| {
         let end = world.now().plus(Micros::from_millis(millis));
-        sweep.look(world);
-        chaos::run_until(world, end, |world| sweep.look(world));
+        sweep.observe(world);
+        chaos::run_until(world, end, |world| sweep.observe(world));
     };
-    go_on(&mut world, 500);
+    advance(&mut world, 500);
     let first = leader(&world).unwrap();
     propose(&mut world, first, "set x 1");
-    go_on(&mut world, 50);
+    advance(&mut world, 50);
     world.act(Action::Disconnect { server: first }).unwrap();
     propose(&mut world, first, "set x 2");
-    // It still thinks that it leads, until it is connected again.
+    // The old leader keeps its role until it is reconnected.
     while leader(&world) == Some(first) {
-        go_on(&mut world, 50);
+        advance(&mut world, 50);
     }
     let second = leader(&world).unwrap();
     propose(&mut world, second, "set x 3");
-    go_on(&mut world, 50);
+    advance(&mut world, 50);
     world.act(Action::Connect { server: first }).unwrap();
-    go_on(&mut world, 200);
+    advance(&mut world, 200);
 }
 
 #[test]
-fn a_crash_anywhere_in_a_run_with_two_leaders_breaks_nothing() {
-    let mut sweep = Sweep { answers: true, ..Sweep::default() };
+fn crash_at_any_point_of_a_leader_change_is_safe() {
+    let mut sweep = Sweep { expects_reply: true, ..Sweep::default() };
     for seed in 1..=6 {
-        two_leaders(Setup::new(seed, 3), &mut sweep);
+        sweep_leader_change(Setup::new(seed, 3), &mut sweep);
     }
-    assert_eq!(sweep.broken, []);
-    let Sweep { asked, durable, sent, crashes, torn, .. } = sweep;
-    assert!(asked > 80 && durable > 80 && sent > 400, "{asked} asked for, {durable} durable, {sent} sent");
+    assert_eq!(sweep.violations, []);
+    let Sweep { writes_requested, durable, sent, crashes, torn, .. } = sweep;
+    assert!(
+        writes_requested > 80 && durable > 80 && sent > 400,
+        "{writes_requested} asked for, {durable} durable, {sent} sent"
+    );
     assert!(crashes > 4000 && torn > 400, "{crashes} crashes, {torn} torn");
 }
 
-/// And in runs that are full of trouble anyway.
 #[test]
-fn a_crash_anywhere_in_a_troubled_run_breaks_nothing() {
+fn crash_at_any_point_of_a_run_with_faults_is_safe() {
     let mut crashes = 0;
     for seed in 1..=20 {
         let mut sweep = Sweep::default();
         let mut world = World::new(chaos::setup(seed)).unwrap();
-        Chaos::new(seed).run(&mut world, Micros::from_millis(1200), |world| sweep.look(world));
-        assert_eq!(sweep.broken, [], "seed {seed}");
+        Chaos::new(seed).run(&mut world, Micros::from_millis(1200), |world| sweep.observe(world));
+        assert_eq!(sweep.violations, [], "seed {seed}");
         crashes += sweep.crashes;
     }
     assert!(crashes > 10_000, "only {crashes}");
 }
 
-/// The sweep finds what is there to be found.
+/// Verifies that the sweep can detect violations.
 #[test]
-fn without_durability_first_a_crash_somewhere_makes_a_server_forget() {
+fn sweep_detects_lost_state_without_the_persistence_rules() {
     let on = Rules::default();
     for rules in
         [Rules { persist_vote_before_answer: false, ..on }, Rules { persist_entries_before_ack: false, ..on }]
     {
         let mut sweep = Sweep::default();
-        two_leaders(Setup { rules, ..Setup::new(1, 3) }, &mut sweep);
-        let forgot = |violation: &Violation| violation.invariant == Invariant::SurvivesRestart;
-        assert!(sweep.broken.iter().any(|(violation, ..)| forgot(violation)), "{rules:?}");
+        sweep_leader_change(Setup { rules, ..Setup::new(1, 3) }, &mut sweep);
+        let lost_state = |violation: &Violation| violation.invariant == Invariant::SurvivesRestart;
+        assert!(sweep.violations.iter().any(|(violation, ..)| lost_state(violation)), "{rules:?}");
     }
 }

@@ -1,18 +1,18 @@
-//! Going back, from anywhere to anywhere, and going on in another way.
+//! Tests of seeking and branching in a `History`.
 
-use super::cluster::{leader, server};
+use super::helpers::{leader, server};
 use raftglass_sim::chaos::Chaos;
 use raftglass_sim::{Action, BranchId, Digest, History, Micros, Place, ReplayEnd, Setup, World};
 
-/// Everything that was ever there, to compare with what is made again.
-struct Lived {
+/// A run with random faults and all its intermediate positions, for comparison with replays.
+struct RecordedRun {
     world: World,
     history: History,
-    /// After each event or action: how many events and actions, when, and the digest.
+    /// Event count, action count, virtual time and running digest after each event or action.
     places: Vec<(u64, usize, Micros, Digest)>,
 }
 
-fn lived(seed: u64, seconds: u64) -> Lived {
+fn record_run(seed: u64, seconds: u64) -> RecordedRun {
     let mut world = World::new(Setup::new(seed, 5)).unwrap();
     let mut history = History::new(&world);
     let mut places = Vec::new();
@@ -21,18 +21,18 @@ fn lived(seed: u64, seconds: u64) -> Lived {
         places.push((world.events(), world.record().actions().len(), world.now(), world.running_digest()));
     });
     history.set_head(&world);
-    Lived { world, history, places }
+    RecordedRun { world, history, places }
 }
 
 fn seek(history: &History, branch: BranchId, until: ReplayEnd) -> World {
     let mut replay = history.seek(branch, until).expect("a branch");
-    while !replay.advance(1_000).expect("it was so") {}
+    while !replay.advance(1_000).expect("the record replays") {}
     replay.into_world()
 }
 
 #[test]
-fn every_place_is_found_again_by_its_steps() {
-    let Lived { history, places, .. } = lived(3, 120);
+fn seeks_by_event_and_action_count() {
+    let RecordedRun { history, places, .. } = record_run(3, 120);
     assert!(history.branch(history.root()).unwrap().keyframes() > 2);
     for (events, actions, at, digest) in places.iter().step_by(997) {
         let world = seek(&history, history.root(), ReplayEnd::Steps { events: *events, actions: *actions });
@@ -42,8 +42,8 @@ fn every_place_is_found_again_by_its_steps() {
 }
 
 #[test]
-fn every_moment_is_found_again_with_all_that_happened_at_it() {
-    let Lived { history, places, .. } = lived(4, 60);
+fn seeks_by_virtual_time() {
+    let RecordedRun { history, places, .. } = record_run(4, 60);
     for pair in places.windows(2).step_by(601) {
         let [(events, actions, at, digest), (_, _, next, _)] = pair else { panic!("two places") };
         if at == next {
@@ -57,8 +57,8 @@ fn every_moment_is_found_again_with_all_that_happened_at_it() {
 }
 
 #[test]
-fn what_is_past_the_end_is_the_end() {
-    let Lived { world, history, .. } = lived(5, 5);
+fn seek_past_the_end_returns_the_head() {
+    let RecordedRun { world, history, .. } = record_run(5, 5);
     let far = ReplayEnd::Steps { events: u64::MAX, actions: usize::MAX };
     for until in [ReplayEnd::Time(Micros(u64::MAX)), far] {
         let end = seek(&history, history.active(), until);
@@ -67,8 +67,8 @@ fn what_is_past_the_end_is_the_end() {
 }
 
 #[test]
-fn an_action_in_the_past_begins_a_branch_and_both_go_on() {
-    let Lived { world, mut history, places } = lived(6, 40);
+fn action_in_the_past_forks_an_independent_branch() {
+    let RecordedRun { world, mut history, places } = record_run(6, 40);
     let (events, actions, _, _) = places[places.len() / 2];
     let mut other = seek(&history, history.active(), ReplayEnd::Steps { events, actions });
     other.act(Action::ReloadAll).unwrap();
@@ -87,13 +87,13 @@ fn an_action_in_the_past_begins_a_branch_and_both_go_on() {
     assert_eq!(seek(&history, root, ReplayEnd::Time(world.now())).digest(), world.digest());
     assert_eq!(seek(&history, branch, ReplayEnd::Time(other.now())).digest(), other.digest());
     assert_ne!(world.digest(), other.digest());
-    // The past that they share is the same by both ways.
+    // Both branches replay their common prefix identically.
     let before = ReplayEnd::Steps { events, actions };
     assert_eq!(seek(&history, root, before).digest(), seek(&history, branch, before).digest());
 }
 
 #[test]
-fn a_branch_at_the_very_place_of_a_keyframe_has_its_own_past() {
+fn fork_at_a_keyframe_position_does_not_share_that_keyframe() {
     let mut world = World::new(Setup::new(7, 3)).unwrap();
     world.act(Action::Crash { server: server(1) }).unwrap();
     let mut history = History::new(&world);
@@ -106,12 +106,12 @@ fn a_branch_at_the_very_place_of_a_keyframe_has_its_own_past() {
 }
 
 #[test]
-fn branches_have_names_and_can_go() {
-    let Lived { mut history, world, .. } = lived(8, 5);
+fn branches_can_be_renamed_and_deleted() {
+    let RecordedRun { mut history, world, .. } = record_run(8, 5);
     let root = history.root();
     let mut other = world.clone();
-    let leads = leader(&other).unwrap_or(server(1));
-    let _ = other.act(Action::Timeout { server: leads });
+    let server_id = leader(&other).unwrap_or(server(1));
+    let _ = other.act(Action::Timeout { server: server_id });
     let branch = history.fork(&other);
     assert!(history.rename(branch, "another election"));
     assert_eq!(history.branch(branch).unwrap().name(), "another election");
@@ -123,10 +123,10 @@ fn branches_have_names_and_can_go() {
 }
 
 #[test]
-fn a_way_that_was_long_is_short_afterwards() {
+fn keyframes_from_a_replay_shorten_later_seeks() {
     let mut world = World::new(Setup::new(9, 5)).unwrap();
     let history = History::new(&world);
-    // Nobody has told the history on the way.
+    // Advance without storing keyframes.
     while world.events() < 40_000 {
         world.step();
     }
@@ -134,16 +134,16 @@ fn a_way_that_was_long_is_short_afterwards() {
     history.set_head(&world);
     let branch = history.active();
     let until = ReplayEnd::Steps { events: 39_000, actions: 0 };
-    let long = |history: &History| {
+    let replay_distance = |history: &History| {
         let mut replay = history.seek(branch, until).expect("a branch");
-        replay.advance(0).expect("it was so");
+        replay.advance(0).expect("the record replays");
         39_000 - replay.world().events()
     };
-    assert!(long(&history) > 30_000);
+    assert!(replay_distance(&history) > 30_000);
     let mut replay = history.seek(branch, until).expect("a branch");
-    while !replay.advance(500).expect("it was so") {
-        history.pass_by(branch, replay.world());
+    while !replay.advance(500).expect("the record replays") {
+        history.note_replayed(branch, replay.world());
     }
-    assert!(long(&history) < 5_500, "{} events", long(&history));
+    assert!(replay_distance(&history) < 5_500, "{} events", replay_distance(&history));
     assert_eq!(seek(&history, branch, until).running_digest(), replay.into_world().running_digest());
 }

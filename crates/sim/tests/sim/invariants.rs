@@ -1,6 +1,6 @@
-//! The checker of invariants: each is found broken in a run where a rule is off or a disk has lost what it held. That
-//! none is where all rules are in force is seen in `safety.rs`; those that no run can break are forged, beside the
-//! checker's sources.
+//! Tests that the invariant checker detects violations when a rule is disabled or a disk loses data.
+//! `safety.rs` tests that there are none otherwise. Invariants that no run can violate are tested in
+//! `src/invariants/forged_state_tests.rs`.
 
 mod disks;
 mod rules;
@@ -9,15 +9,15 @@ use raftglass_raft::{CheckPrevLog, Rules, UpToDate};
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Action, Invariant, Micros, Place, Setup, World};
 
-/// A run of this seed's trouble, with these rules.
-fn troubled(seed: u64, rules: Rules, millis: u64) -> World {
+/// Runs `millis` milliseconds with the given rules, and the random setup and faults of `seed`.
+fn run_with_faults(seed: u64, rules: Rules, millis: u64) -> World {
     let mut world = World::new(Setup { rules, ..chaos::setup(seed) }).unwrap();
     Chaos::new(seed).run(&mut world, Micros::from_millis(millis), |_| {});
     world
 }
 
-/// The invariants that were broken, each once, in the order in which they were.
-fn broken(world: &World) -> Vec<Invariant> {
+/// Returns the distinct violated invariants, in order of detection.
+fn violated(world: &World) -> Vec<Invariant> {
     let mut kinds = Vec::new();
     for violation in world.violations() {
         if !kinds.contains(&violation.invariant) {
@@ -28,7 +28,7 @@ fn broken(world: &World) -> Vec<Invariant> {
 }
 
 #[test]
-fn a_run_does_not_depend_on_being_checked() {
+fn checking_does_not_affect_the_run() {
     for seed in 1..=10 {
         let run = |checked: bool| {
             let mut world = World::new(chaos::setup(seed)).unwrap();
@@ -43,22 +43,22 @@ fn a_run_does_not_depend_on_being_checked() {
 }
 
 #[test]
-fn what_was_found_belongs_to_its_branch() {
+fn violations_are_preserved_by_clone_and_replay() {
     let rules = Rules { persist_vote_before_answer: false, ..Rules::default() };
-    let world = troubled(1, rules, 1000);
+    let world = run_with_faults(1, rules, 1000);
     let mut other = world.clone();
     assert!(!other.violations().is_empty());
     assert_eq!(other.violations(), world.violations());
     Chaos::new(2).run(&mut other, Micros::from_millis(20_000), |_| {});
     assert!(other.violations().starts_with(world.violations()));
-    // And a replay finds the same.
-    let again = other.record().replay(Place::of(&other)).unwrap();
-    assert_eq!(again.violations(), other.violations());
+    // A replay detects the same violations.
+    let replayed = other.record().replay(Place::of(&other)).unwrap();
+    assert_eq!(replayed.violations(), other.violations());
 }
 
-/// Nothing holds any more: no rule, no disk. The run goes on, and what is kept of it is bounded.
+/// Disables all safety rules and wipes disks.
 #[test]
-fn a_run_goes_on_whatever_is_broken() {
+fn run_continues_after_violations_and_keeps_at_most_64() {
     let rules = Rules {
         adopt_higher_term: true,
         ignore_old_replies: false,
@@ -74,7 +74,7 @@ fn a_run_goes_on_whatever_is_broken() {
         match_index_from_what_was_sent: false,
         commit_only_current_term: false,
     };
-    let mut most = 0;
+    let mut max_violations = 0;
     for seed in 1..=20 {
         let mut world = World::new(Setup { rules, ..chaos::setup(seed) }).unwrap();
         let mut chaos = Chaos::new(seed);
@@ -89,7 +89,7 @@ fn a_run_goes_on_whatever_is_broken() {
         }
         let end = world.now();
         assert!(end >= Micros::from_millis(10_000), "seed {seed} went on until {end}");
-        most = most.max(world.violations().len());
+        max_violations = max_violations.max(world.violations().len());
     }
-    assert_eq!(most, 64);
+    assert_eq!(max_violations, 64);
 }

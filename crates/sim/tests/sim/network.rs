@@ -1,27 +1,27 @@
-//! The network: latency and fate of each message, drawn when it is sent.
+//! Tests of the network: message latency, loss and disconnection.
 
-use super::cluster::{elected, follower, leader, outcome, pass, propose};
+use super::helpers::{advance_ms, cluster_with_leader, follower, leader, outcome, propose};
 use raftglass_sim::{Action, HappeningKind, LossReason, MessageId, Micros, RequestOutcome, Setup, World};
 use std::collections::BTreeMap;
 
 #[test]
-fn each_message_arrives_when_it_was_said_to_or_is_lost_when_it_was_said_to() {
+fn messages_arrive_or_are_lost_as_scheduled() {
     let mut setup = Setup::new(1, 5);
     setup.dials.loss_ppm = 100_000;
     let span = setup.dials.latency;
     let mut world = World::new(setup).unwrap();
-    let mut promised = BTreeMap::new();
+    let mut scheduled = BTreeMap::new();
     let (mut delivered, mut lost) = (0, 0);
     while world.now() < Micros::from_millis(60_000) {
         world.step();
         for happening in world.since(0).filter(|happening| happening.event == world.events()) {
             match happening.what {
                 HappeningKind::Delivered(trip) => {
-                    assert_eq!(promised.remove(&trip.id), Some((happening.at, false)));
+                    assert_eq!(scheduled.remove(&trip.id), Some((happening.at, false)));
                     delivered += 1;
                 }
                 HappeningKind::Lost { trip, why: LossReason::Chance } => {
-                    assert_eq!(promised.remove(&trip.id), Some((happening.at, true)));
+                    assert_eq!(scheduled.remove(&trip.id), Some((happening.at, true)));
                     lost += 1;
                 }
                 _ => {}
@@ -31,9 +31,9 @@ fn each_message_arrives_when_it_was_said_to_or_is_lost_when_it_was_said_to() {
             let latency = flight.arrives.since(flight.sent);
             assert!((span.min..=span.max).contains(&latency));
             assert_eq!(flight.bytes as usize, raftglass_node::wire::encode(&flight.message).len());
-            let end = flight.doomed.map_or((flight.arrives, false), |doom| (doom.at, true));
+            let end = flight.doomed.map_or((flight.arrives, false), |loss| (loss.at, true));
             assert!(end.0 >= world.now() && end.0 <= flight.arrives);
-            assert_eq!(*promised.entry(flight.id).or_insert(end), end, "it never changes");
+            assert_eq!(*scheduled.entry(flight.id).or_insert(end), end, "it never changes");
         }
     }
     let share = lost * 100 / (delivered + lost);
@@ -42,7 +42,7 @@ fn each_message_arrives_when_it_was_said_to_or_is_lost_when_it_was_said_to() {
 
 #[test]
 fn a_dropped_message_does_not_arrive() {
-    let (mut world, _) = elected(1, 3);
+    let (mut world, _) = cluster_with_leader(1, 3);
     while world.in_flight().next().is_none() {
         world.step();
     }
@@ -53,7 +53,7 @@ fn a_dropped_message_does_not_arrive() {
     assert!(
         matches!(world.recent().back().unwrap().what, HappeningKind::Lost { trip, why: LossReason::Dropped } if trip.id == message)
     );
-    let arrived = |id: MessageId| move |what: &HappeningKind| matches!(what, HappeningKind::Delivered(trip) if trip.id == id);
+    let arrived = |id: MessageId| move |kind: &HappeningKind| matches!(kind, HappeningKind::Delivered(trip) if trip.id == id);
     for _ in 0..50 {
         world.step();
         assert!(!world.since(seen).any(|happening| arrived(message)(&happening.what)));
@@ -61,28 +61,28 @@ fn a_dropped_message_does_not_arrive() {
 }
 
 #[test]
-fn a_leader_that_is_cut_off_is_replaced_and_follows_when_it_is_back() {
-    let (mut world, old) = elected(1, 5);
+fn disconnected_leader_is_replaced_and_rejoins_as_follower() {
+    let (mut world, old) = cluster_with_leader(1, 5);
     world.act(Action::Disconnect { server: old }).unwrap();
     assert!(world.disconnected().contains(old));
     assert!(world.in_flight().all(|flight| flight.message.from != old && flight.message.to != old));
-    let lonely = propose(&mut world, old, "set x lonely");
-    pass(&mut world, 2000);
+    let isolated = propose(&mut world, old, "set x lonely");
+    advance_ms(&mut world, 2000);
     let new = leader(&world).unwrap();
     assert_ne!(new, old);
     let seen = propose(&mut world, new, "set x seen");
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert!(matches!(outcome(&world, seen), RequestOutcome::Answered { .. }));
-    assert_eq!(outcome(&world, lonely), RequestOutcome::Pending);
+    assert_eq!(outcome(&world, isolated), RequestOutcome::Pending);
     assert_eq!(world.server(old).unwrap().kv().unwrap().get("x"), None);
     world.act(Action::Connect { server: old }).unwrap();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert_eq!(world.server(old).unwrap().kv().unwrap().get("x"), Some("seen"));
 }
 
 #[test]
-fn a_stopped_server_receives_nothing_and_others_hear_from_it_what_it_had_sent() {
-    let (mut world, leader) = elected(1, 3);
+fn messages_to_a_stopped_server_are_lost() {
+    let (mut world, leader) = cluster_with_leader(1, 3);
     let stopped = follower(&world, leader);
     world.act(Action::Crash { server: stopped }).unwrap();
     let mut lost = 0;

@@ -1,4 +1,4 @@
-//! Somebody who sees everything that happens, counts it, and holds the disks against what the world believes of them.
+//! A test observer that counts happenings, and checks that each disk's cells match its cached durable state.
 
 use raftglass_node::store;
 use raftglass_raft::{Decision, ServerId};
@@ -6,15 +6,15 @@ use raftglass_sim::{HappeningKind, World};
 
 #[derive(Default)]
 pub struct Observer {
-    /// For telling which run it was.
+    /// Seed of the run, for failure messages.
     seed: u64,
-    seen: u64,
-    pub count: Count,
+    last_happening: u64,
+    pub count: Counts,
 }
 
-/// How often things were seen, so that a test can tell that they were.
+/// Numbers of happenings by kind, so that a test can verify that its faults occurred.
 #[derive(Clone, Copy, Default, Debug)]
-pub struct Count {
+pub struct Counts {
     pub elections: u64,
     pub applied: u64,
     pub crashes: u64,
@@ -25,32 +25,37 @@ pub struct Count {
 }
 
 impl Observer {
-    /// Of the run with this seed.
+    /// Creates an observer for the run with this seed.
     pub fn new(seed: u64) -> Observer {
         Observer { seed, ..Observer::default() }
     }
 
-    pub fn look(&mut self, world: &World) {
-        for happening in world.since(self.seen) {
-            assert_eq!(happening.number, self.seen + 1, "seed {}: nothing may happen unseen", self.seed);
-            self.seen = happening.number;
-            self.see(world, &happening.what);
+    pub fn observe(&mut self, world: &World) {
+        for happening in world.since(self.last_happening) {
+            assert_eq!(
+                happening.number,
+                self.last_happening + 1,
+                "seed {}: a happening was skipped",
+                self.seed
+            );
+            self.last_happening = happening.number;
+            self.handle(world, &happening.what);
         }
         assert_eq!(world.violations(), [], "seed {}", self.seed);
     }
 
-    fn see(&mut self, world: &World, what: &HappeningKind) {
-        match what {
+    fn handle(&mut self, world: &World, kind: &HappeningKind) {
+        match kind {
             HappeningKind::Decided { decision: Decision::BecomeLeader { .. }, .. } => {
                 self.count.elections += 1
             }
             HappeningKind::Decided { decision: Decision::Truncate { .. }, .. } => self.count.truncations += 1,
-            HappeningKind::Started { server, .. } => self.disk_is_readable(world, *server),
+            HappeningKind::Started { server, .. } => self.assert_disk_consistent(world, *server),
             HappeningKind::Applied { .. } => self.count.applied += 1,
-            HappeningKind::Durable { server, .. } => self.disk_is_readable(world, *server),
+            HappeningKind::Durable { server, .. } => self.assert_disk_consistent(world, *server),
             HappeningKind::Torn { server, .. } => {
                 self.count.torn += 1;
-                self.disk_is_readable(world, *server);
+                self.assert_disk_consistent(world, *server);
             }
             HappeningKind::DiskFull { .. } => self.count.full += 1,
             HappeningKind::Crashed { .. } => self.count.crashes += 1,
@@ -59,8 +64,8 @@ impl Observer {
         }
     }
 
-    /// The cells say what the world believes that they say.
-    fn disk_is_readable(&self, world: &World, server: ServerId) {
+    /// Asserts that a disk's cells decode to its cached durable state.
+    fn assert_disk_consistent(&self, world: &World, server: ServerId) {
         let disk = world.server(server).unwrap().disk();
         assert_eq!(
             store::recover(disk.cells()).as_ref(),

@@ -1,6 +1,6 @@
-//! A run is its record: however time is cut, whoever makes it again.
+//! Tests that a record reproduces its run, regardless of the steps in which time advances.
 
-use super::cluster::{elected, leader, pass, server};
+use super::helpers::{advance_ms, cluster_with_leader, leader, server};
 use raftglass_script::script;
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{
@@ -8,7 +8,7 @@ use raftglass_sim::{
     SetupError, World,
 };
 
-fn troubled(seed: u64, millis: u64) -> World {
+fn run_with_faults(seed: u64, millis: u64) -> World {
     let mut world = World::new(chaos::setup(seed)).unwrap();
     Chaos::new(seed).run(&mut world, Micros::from_millis(millis), |_| {});
     world
@@ -17,13 +17,13 @@ fn troubled(seed: u64, millis: u64) -> World {
 #[test]
 fn a_replay_gives_the_same_world() {
     for seed in 1..=20 {
-        let world = troubled(seed, 10_000);
+        let world = run_with_faults(seed, 10_000);
         let until = Place::of(&world);
-        let again = world.record().replay(until).unwrap();
-        assert_eq!(again.digest(), world.digest());
-        assert_eq!(again.running_digest(), world.running_digest());
-        assert_eq!(again.record(), world.record());
-        // And the text of the record does too.
+        let replayed = world.record().replay(until).unwrap();
+        assert_eq!(replayed.digest(), world.digest());
+        assert_eq!(replayed.running_digest(), world.running_digest());
+        assert_eq!(replayed.record(), world.record());
+        // The record also replays after a round trip through text.
         let text = script::print(world.record());
         let record = script::parse(&text).unwrap();
         assert_eq!(record.replay(until).unwrap().digest(), world.digest());
@@ -31,8 +31,8 @@ fn a_replay_gives_the_same_world() {
 }
 
 #[test]
-fn a_replay_in_slices_gives_the_same_world_and_says_how_far_it_is() {
-    let world = troubled(5, 5000);
+fn incremental_replay_gives_the_same_world_and_reports_progress() {
+    let world = run_with_faults(5, 5000);
     let mut replay = Replay::new(world.record().clone(), Place::of(&world)).unwrap();
     let mut slices = 0;
     while !replay.advance(100).unwrap() {
@@ -44,36 +44,36 @@ fn a_replay_in_slices_gives_the_same_world_and_says_how_far_it_is() {
 }
 
 #[test]
-fn the_cutting_of_time_changes_nothing() {
+fn step_size_does_not_affect_the_run() {
     for seed in 1..=10 {
-        let world = troubled(seed, 5000);
-        let mut chance = Generator::new(seed, b"frames", 0);
+        let world = run_with_faults(seed, 5000);
+        let mut rng = Generator::new(seed, b"frames", 0);
         for frame in [1, 137, 1000, 16_667, 100_000] {
-            let mut again = World::new(world.setup().clone()).unwrap();
+            let mut replayed = World::new(world.setup().clone()).unwrap();
             for Placed { at, after, action } in world.record().actions().iter() {
-                in_frames(&mut again, *at, frame, &mut chance);
-                assert_eq!(again.events(), *after);
-                again.act(action.clone()).unwrap();
+                advance_in_frames(&mut replayed, *at, frame, &mut rng);
+                assert_eq!(replayed.events(), *after);
+                replayed.act(action.clone()).unwrap();
             }
-            in_frames(&mut again, world.now(), frame, &mut chance);
-            assert_eq!(again.digest(), world.digest(), "seed {seed}, frames of about {frame} µs");
+            advance_in_frames(&mut replayed, world.now(), frame, &mut rng);
+            assert_eq!(replayed.digest(), world.digest(), "seed {seed}, frames of about {frame} µs");
         }
     }
 }
 
-/// In steps of about this length, some of no length at all.
-fn in_frames(world: &mut World, until: Micros, frame: u64, chance: &mut Generator) {
+/// Advances to `until` in random steps of `frame` µs on average, including steps of zero.
+fn advance_in_frames(world: &mut World, until: Micros, frame: u64, rng: &mut Generator) {
     while world.now() < until {
-        let step = Micros(chance.below(2 * frame));
+        let step = Micros(rng.below(2 * frame));
         world.advance_to(world.now().plus(step).min(until));
     }
     world.advance_to(until);
 }
 
 #[test]
-fn an_action_between_two_events_of_one_instant_is_found_again() {
+fn replays_an_action_between_simultaneous_events() {
     let mut setup = Setup::new(3, 3);
-    // All answers come at the instant of the question.
+    // With zero latency, replies arrive at the same virtual time as their requests.
     setup.dials.latency = raftglass_sim::Span::always(Micros::ZERO);
     setup.dials.disk = setup.dials.latency;
     let mut world = World::new(setup).unwrap();
@@ -83,21 +83,21 @@ fn an_action_between_two_events_of_one_instant_is_found_again() {
     assert_eq!(world.next_event_at(), Some(world.now()), "there is more to come at this instant");
     let id = leader(&world).unwrap();
     world.act(Action::Crash { server: id }).unwrap();
-    pass(&mut world, 1000);
-    let again = world.record().replay(Place::of(&world)).unwrap();
-    assert_eq!(again.digest(), world.digest());
+    advance_ms(&mut world, 1000);
+    let replayed = world.record().replay(Place::of(&world)).unwrap();
+    assert_eq!(replayed.digest(), world.digest());
 }
 
 #[test]
-fn a_clone_goes_its_own_way() {
-    let (mut world, leader) = elected(4, 5);
+fn clones_are_independent() {
+    let (mut world, leader) = cluster_with_leader(4, 5);
     let mut other = world.clone();
     assert_eq!(other.digest(), world.digest());
     other.act(Action::Crash { server: leader }).unwrap();
-    pass(&mut other, 1000);
+    advance_ms(&mut other, 1000);
     let mut third = world.clone();
-    pass(&mut world, 1000);
-    pass(&mut third, 1000);
+    advance_ms(&mut world, 1000);
+    advance_ms(&mut third, 1000);
     assert_eq!(third.digest(), world.digest());
     assert_ne!(other.digest(), world.digest());
     assert!(world.record().actions().is_empty());
@@ -107,11 +107,11 @@ fn a_clone_goes_its_own_way() {
 fn seeds_setups_and_actions_make_different_histories() {
     let run = |setup: Setup, act: Option<Action>| -> Digest {
         let mut world = World::new(setup).unwrap();
-        pass(&mut world, 300);
+        advance_ms(&mut world, 300);
         if let Some(action) = act {
             world.act(action).unwrap();
         }
-        pass(&mut world, 300);
+        advance_ms(&mut world, 300);
         world.running_digest()
     };
     let mut slower = Setup::new(1, 5);
@@ -130,13 +130,13 @@ fn seeds_setups_and_actions_make_different_histories() {
 
 #[test]
 fn an_impossible_action_changes_neither_world_nor_record() {
-    let (mut world, leader) = elected(9, 3);
-    let follower = super::cluster::follower(&world, leader);
+    let (mut world, leader) = cluster_with_leader(9, 3);
+    let follower = super::helpers::follower(&world, leader);
     let (digest, version) = (world.digest(), world.version());
-    let nobody = server(8);
-    let long = "x".repeat(Action::LONGEST_COMMAND + 1);
+    let unknown = server(8);
+    let long = "x".repeat(Action::MAX_COMMAND_BYTES + 1);
     let impossible = [
-        (Action::Crash { server: nobody }, ActionError::NoSuchServer { server: nobody }),
+        (Action::Crash { server: unknown }, ActionError::NoSuchServer { server: unknown }),
         (Action::Restart { server: leader }, ActionError::Running { server: leader }),
         (Action::Wipe { server: leader }, ActionError::Running { server: leader }),
         (Action::Connect { server: leader }, ActionError::NothingToDo { server: leader }),
@@ -147,7 +147,7 @@ fn an_impossible_action_changes_neither_world_nor_record() {
         ),
         (
             Action::Propose { server: leader, command: long },
-            ActionError::CommandTooLong { bytes: Action::LONGEST_COMMAND + 1 },
+            ActionError::CommandTooLong { bytes: Action::MAX_COMMAND_BYTES + 1 },
         ),
         (
             Action::Drop { message: raftglass_sim::MessageId(1) },
@@ -162,13 +162,13 @@ fn an_impossible_action_changes_neither_world_nor_record() {
 }
 
 #[test]
-fn a_record_that_no_run_can_have_made_is_refused() {
+fn rejects_an_invalid_record() {
     let record = |at: u64, after: u64, action: Action| {
         Record::new(Setup::new(1, 3), vec![Placed { at: Micros(at), after, action }])
     };
     let end = Place { at: Micros::from_millis(1000), events: 400 };
     let crash = Action::Crash { server: server(1) };
-    // At 5 µs there have not been 100 events, and at 10 s there have been some, but not so many.
+    // None of these positions occurs: too many events for 5 µs, then too few and too many for 10 s.
     for (at, after) in [(5, 100), (10_000_000, 0), (10_000_000, u64::MAX)] {
         let error = record(at, after, crash.clone()).replay(end).unwrap_err();
         assert_eq!(

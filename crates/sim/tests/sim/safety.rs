@@ -1,7 +1,7 @@
-//! Whatever trouble there is, Raft keeps its promises; when the trouble ends, the cluster works again.
+//! Tests that no invariant is violated under random faults, and that the cluster recovers once they end.
 
-use super::cluster::{leader, outcome, pass, propose};
-use super::observer::{Count, Observer};
+use super::helpers::{advance_ms, leader, outcome, propose};
+use super::observer::{Counts, Observer};
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Micros, RequestOutcome, World};
 
@@ -15,48 +15,48 @@ fn seeds() -> u64 {
 }
 
 #[test]
-fn no_promise_is_broken_under_crashes_cuts_losses_and_full_disks() {
-    let counts: Vec<Count> = (1..=seeds()).map(observed).collect();
-    // The trouble was real: all together there was so much of it in ten runs.
-    let enough = |name: &str, least: u64, what: fn(&Count) -> u64| {
-        let all: u64 = counts.iter().map(what).sum();
-        assert!(all >= least * seeds() / 10, "only {all} {name} in {} runs", seeds());
+fn invariants_hold_under_crashes_cuts_losses_and_full_disks() {
+    let counts: Vec<Counts> = (1..=seeds()).map(run_and_count).collect();
+    // Verify that the faults occurred. Each minimum is per ten runs.
+    let assert_enough = |name: &str, min_per_ten_runs: u64, get: fn(&Counts) -> u64| {
+        let all: u64 = counts.iter().map(get).sum();
+        assert!(all >= min_per_ten_runs * seeds() / 10, "only {all} {name} in {} runs", seeds());
     };
-    enough("elections", 100, |count| count.elections);
-    enough("entries applied", 5000, |count| count.applied);
-    enough("crashes", 200, |count| count.crashes);
-    enough("writes torn", 100, |count| count.torn);
-    enough("messages lost", 1000, |count| count.lost);
-    enough("full disks", 50, |count| count.full);
-    enough("logs truncated", 10, |count| count.truncations);
+    assert_enough("elections", 100, |count| count.elections);
+    assert_enough("entries applied", 5000, |count| count.applied);
+    assert_enough("crashes", 200, |count| count.crashes);
+    assert_enough("writes torn", 100, |count| count.torn);
+    assert_enough("messages lost", 1000, |count| count.lost);
+    assert_enough("full disks", 50, |count| count.full);
+    assert_enough("logs truncated", 10, |count| count.truncations);
 }
 
-fn observed(seed: u64) -> Count {
+fn run_and_count(seed: u64) -> Counts {
     let mut world = World::new(chaos::setup(seed)).unwrap();
     let mut observer = Observer::new(seed);
-    observer.look(&world);
-    Chaos::new(seed).run(&mut world, Micros::from_millis(20_000), |world| observer.look(world));
+    observer.observe(&world);
+    Chaos::new(seed).run(&mut world, Micros::from_millis(20_000), |world| observer.observe(world));
     observer.count
 }
 
 #[test]
-fn a_cluster_works_again_when_the_trouble_ends() {
+fn cluster_recovers_when_faults_end() {
     for seed in 1..=seeds() {
         let mut world = World::new(chaos::setup(seed)).unwrap();
         let mut observer = Observer::new(seed);
-        Chaos::new(seed).run(&mut world, Micros::from_millis(5000), |world| observer.look(world));
+        Chaos::new(seed).run(&mut world, Micros::from_millis(5000), |world| observer.observe(world));
         chaos::heal(&mut world);
-        observer.look(&world);
-        // A fifth of the messages may be lost, so an attempt may fail; not twenty.
+        observer.observe(&world);
+        // Up to 20% of messages are lost, so a single attempt may fail, but not twenty in a row.
         let answered = (0..20).any(|_| {
             let end = world.now().plus(Micros::from_millis(3000));
-            chaos::run_until(&mut world, end, |world| observer.look(world));
+            chaos::run_until(&mut world, end, |world| observer.observe(world));
             let Some(leader) = leader(&world) else { return false };
             let request = propose(&mut world, leader, "set done yes");
-            pass(&mut world, 1);
-            observer.look(&world);
+            advance_ms(&mut world, 1);
+            observer.observe(&world);
             let end = world.now().plus(Micros::from_millis(1500));
-            chaos::run_until(&mut world, end, |world| observer.look(world));
+            chaos::run_until(&mut world, end, |world| observer.observe(world));
             matches!(outcome(&world, request), RequestOutcome::Answered { .. })
         });
         assert!(answered, "seed {seed}: no command was answered for a minute");

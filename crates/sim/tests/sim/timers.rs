@@ -1,12 +1,12 @@
-//! Timers, and what is said to have changed.
+//! Tests of timers, version counters and the numbering of happenings.
 
-use super::cluster::{elected, leader, pass, server};
+use super::helpers::{advance_ms, cluster_with_leader, leader, server};
 use raftglass_raft::{Role, TimerReason};
 use raftglass_sim::{Action, HappeningKind, Micros, Setup, World};
 use std::collections::BTreeSet;
 
 #[test]
-fn election_timeouts_are_drawn_from_their_span_for_each_server_anew() {
+fn election_timeouts_are_random_within_their_range() {
     let mut lengths = BTreeSet::new();
     for seed in 0..20 {
         let world = World::new(Setup::new(seed, 5)).unwrap();
@@ -30,26 +30,26 @@ fn a_restarted_server_draws_other_timeouts() {
 }
 
 #[test]
-fn timers_run_as_the_role_wants() {
-    let (world, leader) = elected(1, 5);
+fn timers_match_the_role() {
+    let (world, leader) = cluster_with_leader(1, 5);
     for server in world.servers() {
-        let leads = server.id() == leader;
-        assert_eq!(server.heartbeat_timer().is_some(), leads);
-        assert_eq!(server.election_timer().is_some(), !leads);
+        let is_leader = server.id() == leader;
+        assert_eq!(server.heartbeat_timer().is_some(), is_leader);
+        assert_eq!(server.election_timer().is_some(), !is_leader);
     }
     let armed = world.server(leader).unwrap().heartbeat_timer().unwrap();
     assert_eq!(armed.fires.since(armed.since), Micros::from_millis(50));
 }
 
 #[test]
-fn a_timeout_can_be_had_at_any_moment() {
+fn timeout_action_fires_the_timer_immediately() {
     let mut world = World::new(Setup::new(1, 3)).unwrap();
     // An election at the very beginning.
     world.act(Action::Timeout { server: server(2) }).unwrap();
     assert!(matches!(world.server(server(2)).unwrap().raft().unwrap().role(), Role::Candidate(_)));
-    pass(&mut world, 100);
+    advance_ms(&mut world, 100);
     assert_eq!(leader(&world), Some(server(2)));
-    // A leader's is its heartbeat.
+    // On a leader, the action fires the heartbeat timer.
     let before = world.server(server(2)).unwrap().heartbeat_timer().unwrap();
     world.act(Action::Timeout { server: server(2) }).unwrap();
     let after = world.server(server(2)).unwrap().heartbeat_timer().unwrap();
@@ -60,38 +60,38 @@ fn a_timeout_can_be_had_at_any_moment() {
 
 #[test]
 fn idle_heartbeats_leave_the_followers_versions_alone() {
-    let (mut world, leader) = elected(1, 5);
+    let (mut world, leader) = cluster_with_leader(1, 5);
     let versions = |world: &World| -> Vec<u64> {
         world.servers().filter(|server| server.id() != leader).map(|server| server.version()).collect()
     };
     let (before, all) = (versions(&world), world.version());
     let events = world.events();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert!(world.events() > events + 100);
     assert!(world.version() > all + 100);
     assert_eq!(versions(&world), before);
     world.act(Action::Propose { server: leader, command: "set x 5".into() }).unwrap();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert!(versions(&world).iter().zip(&before).all(|(after, before)| after > before));
 }
 
 #[test]
 fn a_cluster_of_one_elects_itself_and_a_stopped_world_has_nothing_to_do() {
     let mut world = World::new(Setup::new(1, 1)).unwrap();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert_eq!(leader(&world), Some(server(1)));
     world.act(Action::Crash { server: server(1) }).unwrap();
     assert_eq!(world.next_event_at(), None);
     assert_eq!(world.step(), None);
     let version = world.version();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert_eq!(world.now(), Micros::from_millis(2000));
     assert!(world.version() > version);
 }
 
 #[test]
 fn happenings_are_numbered_without_gaps_and_bounded() {
-    let (mut world, _) = elected(1, 9);
+    let (mut world, _) = cluster_with_leader(1, 9);
     let mut last = world.recent().back().unwrap().number;
     for _ in 0..3000 {
         let events = world.events();

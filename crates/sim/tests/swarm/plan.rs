@@ -1,53 +1,52 @@
-//! What a seed chooses.
+//! The parameters of a swarm run, derived from its seed.
 
 use raftglass_raft::{Rules, ServerId, ServerSet};
 use raftglass_sim::chaos::{self, Chaos, Fault};
 use raftglass_sim::{ClientSettings, Generator, Invariant, Micros, Setup, Violation, World};
 
-/// Which faults may be met at all.
+/// The set of faults that a run may include.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
-    /// Those that Raft promises to survive.
-    Promised,
-    /// Those too that it does not: disks that lie or are emptied.
+pub enum FaultModel {
+    /// Only faults that Raft tolerates.
+    Tolerated,
+    /// Also disks that lose durable writes or are wiped.
     Lying,
 }
 
-/// A run before it is run.
+/// Parameters of one swarm run.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    pub kind: Kind,
+    pub kind: FaultModel,
     pub seed: u64,
     pub setup: Setup,
     pub faults: Vec<Fault>,
-    /// Whether faults are mended while the trouble goes on.
-    pub remedies: bool,
-    /// Whether the run goes on after the trouble, until something new is committed.
+    /// Whether faults are repaired at random during the fault phase.
+    pub repairs: bool,
+    /// Whether the run continues after the fault phase until a new entry is committed.
     pub recovers: bool,
-    /// Whether a majority is made well in the end. Only a test of the swarm itself does without.
+    /// Whether a majority is healed after the fault phase. `false` only in a test of the swarm itself.
     pub heals: bool,
-    /// The invariant to see broken, where others may be before it; else a run ends with whatever breaks first.
+    /// Invariant whose violation ends the run. If `None`, any violation does.
     pub wanted: Option<Invariant>,
-    /// How long the trouble lasts.
+    /// Virtual time at which the fault phase ends.
     pub until: Micros,
 }
 
 impl Plan {
-    pub fn of(kind: Kind, seed: u64) -> Plan {
-        let mut chance = Generator::new(seed, b"swarm", 0);
-        let servers = [3, 3, 3, 5, 5, 5, 2, 4, 7, 9][chance.below(10) as usize];
+    pub fn of(kind: FaultModel, seed: u64) -> Plan {
+        let mut rng = Generator::new(seed, b"swarm", 0);
+        let servers = [3, 3, 3, 5, 5, 5, 2, 4, 7, 9][rng.below(10) as usize];
         let clients = ClientSettings {
             count: 3,
             per_second: 60,
-            patience: Micros::from_millis(100 + chance.below(200)),
+            patience: Micros::from_millis(100 + rng.below(200)),
             ..ClientSettings::default()
         };
-        let mut faults: Vec<Fault> =
-            Fault::PROMISED.iter().copied().filter(|_| chance.below(2) == 0).collect();
-        if kind == Kind::Lying {
-            faults.retain(|_| chance.below(2) == 0);
+        let mut faults: Vec<Fault> = Fault::TOLERATED.iter().copied().filter(|_| rng.below(2) == 0).collect();
+        if kind == FaultModel::Lying {
+            faults.retain(|_| rng.below(2) == 0);
             faults.extend([Fault::Crash, Fault::Reload, Fault::Partition, Fault::Lie]);
-            faults.extend(Some(Fault::Wipe).filter(|_| chance.below(2) == 0));
+            faults.extend(Some(Fault::Wipe).filter(|_| rng.below(2) == 0));
             faults.sort();
             faults.dedup();
         }
@@ -56,7 +55,7 @@ impl Plan {
             seed,
             setup: Setup { servers, clients, ..chaos::setup(seed) },
             faults,
-            remedies: true,
+            repairs: true,
             recovers: true,
             heals: true,
             wanted: None,
@@ -64,36 +63,36 @@ impl Plan {
         }
     }
 
-    /// The same trouble without a rule of the paper.
-    pub fn without(self, rules: Rules, wanted: Option<Invariant>) -> Plan {
+    /// Returns this plan with other rules, and optionally an invariant that is expected to be violated.
+    pub fn with_rules(self, rules: Rules, wanted: Option<Invariant>) -> Plan {
         Plan { setup: Setup { rules, ..self.setup }, wanted, recovers: wanted.is_none(), ..self }
     }
 
-    /// The violation that ends a run in this world, if it is there.
-    pub fn end(&self, world: &World) -> Option<Invariant> {
+    /// Returns the violated invariant that ends the run, if any.
+    pub fn terminating_violation(&self, world: &World) -> Option<Invariant> {
         let ends = |violation: &&Violation| self.wanted.is_none_or(|wanted| violation.invariant == wanted);
         world.violations().iter().find(ends).map(|violation| violation.invariant)
     }
 
-    /// Who makes the trouble.
+    /// Returns the fault generator for this plan.
     pub fn chaos(&self) -> Chaos {
-        let liars = match self.kind {
-            Kind::Promised => ServerSet::EMPTY,
-            Kind::Lying => ServerSet::up_to(self.setup.servers),
+        let unreliable_disks = match self.kind {
+            FaultModel::Tolerated => ServerSet::EMPTY,
+            FaultModel::Lying => ServerSet::up_to(self.setup.servers),
         };
-        Chaos::with(self.seed, &self.faults, liars)
+        Chaos::with(self.seed, &self.faults, unreliable_disks)
     }
 
-    /// The servers that are made well in the end: a majority, at least. The same in a smaller cluster that is tried
-    /// instead.
-    pub fn well(&self) -> (ServerSet, Generator) {
-        let mut chance = Generator::new(self.seed, b"swarm well", 0);
-        let mut well: Vec<ServerId> = ServerSet::up_to(self.setup.servers).iter().collect();
-        let majority = well.len() / 2 + 1;
-        let wanted = majority + chance.below((well.len() - majority) as u64 + 1) as usize;
-        while well.len() > wanted {
-            well.remove(chance.below(well.len() as u64) as usize);
+    /// Returns the servers to heal (at least a majority), and the generator that chose them. The choice
+    /// depends only on the seed and the cluster size, so it also works for shrunk runs.
+    pub fn healthy(&self) -> (ServerSet, Generator) {
+        let mut rng = Generator::new(self.seed, b"swarm well", 0);
+        let mut healthy: Vec<ServerId> = ServerSet::up_to(self.setup.servers).iter().collect();
+        let majority = healthy.len() / 2 + 1;
+        let wanted = majority + rng.below((healthy.len() - majority) as u64 + 1) as usize;
+        while healthy.len() > wanted {
+            healthy.remove(rng.below(healthy.len() as u64) as usize);
         }
-        (well.into_iter().collect(), chance)
+        (healthy.into_iter().collect(), rng)
     }
 }

@@ -1,13 +1,13 @@
-//! What is told of a range of seeds, and of a run that fails.
+//! Statistics for a range of seeds, and the description of a failing run.
 
-use super::plan::{Kind, Plan};
+use super::plan::{FaultModel, Plan};
 use super::run::{self, Failure};
 use super::shrink;
 use raftglass_script::script;
 use raftglass_sim::ENGINE;
 use std::ops::Range;
 
-/// What runs were like.
+/// Statistics of one run.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Counts {
     pub elections: u64,
@@ -18,7 +18,7 @@ pub struct Counts {
     pub lost: u64,
 }
 
-/// What has come of a range of seeds.
+/// Aggregated results of a range of seeds.
 #[derive(Default)]
 pub struct Report {
     seeds: Range<u64>,
@@ -31,23 +31,24 @@ pub struct Report {
     pub crashes: u64,
     pub torn: u64,
     pub lost: u64,
-    /// How many runs have broken an invariant, and in how many servers or clients could see it.
-    pub broken: u64,
-    pub wrong: u64,
+    /// Number of runs that violated an invariant.
+    pub runs_with_violations: u64,
+    /// Number of runs with diverging state machines or a non-linearizable history.
+    pub runs_with_wrong_results: u64,
     slowest_recovery_ms: u64,
     pub failures: Vec<(u64, Failure)>,
 }
 
 /// Runs all seeds of a range.
-pub fn of_range(kind: Kind, seeds: Range<u64>) -> Report {
+pub fn run_seeds(kind: FaultModel, seeds: Range<u64>) -> Report {
     let name = match kind {
-        Kind::Promised => "promised",
-        Kind::Lying => "lying",
+        FaultModel::Tolerated => "promised",
+        FaultModel::Lying => "lying",
     };
     let mut report = Report { seeds: seeds.clone(), kind: name, ..Report::default() };
     for seed in seeds {
         let outcome = run::run(&Plan::of(kind, seed));
-        let Counts { elections, committed, answered, crashes, torn, lost } = outcome.eye.counts();
+        let Counts { elections, committed, answered, crashes, torn, lost } = outcome.observer.counts();
         report.runs += 1;
         report.events += outcome.world.events();
         report.elections += elections;
@@ -56,8 +57,9 @@ pub fn of_range(kind: Kind, seeds: Range<u64>) -> Report {
         report.crashes += crashes;
         report.torn += torn;
         report.lost += lost;
-        report.broken += u64::from(!outcome.world.violations().is_empty());
-        report.wrong += u64::from(outcome.eye.disagreement || !outcome.eye.linearizable());
+        report.runs_with_violations += u64::from(!outcome.world.violations().is_empty());
+        report.runs_with_wrong_results +=
+            u64::from(outcome.observer.disagreement || !outcome.observer.linearizable());
         report.slowest_recovery_ms = report.slowest_recovery_ms.max(outcome.recovery.0 / 1000);
         report.failures.extend(outcome.failure.map(|failure| (seed, failure)));
     }
@@ -65,7 +67,7 @@ pub fn of_range(kind: Kind, seeds: Range<u64>) -> Report {
 }
 
 impl Report {
-    /// One line of JSON.
+    /// Returns the report as one line of JSON.
     pub fn json(&self) -> String {
         let failures: Vec<String> = self
             .failures
@@ -74,28 +76,29 @@ impl Report {
             .collect();
         let Report { seeds: Range { start, end }, kind, runs, events, .. } = self;
         let Report { elections, committed, answered, crashes, torn, lost, .. } = self;
-        let (broken, wrong, slowest) = (self.broken, self.wrong, self.slowest_recovery_ms);
+        let (runs_with_violations, runs_with_wrong_results, slowest) =
+            (self.runs_with_violations, self.runs_with_wrong_results, self.slowest_recovery_ms);
         format!(
-            r#"{{"engine":{ENGINE},"swarm":"{kind}","seeds":"{start}..{end}","runs":{runs},"events":{events},"elections":{elections},"committed":{committed},"answered":{answered},"crashes":{crashes},"torn":{torn},"lost":{lost},"runs_with_violations":{broken},"runs_with_wrong_results":{wrong},"slowest_recovery_ms":{slowest},"failures":[{}]}}"#,
+            r#"{{"engine":{ENGINE},"swarm":"{kind}","seeds":"{start}..{end}","runs":{runs},"events":{events},"elections":{elections},"committed":{committed},"answered":{answered},"crashes":{crashes},"torn":{torn},"lost":{lost},"runs_with_violations":{runs_with_violations},"runs_with_wrong_results":{runs_with_wrong_results},"slowest_recovery_ms":{slowest},"failures":[{}]}}"#,
             failures.join(",")
         )
     }
 }
 
-/// Why a run fails, as short as it can be told.
+/// Shrinks a failing run, and returns a description with its seed, a command to repeat it and its record.
 pub fn explain(plan: &Plan, failure: &Failure) -> String {
     let shrunk = shrink::shrink(plan, *failure);
-    let variable = match plan.kind {
-        Kind::Promised => "raft_keeps",
-        Kind::Lying => "servers_that_forget",
+    let test_filter = match plan.kind {
+        FaultModel::Tolerated => "raft_keeps",
+        FaultModel::Lying => "servers_that_forget",
     };
     format!(
-        "seed {}: {failure:?}\nto repeat it: RAFTGLASS_SEED={} cargo test swarm::{variable}\n\
+        "seed {}: {failure:?}\nto repeat it: RAFTGLASS_SEED={} cargo test swarm::{test_filter}\n\
          {} actions do it, of {}. The record, for `cargo run --example replay -- @{} '#{}'`:\n\n{}",
         plan.seed,
         plan.seed,
-        shrunk.trouble,
-        shrunk.before,
+        shrunk.fault_actions,
+        shrunk.original_actions,
         shrunk.end.at.0,
         shrunk.end.events,
         script::print(&shrunk.record),

@@ -1,94 +1,96 @@
-//! One run: trouble, then a majority that is well.
+//! Execution of one swarm run: a fault phase, then a recovery phase.
 
-use super::eye::Eye;
-use super::plan::{Kind, Plan};
+use super::observer::Observer;
+use super::plan::{FaultModel, Plan};
 use super::recovery;
 use raftglass_script::search::Trial;
 use raftglass_sim::{Invariant, Micros, Placed, World};
 
-/// What a run shows that must not be.
+/// Reason why a swarm run failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Failure {
-    /// An invariant does not hold.
+    /// An invariant was violated.
     Broken(Invariant),
-    /// Servers disagree, or clients were told what no store would tell them, and no invariant has said so.
+    /// Servers applied different entries or the client history is not linearizable, but no violation was
+    /// reported.
     Silent,
-    /// The majority that is well commits nothing.
+    /// The healed majority committed no new entry.
     Stuck,
 }
 
-/// What has come of a run.
+/// Result of one swarm run.
 pub struct Outcome {
     pub world: World,
-    pub eye: Eye,
+    pub observer: Observer,
     pub failure: Option<Failure>,
-    /// How many of the record's actions are trouble; the others make a majority well and ask it.
-    pub trouble: usize,
-    /// How long the majority took to commit something new.
+    /// Number of actions in the fault phase. The rest of the record belongs to the recovery phase.
+    pub fault_actions: usize,
+    /// Virtual time that the healed majority took to apply a new entry.
     pub recovery: Micros,
 }
 
-/// The trouble of a plan, then the rest.
+/// Runs a plan with its random faults.
 pub fn run(plan: &Plan) -> Outcome {
     run_with(plan, None)
 }
 
-/// The rest after these actions in place of the plan's own trouble. Each is done at its time and place if the run has
-/// that place still; who is not possible any more is left out.
+/// Runs a plan with `actions` instead of its random faults. Each action is applied at its recorded position
+/// if the run still has it; rejected actions are skipped.
 pub fn run_again(plan: &Plan, actions: &[Placed]) -> Outcome {
     run_with(plan, Some(actions))
 }
 
 fn run_with(plan: &Plan, actions: Option<&[Placed]>) -> Outcome {
     let mut world = World::new(plan.setup.clone()).expect("a setup within its bounds");
-    let mut eye = Eye::default();
-    eye.look(&world);
+    let mut observer = Observer::default();
+    observer.observe(&world);
     match actions {
-        None => make_trouble(plan, &mut world, &mut eye),
-        Some(actions) => repeat_trouble(plan, actions, &mut world, &mut eye),
+        None => inject_faults(plan, &mut world, &mut observer),
+        Some(actions) => replay_faults(plan, actions, &mut world, &mut observer),
     }
-    let trouble = world.record().actions().len();
-    let mut failure = broken(plan, &world, &eye);
+    let fault_actions = world.record().actions().len();
+    let mut failure = find_failure(plan, &world, &observer);
     let mut recovery = Micros::ZERO;
-    if failure.is_none() && plan.recovers && plan.kind == Kind::Promised {
-        match recovery::get_on(plan, &mut world, &mut eye) {
+    if failure.is_none() && plan.recovers && plan.kind == FaultModel::Tolerated {
+        match recovery::recover(plan, &mut world, &mut observer) {
             Ok(time) => recovery = time,
             Err(recovery::Stuck) => failure = Some(Failure::Stuck),
         }
-        // What is broken comes before what is only slow.
-        failure = broken(plan, &world, &eye).or(failure);
+        // A safety failure takes precedence over a lack of progress.
+        failure = find_failure(plan, &world, &observer).or(failure);
     }
-    Outcome { world, eye, failure, trouble, recovery }
+    Outcome { world, observer, failure, fault_actions, recovery }
 }
 
-fn make_trouble(plan: &Plan, world: &mut World, eye: &mut Eye) {
+fn inject_faults(plan: &Plan, world: &mut World, observer: &mut Observer) {
     let mut chaos = plan.chaos();
-    if !plan.remedies {
+    if !plan.repairs {
         chaos = chaos.without_remedies();
     }
-    while world.now() < plan.until && fine(plan, world) {
+    while world.now() < plan.until && should_continue(plan, world) {
         let next = world.now().plus(Micros::from_millis(50));
-        chaos.run(world, next.min(plan.until), |world| eye.look(world));
+        chaos.run(world, next.min(plan.until), |world| observer.observe(world));
     }
 }
 
-fn repeat_trouble(plan: &Plan, actions: &[Placed], world: &mut World, eye: &mut Eye) {
+fn replay_faults(plan: &Plan, actions: &[Placed], world: &mut World, observer: &mut Observer) {
     let trial = Trial { setup: plan.setup.clone(), actions: actions.to_vec(), until: plan.until };
     trial.play(world, |world| {
-        eye.look(world);
-        fine(plan, world)
+        observer.observe(world);
+        should_continue(plan, world)
     });
 }
 
-/// Whether to go on: with forgetful disks, always.
-fn fine(plan: &Plan, world: &World) -> bool {
-    plan.kind == Kind::Lying || plan.end(world).is_none()
+/// Returns whether the fault phase continues. With disks that lose writes, violations do not end it.
+fn should_continue(plan: &Plan, world: &World) -> bool {
+    plan.kind == FaultModel::Lying || plan.terminating_violation(world).is_none()
 }
 
-fn broken(plan: &Plan, world: &World, eye: &Eye) -> Option<Failure> {
-    if let Some(invariant) = plan.end(world).filter(|_| plan.kind == Kind::Promised) {
+fn find_failure(plan: &Plan, world: &World, observer: &Observer) -> Option<Failure> {
+    if let Some(invariant) = plan.terminating_violation(world).filter(|_| plan.kind == FaultModel::Tolerated)
+    {
         return Some(Failure::Broken(invariant));
     }
-    let silent = world.violations().is_empty() && (eye.disagreement || !eye.linearizable());
+    let silent = world.violations().is_empty() && (observer.disagreement || !observer.linearizable());
     silent.then_some(Failure::Silent)
 }

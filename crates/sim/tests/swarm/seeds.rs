@@ -1,10 +1,11 @@
-//! Which seeds.
+//! Selection of the swarm's seeds from environment variables.
 
 use std::env;
 use std::ops::Range;
 
-/// Those that `RAFTGLASS_SWARM_SEEDS=0..100000` names, or the one of `RAFTGLASS_SEED=7`, or else these.
-pub fn chosen(usual: Range<u64>) -> Range<u64> {
+/// Returns the single seed in `RAFTGLASS_SEED=7`, or the range in `RAFTGLASS_SWARM_SEEDS=0..100000`, or else
+/// `default`.
+pub fn from_env(default: Range<u64>) -> Range<u64> {
     if let Ok(seed) = env::var("RAFTGLASS_SEED") {
         let seed = seed.parse().unwrap_or_else(|_| panic!("RAFTGLASS_SEED is a number, not `{seed}`"));
         return seed..seed + 1;
@@ -12,11 +13,11 @@ pub fn chosen(usual: Range<u64>) -> Range<u64> {
     match env::var("RAFTGLASS_SWARM_SEEDS") {
         Ok(text) => parse(&text)
             .unwrap_or_else(|| panic!("RAFTGLASS_SWARM_SEEDS is a range like 0..1000, not `{text}`")),
-        Err(_) => usual,
+        Err(_) => default,
     }
 }
 
-/// A range as one writes it in Rust.
+/// Parses a range in the form `START..END`.
 pub fn parse(text: &str) -> Option<Range<u64>> {
     let (start, end) = text.split_once("..")?;
     Some(start.trim().parse().ok()?..end.trim().parse().ok()?)

@@ -57,8 +57,8 @@ action_buttons! {
         FailDisk { server } => Group::DiskFault.with(text::FAIL_DISK).enabled_if(!it.disk().failing()),
         SlowDisk { server, extra: SLOW } => Group::DiskFault.with(text::SLOW_DISK).shown_if(!is_slow(it)),
         SlowDisk { server, extra: Span::NONE } => Group::DiskRepair.with(text::QUICK_DISK).shown_if(is_slow(it)),
-        Lie { server } => Group::DiskFault.with(text::LIE).shown_if(it.disk().truth().is_none()),
-        Sync { server } => Group::DiskRepair.with(text::SYNC).shown_if(it.disk().truth().is_some()),
+        Lie { server } => Group::DiskFault.with(text::LIE).shown_if(it.disk().cells_after_crash().is_none()),
+        Sync { server } => Group::DiskRepair.with(text::SYNC).shown_if(it.disk().cells_after_crash().is_some()),
         Wipe { server } => Group::DiskFault.with(text::WIPE).enabled_if(!runs),
         Repair { server } => Group::DiskRepair.with(text::REPAIR).shown_if(is_corrupt(it)),
     }
@@ -75,7 +75,7 @@ action_buttons! {
 }
 
 fn is_slow(server: &Server) -> bool {
-    server.disk().extra() != Span::NONE
+    server.disk().extra_latency() != Span::NONE
 }
 
 fn is_corrupt(server: &Server) -> bool {

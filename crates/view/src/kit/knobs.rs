@@ -118,10 +118,10 @@ impl Knob {
     #[must_use]
     pub fn turned(self, dials: &Dials, value: u64) -> DialValue {
         let begins = |span: Span| {
-            let min = Micros(value.clamp(self.least(), Setup::LONGEST.0));
-            Span { min, max: min.plus(span.max.since(span.min)).min(Setup::LONGEST) }
+            let min = Micros(value.clamp(self.least(), Setup::MAX_DURATION.0));
+            Span { min, max: min.plus(span.max.since(span.min)).min(Setup::MAX_DURATION) }
         };
-        let wide = |span: Span| Span { max: span.min.plus(Micros(value)).min(Setup::LONGEST), ..span };
+        let wide = |span: Span| Span { max: span.min.plus(Micros(value)).min(Setup::MAX_DURATION), ..span };
         let share = |other: u32| u32::try_from(value).unwrap_or(u32::MAX).min(MILLION.saturating_sub(other));
         match self {
             Knob::Latency => DialValue::Latency(begins(dials.latency)),
@@ -130,7 +130,7 @@ impl Knob {
             Knob::Duplication => DialValue::Duplication(share(dials.loss_ppm)),
             Knob::ElectionTimeout => DialValue::ElectionTimeout(begins(dials.election_timeout)),
             Knob::ElectionRange => DialValue::ElectionTimeout(wide(dials.election_timeout)),
-            Knob::Heartbeat => DialValue::Heartbeat(Micros(value.clamp(self.least(), Setup::LONGEST.0))),
+            Knob::Heartbeat => DialValue::Heartbeat(Micros(value.clamp(self.least(), Setup::MAX_DURATION.0))),
             Knob::Disk => DialValue::Disk(begins(dials.disk)),
             Knob::DiskRange => DialValue::Disk(wide(dials.disk)),
         }
@@ -139,14 +139,14 @@ impl Knob {
     /// The minimum that a world accepts.
     #[must_use]
     pub fn least(self) -> u64 {
-        if matches!(self, Knob::ElectionTimeout | Knob::Heartbeat) { Setup::SHORTEST_TIMER.0 } else { 0 }
+        if matches!(self, Knob::ElectionTimeout | Knob::Heartbeat) { Setup::MIN_TIMER.0 } else { 0 }
     }
 
     /// The maximum that a world accepts.
     #[must_use]
     pub fn most(self) -> u64 {
         match self.unit() {
-            Unit::Milliseconds => Setup::LONGEST.0,
+            Unit::Milliseconds => Setup::MAX_DURATION.0,
             Unit::Percent => MILLION.into(),
         }
     }

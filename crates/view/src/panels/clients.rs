@@ -6,7 +6,7 @@ pub use paths::{CommandEntries, CommandEntry, CommandPath, Delivery, EntryFate, 
 
 use raftglass_node::kv::{KvStore, RequestTag};
 use raftglass_raft::ServerId;
-use raftglass_sim::{ClientMessage, Request, Says, Server, World};
+use raftglass_sim::{ClientMessage, ClientMessageBody, Request, Server, World};
 use raftglass_text::{self as text, CommandState, clients as words};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -125,9 +125,9 @@ fn client_request(request: &Request, copies: &CommandEntries) -> ClientRequest {
 
 fn message(ClientMessage { tag, server, says, .. }: &ClientMessage) -> String {
     match says {
-        Says::Ask { command } => words::asks(*tag, *server, command),
-        Says::NotLeader { leader } => words::sent_elsewhere(*tag, *server, *leader),
-        Says::Answer(answer) => words::answers(*tag, *server, answer),
+        ClientMessageBody::Ask { command } => words::asks(*tag, *server, command),
+        ClientMessageBody::NotLeader { leader } => words::sent_elsewhere(*tag, *server, *leader),
+        ClientMessageBody::Answer(answer) => words::answers(*tag, *server, answer),
     }
 }
 

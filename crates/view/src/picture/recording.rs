@@ -45,7 +45,7 @@ impl Recording {
         let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
         let (mut narrator, mut best, mut before) = (Narrator::default(), None, None);
         for (number, moment) in cut.frames()?.into_iter().enumerate() {
-            record.lead(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
+            record.advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
             let known = narrator.current().map(|current| current.number);
             narrator.listen(1_000.0 / FPS as f64, true, world.notable());
             let current = narrator.current();

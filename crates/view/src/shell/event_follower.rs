@@ -98,7 +98,7 @@ impl EventFollower {
 
 impl Position {
     fn end_of(world: &World) -> Position {
-        Position { number: world.happened(), violations: world.violations().len() }
+        Position { number: world.happening_count(), violations: world.violations().len() }
     }
 }
 

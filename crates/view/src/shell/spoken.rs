@@ -162,7 +162,7 @@ mod tests {
 
         fn speak(&mut self, running: bool) -> Option<Utterance> {
             self.journal.follow(Source { history: None, branch: BranchId(1), head: &self.world });
-            self.speaker.speak(running, &self.journal, self.world.happened())
+            self.speaker.speak(running, &self.journal, self.world.happening_count())
         }
 
         /// A frame: so many milliseconds of real time, and as much virtual time.
@@ -192,7 +192,7 @@ mod tests {
     fn what_comes_faster_than_it_can_be_said_is_counted() {
         let mut run = Run::new("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1");
         let (mut utterances, mut elections) = (0, 0);
-        let before = run.world.happened();
+        let before = run.world.happening_count();
         for _ in 0..20 {
             let leader = leader(&run.world).map(|(leader, _)| leader);
             let follower = run.world.members().iter().find(|server| Some(*server) != leader);

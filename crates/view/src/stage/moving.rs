@@ -43,7 +43,7 @@ pub fn timer(world: &World, server: ServerId) -> u64 {
 /// timer set by hand has a usual arc; the others stay full.
 fn longest(dials: &Dials) -> Micros {
     let timeout = dials.election_timeout;
-    if timeout.min >= Setup::LONGEST { Dials::default().election_timeout.max } else { timeout.max }
+    if timeout.min >= Setup::MAX_DURATION { Dials::default().election_timeout.max } else { timeout.max }
 }
 
 fn left(armed: Armed, now: Micros, whole: Micros) -> u64 {
@@ -68,7 +68,8 @@ mod tests {
     #[test]
     fn a_timer_that_was_set_by_hand_has_an_arc_where_nothing_happens_by_itself() {
         let mut setup = Setup::new(7, 3);
-        setup.dials.election_timeout = raftglass_sim::Span { min: Setup::LONGEST, max: Setup::LONGEST };
+        setup.dials.election_timeout =
+            raftglass_sim::Span { min: Setup::MAX_DURATION, max: Setup::MAX_DURATION };
         let mut world = World::new(setup).expect("a world");
         world.act(Action::SetTimer { server: id(2), after: Micros::from_millis(150) }).expect("it runs");
         assert_eq!([1, 2, 3].map(|server| timer(&world, id(server))), [WHOLE, WHOLE / 2, WHOLE]);

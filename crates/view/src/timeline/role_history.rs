@@ -179,7 +179,7 @@ mod tests {
         let (mut role_history, mut last_number) = (RoleHistory::default(), 0);
         let world = troubled(40, |world| {
             world.since(last_number).for_each(|happening| role_history.hear(happening));
-            last_number = world.happened();
+            last_number = world.happening_count();
             for server in world.servers() {
                 let last = role_history.at(server.id(), world.now()).map(|it| (it.state, it.term));
                 let stopped = server.running().is_none();

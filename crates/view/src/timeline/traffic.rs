@@ -1,7 +1,7 @@
 //! A histogram of each server's messages over time, in bounded memory.
 
 use raftglass_raft::ServerId;
-use raftglass_sim::{Gist, Happening, HappeningKind, Micros, Trip};
+use raftglass_sim::{Gist, Happening, HappeningKind, MessageSummary, Micros};
 
 /// Tells heartbeats and their answers from other messages.
 #[derive(Clone, Copy, Debug, Default)]
@@ -24,7 +24,7 @@ impl HeartbeatDetector {
         }
     }
 
-    fn answers(&self, event: u64, trip: &Trip) -> bool {
+    fn answers(&self, event: u64, trip: &MessageSummary) -> bool {
         let agrees = trip.gist == Gist::Agrees && !trip.kind.is_request();
         agrees && self.last == Some((event, trip.to, trip.from))
     }

@@ -3,7 +3,7 @@
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::buttons::server_button;
 use crate::page::widgets::part::{Part, keyed_part, on_click};
-use raftglass_sim::Fate;
+use raftglass_sim::LegOutcome;
 use raftglass_text as words;
 use raftglass_text::{CommandState, clients as text};
 use raftglass_view::panels::clients::{CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
@@ -64,12 +64,12 @@ fn delivery(delivery: &Delivery, on: &Callback<Msg>) -> Html {
         WhyAsked::Again => sign("↻", "", text::ASKED_AGAIN.say()),
     };
     let (reaction, replied) = match delivery.fate {
-        Fate::Asked => (sign("…", "", words::palette::ON_ITS_WAY.say()), false),
-        Fate::Lost => (sign("✗", "lost", text::NOT_REACHED.say()), false),
-        Fate::Ignored => (sign("–", "", text::IGNORED.say()), false),
-        Fate::Redirected { leader } => (sign("", "", &text::redirects(leader)), true),
-        Fate::Taken { .. } => (Html::default(), false),
-        Fate::Replaced { .. } | Fate::Answered { .. } => (Html::default(), true),
+        LegOutcome::Asked => (sign("…", "", words::palette::ON_ITS_WAY.say()), false),
+        LegOutcome::Lost => (sign("✗", "lost", text::NOT_REACHED.say()), false),
+        LegOutcome::Ignored => (sign("–", "", text::IGNORED.say()), false),
+        LegOutcome::Redirected { leader } => (sign("", "", &text::redirects(leader)), true),
+        LegOutcome::Taken { .. } => (Html::default(), false),
+        LegOutcome::Replaced { .. } | LegOutcome::Answered { .. } => (Html::default(), true),
     };
     let reply = match delivery.reply_received {
         Some(false) if replied => sign("↩ ✗", "lost", text::NOT_HEARD.say()),

@@ -52,7 +52,7 @@ impl PartialEq for EventRows {
 impl EventRows {
     pub(super) fn new(events: &EventsPanel, world: &World, past: Past<'_>) -> EventRows {
         let window = &events.list;
-        let (now, filter) = (world.happened(), window.filter());
+        let (now, filter) = (world.happening_count(), window.filter());
         let broken =
             past.head.violations().iter().filter_map(|violation| EventLine::broken(violation, window));
         let mut rows: Vec<Rc<EventLine>> = window.lines().iter().cloned().collect();
@@ -77,7 +77,7 @@ impl EventRows {
             from: window.from().number,
             has_older: window.has_more(Side::Older, past.journal),
             has_newer: window.has_more(Side::Newer, past.journal),
-            loading: events.load_list.and_then(|_| past.journal.reading()),
+            loading: events.load_list.and_then(|_| past.journal.replay_position()),
             live: now == past.journal.last(),
             empty_text: text::nothing(&filter.words, filter.server, filter.kinds.count()).into(),
             ..events.model

@@ -1,33 +1,34 @@
-//! Without a rule, what it protects breaks, and the run goes on.
+//! Tests that disabling a rule of the paper violates the invariants that it protects.
 
-use super::{broken, troubled};
+use super::{run_with_faults, violated};
 use raftglass_raft::{CheckPrevLog, Rules, UpToDate};
 use raftglass_sim::Invariant::{self, *};
 
-/// The most seeds that are tried for one that shows it, each for twenty seconds.
-const SEEDS: u64 = 400;
-const MILLIS: u64 = 20_000;
+/// Maximum number of seeds tried in search of a violation.
+const MAX_SEEDS: u64 = 400;
+const RUN_MILLIS: u64 = 20_000;
 
-fn found(invariant: Invariant, rules: Rules) {
-    let seed = (1..=SEEDS).find(|seed| broken(&troubled(*seed, rules, MILLIS)).contains(&invariant));
+fn assert_violated(invariant: Invariant, rules: Rules) {
+    let seed = (1..=MAX_SEEDS)
+        .find(|seed| violated(&run_with_faults(*seed, rules, RUN_MILLIS)).contains(&invariant));
     let seed = seed.unwrap_or_else(|| panic!("{invariant:?} holds with {rules:?}"));
-    // With the rule, the same trouble breaks nothing.
-    assert_eq!(broken(&troubled(seed, Rules::default(), MILLIS)), []);
+    // With all rules enabled, the same seed causes no violation.
+    assert_eq!(violated(&run_with_faults(seed, Rules::default(), RUN_MILLIS)), []);
 }
 
 #[test]
-fn an_old_reply_that_counts_makes_two_leaders() {
+fn counting_stale_replies_elects_two_leaders() {
     let rules = Rules { ignore_old_replies: false, ..Rules::default() };
     for invariant in [ElectedByMajority, ElectionSafety, LeaderSetOnce] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
 #[test]
-fn a_vote_that_is_told_before_it_is_durable_is_forgotten() {
+fn a_vote_sent_before_it_is_durable_can_be_lost() {
     let rules = Rules { persist_vote_before_answer: false, ..Rules::default() };
     for invariant in [TermDurableFirst, VoteDurableFirst, SurvivesRestart, OneVotePerTerm] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
@@ -35,77 +36,77 @@ fn a_vote_that_is_told_before_it_is_durable_is_forgotten() {
 fn an_entry_that_is_acknowledged_before_it_is_durable_is_committed_on_too_few_disks() {
     let rules = Rules { persist_entries_before_ack: false, ..Rules::default() };
     for invariant in [EntriesDurableFirst, SurvivesRestart, CommittedOnMajority, LeaderCompleteness] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
 #[test]
-fn a_voter_that_does_not_compare_logs_elects_a_leader_that_lacks_what_is_committed() {
+fn voting_without_comparing_logs_violates_leader_completeness() {
     let rules = Rules { up_to_date: UpToDate::Unchecked, ..Rules::default() };
     for invariant in
         [VoteForUpToDate, LeaderCompleteness, StateMachineSafety, CommittedStays, AppliedIsCommitted]
     {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
 #[test]
-fn a_voter_that_compares_lengths_only_does_too() {
+fn voting_by_log_length_violates_leader_completeness() {
     let rules = Rules { up_to_date: UpToDate::LengthOnly, ..Rules::default() };
     for invariant in [VoteForUpToDate, LeaderCompleteness, CommitIndexIsCommitted] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
 #[test]
-fn a_follower_that_does_not_look_at_the_previous_entry_ends_with_another_log() {
+fn skipping_the_consistency_check_violates_log_matching() {
     let rules = Rules { check_prev_log: CheckPrevLog::Never, ..Rules::default() };
     for invariant in [EntriesDurableFirst, LogMatching, StateMachineSafety] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
     let rules = Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..Rules::default() };
     for invariant in [EntriesDurableFirst, CommittedOnMajority] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
 #[test]
-fn a_follower_that_refuses_and_stores_nevertheless_gets_its_log_out_of_order() {
+fn storing_rejected_entries_violates_term_order() {
     let rules = Rules { reply_false_at_once: false, ..Rules::default() };
     for invariant in [TermsInOrder, LogMatching, CommittedStays] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
 #[test]
-fn a_follower_that_truncates_without_a_conflict_loses_what_is_committed() {
+fn truncating_without_a_conflict_loses_committed_entries() {
     let rules = Rules { truncate_only_on_conflict: false, ..Rules::default() };
-    found(CommittedOnMajority, rules);
+    assert_violated(CommittedOnMajority, rules);
 }
 
 #[test]
-fn a_follower_that_commits_beyond_the_last_new_entry_applies_what_is_not_committed() {
+fn committing_beyond_the_last_new_entry_violates_state_machine_safety() {
     let rules = Rules { commit_to_last_new_entry: false, ..Rules::default() };
     for invariant in [CommittedStays, StateMachineSafety] {
-        found(invariant, rules);
+        assert_violated(invariant, rules);
     }
 }
 
 #[test]
-fn a_match_index_that_is_guessed_commits_what_nobody_has() {
+fn guessing_match_index_commits_without_a_majority() {
     let rules = Rules { match_index_from_what_was_sent: false, ..Rules::default() };
-    found(CommittedOnMajority, rules);
+    assert_violated(CommittedOnMajority, rules);
 }
 
 #[test]
 fn an_entry_of_an_earlier_term_is_committed_by_counting() {
     let rules = Rules { commit_only_current_term: false, ..Rules::default() };
-    found(CommitOwnTerm, rules);
+    assert_violated(CommitOwnTerm, rules);
 }
 
-/// What a rule protects directly is what breaks first, before all that follows from it.
+/// The invariant that a rule protects directly is violated before any that depend on it.
 #[test]
-fn what_breaks_first_is_what_the_rule_protects() {
+fn first_violation_is_the_invariant_that_the_rule_protects() {
     let on = Rules::default();
     for (rules, direct) in [
         (Rules { ignore_old_replies: false, ..on }, vec![ElectedByMajority]),
@@ -118,16 +119,16 @@ fn what_breaks_first_is_what_the_rule_protects() {
         (Rules { match_index_from_what_was_sent: false, ..on }, vec![CommittedOnMajority]),
         (Rules { commit_only_current_term: false, ..on }, vec![CommitOwnTerm]),
     ] {
-        let first_of = |seed| broken(&troubled(seed, rules, MILLIS)).first().copied();
-        let firsts: Vec<Invariant> = (1..=SEEDS).filter_map(first_of).take(5).collect();
+        let first_of = |seed| violated(&run_with_faults(seed, rules, RUN_MILLIS)).first().copied();
+        let firsts: Vec<Invariant> = (1..=MAX_SEEDS).filter_map(first_of).take(5).collect();
         assert_eq!(firsts.len(), 5, "{rules:?}");
         assert!(firsts.iter().all(|first| direct.contains(first)), "{rules:?}: {firsts:?}");
     }
 }
 
-/// These keep the cluster alive, not safe.
+/// Covers the rules that ensure liveness rather than safety.
 #[test]
-fn without_a_rule_of_liveness_nothing_breaks() {
+fn disabling_a_liveness_rule_violates_no_invariant() {
     let on = Rules::default();
     for rules in [
         Rules { adopt_higher_term: false, ..on },
@@ -135,7 +136,7 @@ fn without_a_rule_of_liveness_nothing_breaks() {
         Rules { randomize_election_timeout: false, ..on },
     ] {
         for seed in 1..=20 {
-            assert_eq!(broken(&troubled(seed, rules, MILLIS)), [], "seed {seed}, {rules:?}");
+            assert_eq!(violated(&run_with_faults(seed, rules, RUN_MILLIS)), [], "seed {seed}, {rules:?}");
         }
     }
 }

@@ -169,9 +169,9 @@ mod tests {
     fn what_is_out_of_range_is_not_taken() {
         let outside = |least, most| Err(InvalidNumber::OutOfRange { least, most });
         for text in ["-5", "−5", "100000", "60000.1", "61 s", "1e30"] {
-            assert_eq!(typed(Knob::Latency, text), outside(0, Setup::LONGEST.0), "{text}");
+            assert_eq!(typed(Knob::Latency, text), outside(0, Setup::MAX_DURATION.0), "{text}");
         }
-        assert_eq!(typed(Knob::Heartbeat, "0"), outside(Setup::SHORTEST_TIMER.0, Setup::LONGEST.0));
+        assert_eq!(typed(Knob::Heartbeat, "0"), outside(Setup::MIN_TIMER.0, Setup::MAX_DURATION.0));
         assert_eq!(typed(Knob::Loss, "100,1"), outside(0, 1_000_000));
         let dials = Dials { latency: Span::millis(59_000, 59_001), duplicate_ppm: 400_000, ..dials() };
         assert_eq!(Knob::Jitter.typed("1001", Knob::Jitter.most_beside(&dials)), outside(0, 1_000_000));

@@ -112,7 +112,7 @@ mod tests {
         let mut again = World::new(Setup::new(7, 3)).expect("a world");
         world
             .record()
-            .lead(&mut again, ReplayEnd::Place(Place::of(&world)), u64::MAX)
+            .advance_world(&mut again, ReplayEnd::Place(Place::of(&world)), u64::MAX)
             .expect("it is its record");
         assert_eq!(detail(&again), after, "a replay knows it, too");
     }

@@ -63,7 +63,7 @@ impl LogView {
             log: log.clone(),
             commit_index: server.raft().map_or(Index::ZERO, |raft| raft.commit_index()),
             last_applied: server.raft().map_or(Index::ZERO, |raft| raft.last_applied()),
-            on_disk: Some(common_prefix(log, server.disk().safe().log())),
+            on_disk: Some(common_prefix(log, server.disk().durable_after_crash().log())),
             agrees: leading.map_or(log.last_index(), |leading| common_prefix(log, leading.log())),
             marks: leading
                 .filter(|_| leader != Some(server.id()))

@@ -64,7 +64,7 @@ impl ServerView {
             cut_off: !connected,
             paused: server.paused(),
             frozen: server.frozen().is_some(),
-            disk_lies: server.disk().truth().is_some(),
+            disk_lies: server.disk().cells_after_crash().is_some(),
             writes: server.disk().pending().len(),
             waiting: server.waiting().len(),
         };

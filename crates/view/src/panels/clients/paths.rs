@@ -2,7 +2,7 @@
 
 use raftglass_node::kv::{Proposal, RequestTag};
 use raftglass_raft::{EntryId, Log, ServerId};
-use raftglass_sim::{Fate, Journey, JourneyEnd, Request, Server, World};
+use raftglass_sim::{Journey, JourneyEnd, LegOutcome, Request, Server, World};
 use raftglass_text::{CommandState, clients as words};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +34,7 @@ pub struct CommandEntry {
 pub struct Delivery {
     pub server: ServerId,
     pub reason: WhyAsked,
-    pub fate: Fate,
+    pub fate: LegOutcome,
     /// Whether the client received the reply; `None` while it still can.
     pub reply_received: Option<bool>,
     pub entry: Option<CommandEntry>,

@@ -1,7 +1,9 @@
 //! The diagram's model for a time range: lanes, arrows for messages, marks for other events.
 
 use raftglass_raft::{Index, ServerId};
-use raftglass_sim::{Gist, Happening, HappeningKind, LossReason, MessageId, Micros, Trip, Violation};
+use raftglass_sim::{
+    Gist, Happening, HappeningKind, LossReason, MessageId, MessageSummary, Micros, Violation,
+};
 use std::collections::VecDeque;
 
 pub use crate::timeline::{State, Stretch};
@@ -33,7 +35,7 @@ pub enum End {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Arrow {
-    pub trip: Trip,
+    pub trip: MessageSummary,
     pub sent: Micros,
     /// The event that sent it; `None` if that was before the chart starts.
     pub event: Option<u64>,
@@ -46,7 +48,7 @@ pub struct Arrow {
 
 impl Arrow {
     #[must_use]
-    pub fn new(trip: Trip, sent: Micros, event: Option<u64>) -> Arrow {
+    pub fn new(trip: MessageSummary, sent: Micros, event: Option<u64>) -> Arrow {
         let routine = trip.gist == Gist::Heartbeat;
         Arrow { trip, sent, event, arrives: trip.arrives, end: End::Flying, routine }
     }

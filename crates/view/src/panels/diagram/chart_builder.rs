@@ -3,7 +3,9 @@
 use super::chart::{Arrow, Chart, End, Lane, Mark, MarkKind, MarkSubject, State, Stretch};
 use crate::timeline::{HeartbeatDetector, standing, turned};
 use raftglass_raft::{Decision, ServerId, Term, Timer};
-use raftglass_sim::{Action, Happening, HappeningKind, InFlight, Journal, Micros, Server, Trip, World};
+use raftglass_sim::{
+    Action, Happening, HappeningKind, InFlight, Journal, MessageSummary, Micros, Server, World,
+};
 use std::collections::VecDeque;
 
 /// Marks of violations are numbered beyond all happenings: two at one moment need keys of their own.
@@ -37,7 +39,7 @@ impl ChartBuilder {
         let mut builder = ChartBuilder::of(world.servers().map(lane).collect(), world.now());
         builder.chart.longest = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
         builder.chart.arrows = arrows;
-        builder.last_number = if begins { 0 } else { world.happened() };
+        builder.last_number = if begins { 0 } else { world.happening_count() };
         builder
     }
 
@@ -144,14 +146,14 @@ impl ChartBuilder {
         }
     }
 
-    fn start_arrow(&mut self, happening: &Happening, trip: &Trip, routine: bool) {
+    fn start_arrow(&mut self, happening: &Happening, trip: &MessageSummary, routine: bool) {
         let mut arrow = Arrow::new(*trip, happening.at, Some(happening.event));
         arrow.routine |= routine;
         self.chart.longest = self.chart.longest.max(arrow.planned());
         self.chart.arrows.push_back(arrow);
     }
 
-    fn end_arrow(&mut self, at: Micros, trip: &Trip, end: End) {
+    fn end_arrow(&mut self, at: Micros, trip: &MessageSummary, end: End) {
         let Some(arrow) = self.chart.arrow_mut(trip.id) else { return };
         (arrow.end, arrow.arrives) = (end, trip.arrives);
         let duration = at.since(arrow.sent);

@@ -63,11 +63,11 @@ impl ChartCache {
     /// Starts a new chart with the world at `from`.
     fn rebuild(&mut self, Source { history, branch, head }: Source<'_>, from: Micros) {
         let replay = || {
-            let mut world = history?.before(branch, ReplayEnd::Time(from))?.clone();
+            let mut world = history?.snapshot_before(branch, ReplayEnd::Time(from))?.clone();
             world.disregard_invariants();
             world.watch_disks(false);
             // A checkpoint is never far, so the replay needs no step limit.
-            head.record().lead(&mut world, ReplayEnd::Time(from), u64::MAX).ok()?;
+            head.record().advance_world(&mut world, ReplayEnd::Time(from), u64::MAX).ok()?;
             Some(world)
         };
         match replay() {

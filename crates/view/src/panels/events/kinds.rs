@@ -1,7 +1,7 @@
 //! Classifies happenings for the filter: their category, and the servers that they involve.
 
 use raftglass_raft::{self as raft, Decision, Ignored, ServerId, ServerSet, Timer};
-use raftglass_sim::{Happening, HappeningKind, LossReason, Trip};
+use raftglass_sim::{Happening, HappeningKind, LossReason, MessageSummary};
 pub use raftglass_text::events::Kind;
 
 /// A bit set of [`Kind`]s.
@@ -80,16 +80,16 @@ fn of_decision(decision: &Decision, event: &[&Happening]) -> Kind {
 }
 
 /// A heartbeat or an AppendEntries reply counts as a heartbeat if it is `quiet`: nothing new came of it.
-fn of_message(quiet: bool, trip: &Trip) -> Kind {
+fn of_message(quiet: bool, trip: &MessageSummary) -> Kind {
     let heartbeat = trip.is_heartbeat() || trip.kind == raft::Kind::AppendEntriesReply;
     if quiet && heartbeat { Kind::Heartbeats } else { Kind::Network }
 }
 
-fn answers_heartbeat(sent: &Trip, event: &[&Happening]) -> bool {
+fn answers_heartbeat(sent: &MessageSummary, event: &[&Happening]) -> bool {
     sent.is_heartbeat() || delivered(event).any(|trip| trip.is_heartbeat() && trip.to == sent.from)
 }
 
-fn brought_nothing_new(trip: &Trip, event: &[&Happening]) -> bool {
+fn brought_nothing_new(trip: &MessageSummary, event: &[&Happening]) -> bool {
     let ignored = |happening: &&Happening| match &happening.what {
         HappeningKind::Decided { decision, .. } => {
             matches!(decision, Decision::Ignore { because: Ignored::NothingNew, .. })
@@ -103,7 +103,7 @@ fn delivers_vote(event: &[&Happening]) -> bool {
     delivered(event).any(|trip| matches!(trip.kind, raft::Kind::RequestVoteReply | raft::Kind::PreVoteReply))
 }
 
-fn delivered<'a>(event: &'a [&Happening]) -> impl Iterator<Item = &'a Trip> {
+fn delivered<'a>(event: &'a [&Happening]) -> impl Iterator<Item = &'a MessageSummary> {
     event.iter().filter_map(|happening| match &happening.what {
         HappeningKind::Delivered(trip) => Some(trip),
         _ => None,
@@ -116,11 +116,11 @@ pub fn about(what: &HappeningKind) -> (Option<ServerId>, ServerSet) {
     let (actor, others) = match what {
         HappeningKind::Decided { server, decision } => (*server, counterpart(decision)),
         HappeningKind::VoteRefused { candidate, voter, .. } => (*candidate, one(*voter)),
-        HappeningKind::Sent(Trip { from, to, .. }) | HappeningKind::Withheld { from, to, .. } => {
+        HappeningKind::Sent(MessageSummary { from, to, .. }) | HappeningKind::Withheld { from, to, .. } => {
             (*from, one(*to))
         }
-        HappeningKind::Delivered(Trip { from, to, .. })
-        | HappeningKind::Lost { trip: Trip { from, to, .. }, .. } => (*to, one(*from)),
+        HappeningKind::Delivered(MessageSummary { from, to, .. })
+        | HappeningKind::Lost { trip: MessageSummary { from, to, .. }, .. } => (*to, one(*from)),
         HappeningKind::Fired { server, .. }
         | HappeningKind::Durable { server, .. }
         | HappeningKind::Applied { server, .. }

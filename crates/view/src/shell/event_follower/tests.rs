@@ -32,7 +32,7 @@ fn followed_closely(quarters: u32) -> (Vec<String>, World) {
         for happening in &news {
             record(&mut events)(FollowedEvent::Happened(happening));
         }
-        number = world.happened();
+        number = world.happening_count();
     });
     (events, world)
 }
@@ -53,8 +53,8 @@ fn whoever_listens_now_and_then_hears_what_one_hears_who_always_listens() {
             history.note(world);
             seen += 1;
             if seen % every == 0 {
-                gaps += u32::from(world.since(heard).len() as u64 != world.happened() - heard);
-                heard = world.happened();
+                gaps += u32::from(world.since(heard).len() as u64 != world.happening_count() - heard);
+                heard = world.happening_count();
                 listen(&mut follower, Some(history), BranchId(1), world, &mut record(&mut events));
             }
         });
@@ -78,7 +78,7 @@ fn what_was_before_is_no_news_to_one_who_comes_later() {
     let mut on = world.clone();
     on.advance_to(world.now().plus(Micros::from_millis(100)));
     listen(&mut follower, None, BranchId(1), &on, &mut record(&mut events));
-    assert_eq!(events.len() as u64, on.happened() - world.happened());
+    assert_eq!(events.len() as u64, on.happening_count() - world.happening_count());
 }
 
 #[test]
@@ -100,13 +100,13 @@ fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_w
         replay.into_world()
     };
     let mut other = seek(&history, BranchId(1), ReplayEnd::Time(Micros::from_millis(1_500)));
-    let before = other.happened();
+    let before = other.happening_count();
     let server = ServerId::new(1).expect("S1");
     other.act(Action::Crash { server }).expect("S1 runs");
     let branch = history.fork(&other);
     events.clear();
     listen(&mut follower, Some(&history), branch, &other, &mut record(&mut events));
-    assert_eq!(events.len() as u64, other.happened() - before);
+    assert_eq!(events.len() as u64, other.happening_count() - before);
     assert!(events[0].contains("Crashed") || events[0].contains("Done"), "{events:?}");
 
     // It goes on far enough for the world to forget.
@@ -120,7 +120,7 @@ fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_w
         .map(|line| line.split(' ').next().and_then(|n| n.parse().ok()).expect("a number"))
         .collect();
     assert!(numbers.windows(2).all(|pair| pair[1] == pair[0] + 1) && numbers.len() > 256);
-    assert_eq!(numbers.last(), Some(&other.happened()));
+    assert_eq!(numbers.last(), Some(&other.happening_count()));
 
     // The first branch goes on again.
     assert!(history.activate(BranchId(1)));

@@ -2,7 +2,9 @@
 
 use crate::timeline::{State, turned};
 use raftglass_raft::{Body, Decision, Index, Kind, Matched, Message, ServerId, ServerSet, Term};
-use raftglass_sim::{Gist, Happening, HappeningKind as Happens, LossReason, MessageId, Micros, Trip};
+use raftglass_sim::{
+    Gist, Happening, HappeningKind as Happens, LossReason, MessageId, MessageSummary, Micros,
+};
 use raftglass_trace::{Call, EventKind, FaultPlace, Outcome, Reply, Request, Test};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -70,7 +72,7 @@ pub struct Converter<'a> {
     members: &'a [ServerId],
     servers: Vec<Server>,
     /// By the number of the event, and whether the message is its reply.
-    in_flight: BTreeMap<(usize, bool), Trip>,
+    in_flight: BTreeMap<(usize, bool), MessageSummary>,
     committed: Index,
     last_happening: u64,
     last_message: u64,
@@ -162,7 +164,8 @@ impl<'a> Converter<'a> {
         let (kind, gist) = kind(&call.request);
         let is_vote = kind == Kind::RequestVote;
         let key = (event, matches!(step, Step::ReplySent | Step::ReplyArrives | Step::ReplyLost));
-        let request = Trip { id: MessageId(self.last_message + 1), kind, gist, term, from, to, arrives: at };
+        let request =
+            MessageSummary { id: MessageId(self.last_message + 1), kind, gist, term, from, to, arrives: at };
         let (mut kinds, trip) = match step {
             Step::RequestSent => (self.implied_by_request(call, is_vote, from, term), request),
             Step::ReplySent => {
@@ -170,16 +173,22 @@ impl<'a> Converter<'a> {
                 let kind = if is_vote { Kind::RequestVoteReply } else { Kind::AppendEntriesReply };
                 let gist = if agreed { Gist::Agrees } else { Gist::Refuses };
                 let decision = self.implied_by_reply(is_vote, from, to, term);
-                (Vec::from_iter(decision), Trip { kind, gist, term, from: to, to: from, ..request })
+                (Vec::from_iter(decision), MessageSummary { kind, gist, term, from: to, to: from, ..request })
             }
             Step::RequestArrives | Step::ReplyArrives => {
-                return Some(vec![Happens::Delivered(Trip { arrives: at, ..self.in_flight.remove(&key)? })]);
+                return Some(vec![Happens::Delivered(MessageSummary {
+                    arrives: at,
+                    ..self.in_flight.remove(&key)?
+                })]);
             }
             Step::RequestLost | Step::ReplyLost => {
                 let trip = self.in_flight.remove(&key)?;
                 // Its arrow ends halfway between the lanes.
                 let arrives = at.plus(at.since(trip.arrives)).plus(Micros(2));
-                return Some(vec![Happens::Lost { trip: Trip { arrives, ..trip }, why: LossReason::Chance }]);
+                return Some(vec![Happens::Lost {
+                    trip: MessageSummary { arrives, ..trip },
+                    why: LossReason::Chance,
+                }]);
             }
             Step::Other => return None,
         };

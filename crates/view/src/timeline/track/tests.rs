@@ -134,7 +134,7 @@ fn a_branch_shares_what_was_before_it_and_hears_the_rest_itself() {
     let until = ReplayEnd::Steps { events: leaves.events - 1, actions: usize::MAX };
     let mut before = history.seek(root, until).expect("a branch");
     while !before.advance(u64::MAX).expect("it can be replayed") {}
-    tracks.branch_off(root, leaves, before.world().happened(), branch);
+    tracks.branch_off(root, leaves, before.world().happening_count(), branch);
     run(&mut other, &history, &mut tracks, 700);
     let track = tracks.of(branch).expect("it is known");
     let mut expected = Track::default();

@@ -43,7 +43,7 @@ fn a_command_that_is_in_the_log_twice_was_done_once() {
     assert!(path.outcome.ends_with(": 1"), "{}", path.outcome);
     assert!(path.repeated.as_ref().is_some_and(|text| text.contains("2 times in the log, executed once")));
     let first = path.deliveries.iter().find(|one| one.entry.is_some()).expect("S1 took it");
-    assert!(matches!(first.fate, Fate::Taken { .. }), "S1 is gone and has never answered");
+    assert!(matches!(first.fate, LegOutcome::Taken { .. }), "S1 is gone and has never answered");
     assert_eq!(first.entry.and_then(|entry| entry.holder), Some(id(1)), "its disk has it");
     assert_eq!(second.reply_received, Some(true));
 }
@@ -67,7 +67,7 @@ fn a_server_that_does_not_lead_says_who_does() {
         "S1 ↪ S2 ✓"
     );
     let Delivery { fate, reply_received, .. } = second.deliveries[0];
-    assert_eq!((fate, reply_received), (Fate::Redirected { leader: Some(id(2)) }, Some(true)));
+    assert_eq!((fate, reply_received), (LegOutcome::Redirected { leader: Some(id(2)) }, Some(true)));
     assert_eq!(second.repeated, None);
 }
 
@@ -75,12 +75,17 @@ fn a_server_that_does_not_lead_says_who_does() {
 fn what_is_on_its_way_lost_or_replaced_is_told_as_such() {
     let begin = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
     let fresh = paths(&world(&format!("{begin}ask c1 \"incr x\"")));
-    assert_eq!((fresh[0].deliveries[0].fate, fresh[0].deliveries[0].reply_received), (Fate::Asked, None));
+    assert_eq!(
+        (fresh[0].deliveries[0].fate, fresh[0].deliveries[0].reply_received),
+        (LegOutcome::Asked, None)
+    );
     assert_eq!(fresh[0].state, CommandState::Waiting);
 
     let crashed = paths(&world(&format!("{begin}crash S1\ncrash S2\ncrash S3\nask c1 \"incr x\"\nwait 12s")));
     let path = &crashed[0];
-    assert!(path.deliveries.iter().all(|one| (one.fate, one.reply_received) == (Fate::Lost, Some(false))));
+    assert!(
+        path.deliveries.iter().all(|one| (one.fate, one.reply_received) == (LegOutcome::Lost, Some(false)))
+    );
     assert_eq!((path.state, path.deliveries.len()), (CommandState::Unknown, 20));
     assert!(path.deliveries[1..].iter().all(|one| one.reason == WhyAsked::Again));
 

@@ -21,7 +21,7 @@ impl Run {
             history.note(world);
             let fresh: Vec<&Happening> = world.since(last_number).collect();
             all.extend(classified(&fresh).map(|(kind, happening)| (kind, happening.number)));
-            last_number = world.happened();
+            last_number = world.happening_count();
         });
         history.set_head(&world);
         let mut journal = Journal::default();

@@ -1,60 +1,60 @@
-//! A record's actions.
+//! The append-only list of actions in a record.
 
-use super::blocks::Blocks;
+use super::block_list::BlockList;
 use super::record::Placed;
 use std::iter;
 
-/// The actions of a run, in order. They are only ever appended to, and a clone costs next to nothing.
+/// Append-only list of the actions of a run, in order. Cloning is cheap, because clones share their storage.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Actions(Blocks<Placed>);
+pub struct Actions(BlockList<Placed>);
 
 impl Actions {
-    /// How many there are.
+    /// Returns the number of actions.
     #[must_use]
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Returns `true` if the list contains no actions.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// One of them, counted from 0.
+    /// Returns the action at the zero-based index `number`, or `None` if it is out of range.
     #[must_use]
     pub fn get(&self, number: usize) -> Option<&Placed> {
         self.0.get(number)
     }
 
-    /// The last one.
+    /// Returns the last action, or `None` if the list is empty.
     #[must_use]
     pub fn last(&self) -> Option<&Placed> {
         self.0.last()
     }
 
-    /// All of them.
+    /// Returns an iterator over all actions, in order.
     pub fn iter(&self) -> impl Iterator<Item = &Placed> {
         self.iter_from(0)
     }
 
-    /// Those from a number on, counted from 0.
+    /// Returns an iterator over the actions, starting at the zero-based index `first`.
     pub fn iter_from(&self, first: usize) -> impl Iterator<Item = &Placed> {
         let mut numbers = first..self.len();
         iter::from_fn(move || self.get(numbers.next()?))
     }
 
-    /// The number of the first action that only one of two lists has, or that they have differently. What they share is
-    /// not looked at.
+    /// Returns the first index at which the two lists differ or only one has an action, or `None` if they are
+    /// equal. Shared storage is skipped without comparison.
     #[must_use]
     pub fn first_difference(&self, other: &Actions) -> Option<usize> {
         self.0.first_difference(&other.0)
     }
 
-    /// The first ones; all if there are not as many.
+    /// Returns a list of the first `count` actions, or of all if there are fewer.
     #[must_use]
     pub fn first(&self, count: usize) -> Actions {
-        Actions(self.0.first(count))
+        Actions(self.0.prefix(count))
     }
 
     #[doc(hidden)]
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_pushed_is_found_in_order_and_clones_do_not_see_what_comes_later() {
+    fn keeps_order_and_clones_are_independent() {
         for length in [0, 1, 63, 64, 65, 127, 128, 200] {
             let actions: Actions = (0..length).map(placed).collect();
             let mut longer = actions.clone();

@@ -1,4 +1,4 @@
-//! A service of one's own on the simulated cluster.
+//! Tests of `Cluster`, which runs a user's state machine on simulated servers.
 
 use raftglass_node::node::{NoAnswer, StateMachine};
 use raftglass_raft::{Index, ServerId, ServerSet};
@@ -9,7 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Sells tickets, one after the other, and keeps who has bought them.
+/// State machine that sells consecutively numbered tickets and records their buyers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Tickets(Vec<String>);
 
@@ -26,30 +26,31 @@ impl StateMachine for Tickets {
     }
 
     fn read(&self, buyer: &[u8]) -> Option<usize> {
-        Some(self.0.iter().filter(|it| it.as_bytes() == buyer).count())
+        Some(self.0.iter().filter(|owner| owner.as_bytes() == buyer).count())
     }
 }
 
 fn tickets(seed: u64, servers: u8) -> Cluster<Tickets> {
-    Cluster::new(Setup::new(seed, servers), Tickets::default).expect("a usual setup")
+    Cluster::new(Setup::new(seed, servers), Tickets::default).expect("the setup is valid")
 }
 
 fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("a server")
 }
 
-/// Two clients buy at a time while servers crash and links fail. Returns how many were answered.
-fn sell_in_trouble<M: StateMachine<Answer = usize>>(
+/// Runs two concurrent buyers under random faults, checks the result, and returns the number of acknowledged
+/// purchases.
+fn sell_under_faults<M: StateMachine<Answer = usize>>(
     cluster: &mut Cluster<M>,
     tickets: impl Fn(&M) -> Tickets,
 ) -> usize {
     let seed = cluster.world().setup().seed;
-    let clients = ["Ann", "Bob"].map(|name| (name, cluster.client().expect("a name")));
+    let clients = ["Ann", "Bob"].map(|name| (name, cluster.client().expect("the client registers")));
     cluster.disturb(Dose::Wild);
     let mut sold = BTreeSet::new();
     for round in 0..12 {
         for (name, client) in clients {
-            cluster.send(client, &format!("{name} {round}")).expect("it waits for nothing");
+            cluster.send(client, &format!("{name} {round}")).expect("the client is idle");
         }
         for (name, client) in clients {
             match cluster.answer(client) {
@@ -60,26 +61,30 @@ fn sell_in_trouble<M: StateMachine<Answer = usize>>(
     }
     cluster.heal();
     assert_eq!(cluster.read("Ann 0").expect("a leader"), 1, "seed {seed}");
-    // A disk that was slow has writes to finish.
+    // Let disks that were slow finish their queued writes.
     cluster.pass(Micros::from_millis(60_000));
     let all: Vec<Tickets> =
         (1..=5).filter_map(|number| Some(tickets(cluster.machine(id(number))?))).collect();
     assert!(all.len() == 5 && all.iter().all(|one| *one == all[0]), "seed {seed}");
     let buyers = &all[0].0;
-    assert_eq!(buyers.iter().collect::<BTreeSet<_>>().len(), buyers.len(), "seed {seed}: nobody has two");
+    assert_eq!(
+        buyers.iter().collect::<BTreeSet<_>>().len(),
+        buyers.len(),
+        "seed {seed}: no purchase is executed twice"
+    );
     for (ticket, buyer) in &sold {
-        assert_eq!(buyers[ticket - 1], *buyer, "seed {seed}: whoever was told has it");
+        assert_eq!(buyers[ticket - 1], *buyer, "seed {seed}: an acknowledged ticket belongs to its buyer");
     }
     sold.len()
 }
 
 #[test]
-fn what_was_answered_is_done_once_whatever_fails() {
-    let sold: usize = (1..=25).map(|seed| sell_in_trouble(&mut tickets(seed, 5), Clone::clone)).sum();
-    assert!((300..600).contains(&sold), "{sold} of 600: there is trouble, and the service gets over it");
+fn acknowledged_commands_execute_exactly_once_under_faults() {
+    let sold: usize = (1..=25).map(|seed| sell_under_faults(&mut tickets(seed, 5), Clone::clone)).sum();
+    assert!((300..600).contains(&sold), "{sold} of 600: most purchases succeed, but faults make some fail");
 }
 
-/// A database of tickets, and up to which index it has applied the log. It outlives its server.
+/// Ticket database with its last applied index, which survives restarts of its server.
 #[derive(Clone, Default)]
 struct Database(Rc<RefCell<(Index, Tickets)>>);
 
@@ -101,7 +106,7 @@ impl StateMachine for Database {
 }
 
 #[test]
-fn a_service_that_keeps_its_state_does_nothing_twice_after_restarts() {
+fn persistent_state_machine_does_not_reapply_after_restarts() {
     for seed in 1..=25 {
         let databases: BTreeMap<ServerId, Database> =
             (1..=5).map(|number| (id(number), Database::default())).collect();
@@ -110,8 +115,8 @@ fn a_service_that_keeps_its_state_does_nothing_twice_after_restarts() {
             let applied = database.0.borrow().0;
             (database, applied)
         };
-        let mut cluster = Cluster::resuming(Setup::new(seed, 5), open).expect("a usual setup");
-        sell_in_trouble(&mut cluster, |database| database.0.borrow().1.clone());
+        let mut cluster = Cluster::resuming(Setup::new(seed, 5), open).expect("the setup is valid");
+        sell_under_faults(&mut cluster, |database| database.0.borrow().1.clone());
     }
 }
 
@@ -119,7 +124,7 @@ fn a_service_that_keeps_its_state_does_nothing_twice_after_restarts() {
 fn the_same_seed_gives_the_same_run_which_can_be_shown_as_a_script() {
     let [cluster, again] = [(); 2].map(|()| {
         let mut cluster = tickets(3, 5);
-        sell_in_trouble(&mut cluster, Clone::clone);
+        sell_under_faults(&mut cluster, Clone::clone);
         cluster
     });
     let world = cluster.world();
@@ -129,19 +134,19 @@ fn the_same_seed_gives_the_same_run_which_can_be_shown_as_a_script() {
 }
 
 #[test]
-fn a_leader_that_is_cut_off_answers_nobody_and_the_others_go_on() {
+fn majority_serves_requests_while_the_leader_is_isolated() {
     let mut cluster = tickets(1, 3);
-    let [ann, bob] = [(); 2].map(|()| cluster.client().expect("a name"));
+    let [ann, bob] = [(); 2].map(|()| cluster.client().expect("the client registers"));
     assert_eq!(cluster.ask(ann, "Ann"), Ok(1));
-    let old = cluster.leader().expect("it has answered");
+    let old = cluster.leader().expect("there is a leader");
     cluster
         .act(Action::Partition { groups: vec![[old].into_iter().collect::<ServerSet>()] })
-        .expect("a network");
+        .expect("the partition is accepted");
     assert_eq!(cluster.ask(ann, "Ann"), Ok(2));
     assert_eq!(cluster.read("Ann"), Ok(2));
     assert_ne!(cluster.leader(), Some(old));
     assert_eq!(cluster.machine(old).map(|machine| machine.0.len()), Some(1));
-    cluster.act(Action::Crash { server: old }).expect("it runs");
+    cluster.act(Action::Crash { server: old }).expect("the server is running");
     assert_eq!(cluster.machine(old), None);
     cluster.heal();
     assert_eq!(cluster.ask(bob, "Bob"), Ok(3));
@@ -150,25 +155,25 @@ fn a_leader_that_is_cut_off_answers_nobody_and_the_others_go_on() {
 }
 
 #[test]
-fn a_client_is_told_what_cannot_be() {
+fn reports_rejected_and_unanswered_requests() {
     let mut cluster = tickets(1, 3);
-    let client = cluster.client().expect("a name");
+    let client = cluster.client().expect("the client registers");
     let refused = |outcome: Result<usize, NoAnswer>| outcome.expect_err("it is refused").to_string();
     assert_eq!(refused(cluster.ask(client, "")), "refused: nobody buys");
     assert_eq!(refused(cluster.answer(client)), "refused: no request is pending");
-    cluster.send(client, "Ann").expect("it waits for nothing");
+    cluster.send(client, "Ann").expect("the client is idle");
     assert!(refused(cluster.ask(client, "Ann")).contains("still waiting"));
     for number in 1..=2 {
-        cluster.act(Action::Crash { server: id(number) }).expect("it runs");
+        cluster.act(Action::Crash { server: id(number) }).expect("the server is running");
     }
     assert_eq!(cluster.answer(client), Err(NoAnswer::Maybe));
     assert_eq!(cluster.read("Ann"), Err(NoAnswer::NotDone(None)));
 }
 
-/// Counts what all servers of the process have done, as one that draws a random number does.
-struct Shared(Rc<Cell<u64>>);
+/// Nondeterministic state machine: its counter is shared by all servers.
+struct SharedCounter(Rc<Cell<u64>>);
 
-impl StateMachine for Shared {
+impl StateMachine for SharedCounter {
     type Answer = u64;
 
     fn run(&mut self, _: &[u8]) -> u64 {
@@ -179,11 +184,11 @@ impl StateMachine for Shared {
 
 #[test]
 #[should_panic(expected = "`run` must depend only on the command and the state")]
-fn a_service_that_answers_differently_on_two_servers_is_found() {
+fn detects_a_nondeterministic_state_machine() {
     let shared = Rc::default();
-    let make = move || Shared(Rc::clone(&shared));
-    let mut cluster = Cluster::new(Setup::new(1, 3), make).expect("a usual setup");
-    let client = cluster.client().expect("a name");
+    let make = move || SharedCounter(Rc::clone(&shared));
+    let mut cluster = Cluster::new(Setup::new(1, 3), make).expect("the setup is valid");
+    let client = cluster.client().expect("the client registers");
     let _ = cluster.ask(client, "count");
     cluster.pass(Micros::from_millis(500));
 }

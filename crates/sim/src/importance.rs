@@ -1,26 +1,27 @@
-//! How much a happening matters to somebody who watches.
+//! Classification of happenings by their importance to an observer.
 
 use super::happening::HappeningKind;
 use super::network::LossReason;
 use raftglass_raft::Decision;
 
-/// How much a happening matters to somebody who watches.
+/// Importance of a happening to an observer, in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
-    /// Happens all the time: heartbeats, messages that come and go.
+    /// Constant background activity, such as heartbeats and message deliveries.
     Routine,
-    /// A step of something larger.
+    /// An intermediate protocol step, such as a granted vote, or a minor fault, such as a randomly lost
+    /// message.
     Step,
-    /// Something has changed for good.
+    /// A significant change, such as a new election, a proposal, a commit or a log truncation.
     News,
-    /// The cluster has changed: a leader, a crash.
+    /// A major change to the cluster, such as a new leader, a crash or a partition.
     Headline,
 }
 
-/// How much a happening matters.
+/// Returns the importance of a happening to an observer.
 #[must_use]
-pub fn weight(what: &HappeningKind) -> Weight {
-    match what {
+pub fn weight(kind: &HappeningKind) -> Weight {
+    match kind {
         HappeningKind::Decided { decision, .. } => weight_of_decision(decision),
         HappeningKind::Lost { why: LossReason::Dropped, .. } | HappeningKind::Proposed { .. } => Weight::News,
         HappeningKind::Lost { why: LossReason::Chance, .. }

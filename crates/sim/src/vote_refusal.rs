@@ -1,9 +1,9 @@
-//! A vote that is refused: a candidate has nothing to decide then, but for those who watch it is news.
+//! Detection of denied votes, which the Raft core ignores but observers show.
 
 use super::happening::HappeningKind;
 use raftglass_raft::{Body, Decision, Follower, Ignored, Raft, Role};
 
-/// Whether a message refuses a vote, or the promise of one.
+/// Returns whether a message denies a vote or a pre-vote.
 #[must_use]
 pub fn refuses_vote(body: &Body) -> bool {
     matches!(
@@ -12,8 +12,8 @@ pub fn refuses_vote(body: &Body) -> bool {
     )
 }
 
-/// What there is to tell of a server that has ignored the refusal of a vote; `None` if it decided something else, or wants
-/// no votes.
+/// Converts a server's decision to ignore a denied vote or pre-vote into [`HappeningKind::VoteRefused`].
+/// Returns `None` for any other decision, or if the server is not collecting votes.
 #[must_use]
 pub fn vote_refused(candidate: &Raft, decision: &Decision) -> Option<HappeningKind> {
     let Decision::Ignore { from: voter, because: Ignored::NothingNew } = *decision else { return None };

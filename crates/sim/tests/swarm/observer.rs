@@ -1,5 +1,5 @@
-//! What is looked at after each event, beside the checker that the world carries: whether servers apply the same, and
-//! what clients are told. It shares nothing with that checker.
+//! An observer, independent of the invariant checker, that verifies that servers apply the same entries and
+//! that client histories are linearizable.
 
 use super::history::History;
 use super::report::Counts;
@@ -7,29 +7,29 @@ use raftglass_lab::linearizability;
 use raftglass_raft::{Entry, Role, ServerId};
 use raftglass_sim::{HappeningKind, World};
 
-/// Who watches a run.
+/// Observer of one swarm run.
 #[derive(Default)]
-pub struct Eye {
-    /// What was applied first at each index, from 1 on.
+pub struct Observer {
+    /// First entry applied at each index, starting at index 1.
     applied: Vec<Entry>,
-    /// Two servers have applied different entries at one index.
+    /// Whether two servers applied different entries at the same index.
     pub disagreement: bool,
     history: History,
-    seen: u64,
-    leads: Vec<(ServerId, u64)>,
+    last_happening: u64,
+    leaders: Vec<(ServerId, u64)>,
     pub counts: Counts,
 }
 
-impl Eye {
-    pub fn look(&mut self, world: &World) {
+impl Observer {
+    pub fn observe(&mut self, world: &World) {
         self.history.watch(world);
-        for happening in world.since(self.seen) {
-            self.seen = happening.number;
+        for happening in world.since(self.last_happening) {
+            self.last_happening = happening.number;
             match &happening.what {
                 HappeningKind::Applied { apply, .. } => {
-                    // An index from 1 on, of a log in memory.
-                    let place = apply.index.0 as usize - 1;
-                    match self.applied.get(place) {
+                    // Log indexes start at 1, and fit in `usize` because the log is in memory.
+                    let position = apply.index.0 as usize - 1;
+                    match self.applied.get(position) {
                         Some(first) => self.disagreement |= *first != apply.entry,
                         None => self.applied.push(apply.entry.clone()),
                     }
@@ -42,23 +42,24 @@ impl Eye {
         }
         for server in world.servers() {
             let Some(raft) = server.raft() else { continue };
-            let led = (server.id(), raft.term().0);
-            if matches!(raft.role(), Role::Leader(_)) && !self.leads.contains(&led) {
-                self.leads.push(led);
+            let leadership = (server.id(), raft.term().0);
+            if matches!(raft.role(), Role::Leader(_)) && !self.leaders.contains(&leadership) {
+                self.leaders.push(leadership);
             }
         }
     }
 
-    /// Whether clients were told what one store would have told them, as far as that can be decided: one history in
-    /// tens of thousands has too many orders.
+    /// Returns whether the client history is linearizable. Also returns `true` if the search is inconclusive,
+    /// as for about one history in tens of thousands.
     pub fn linearizable(&self) -> bool {
         linearizability::check(&self.history.operations).err().is_none_or(|evidence| evidence.undecided)
     }
 
     pub fn counts(&self) -> Counts {
-        let answered = self.history.operations.iter().filter(|asked| asked.answered.is_some()).count();
+        let answered =
+            self.history.operations.iter().filter(|operation| operation.answered.is_some()).count();
         Counts {
-            elections: self.leads.len() as u64,
+            elections: self.leaders.len() as u64,
             committed: self.applied.len() as u64,
             answered: answered as u64,
             ..self.counts

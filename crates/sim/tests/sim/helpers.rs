@@ -1,36 +1,36 @@
-//! Short ways to a world in a certain state.
+//! Helpers for setting up and querying a simulated cluster in tests.
 
 use raftglass_raft::{Role, ServerId, Term};
 use raftglass_sim::{Action, Micros, Outcome, RequestId, RequestOutcome, Setup, World};
 
-/// The server with this number.
+/// Returns the ID of the server with this number.
 pub fn server(number: u8) -> ServerId {
     ServerId::new(number).unwrap()
 }
 
-/// The server that leads in the highest term, if one does.
+/// Returns the leader with the highest term, if any.
 pub fn leader(world: &World) -> Option<ServerId> {
-    let leads = world.servers().filter_map(|server| {
+    let leaders = world.servers().filter_map(|server| {
         let raft = server.raft()?;
         matches!(raft.role(), Role::Leader(_)).then_some((raft.term(), server.id()))
     });
-    leads.max().map(|(_, id)| id)
+    leaders.max().map(|(_, id)| id)
 }
 
-/// A world of the page's setup in which a leader was elected, and who it is.
-pub fn elected(seed: u64, servers: u8) -> (World, ServerId) {
+/// Returns a cluster with the default setup after two virtual seconds, and its leader.
+pub fn cluster_with_leader(seed: u64, servers: u8) -> (World, ServerId) {
     let mut world = World::new(Setup::new(seed, servers)).unwrap();
-    pass(&mut world, 2000);
+    advance_ms(&mut world, 2000);
     let leader = leader(&world).expect("two seconds are enough for an election");
     (world, leader)
 }
 
-/// Lets this many virtual milliseconds pass.
-pub fn pass(world: &mut World, millis: u64) {
+/// Advances virtual time by `millis` milliseconds.
+pub fn advance_ms(world: &mut World, millis: u64) {
     world.advance_to(world.now().plus(Micros::from_millis(millis)));
 }
 
-/// A follower of this leader.
+/// Returns the first server other than `leader`.
 pub fn follower(world: &World, leader: ServerId) -> ServerId {
     world.members().iter().find(|server| *server != leader).unwrap()
 }
@@ -46,8 +46,8 @@ pub fn outcome(world: &World, id: RequestId) -> RequestOutcome {
     world.requests().iter().find(|request| request.id == id).unwrap().outcome.clone()
 }
 
-/// What a server must not forget, as it stands in its memory.
-pub fn persistent(world: &World, id: ServerId) -> (Term, Option<ServerId>, raftglass_raft::Log) {
+/// Returns a running server's in-memory term, vote and log.
+pub fn persistent_state(world: &World, id: ServerId) -> (Term, Option<ServerId>, raftglass_raft::Log) {
     let raft = world.server(id).unwrap().raft().unwrap();
     (raft.term(), raft.voted_for(), raft.log().clone())
 }

@@ -1,13 +1,13 @@
-//! Clients: each is told what it can know, and nothing else (§8).
+//! Tests of the outcomes of proposed commands, from the client's point of view (§8).
 
-use super::cluster::{elected, follower, leader, outcome, pass, propose, server};
+use super::helpers::{advance_ms, cluster_with_leader, follower, leader, outcome, propose, server};
 use raftglass_node::kv::Answer;
 use raftglass_raft::{Index, Payload};
 use raftglass_sim::{Action, HappeningKind, RequestOutcome, Setup, WhyLost, WhyUnknown, World};
 
 #[test]
-fn the_answer_comes_when_the_server_asked_has_applied_the_entry() {
-    let (mut world, leader) = elected(1, 5);
+fn request_is_answered_when_the_leader_applies_it() {
+    let (mut world, leader) = cluster_with_leader(1, 5);
     let commands = ["set x 5", "get x", "incr x", "cas x 6 7", "cas x 6 8", "del x", "get x", "boil x"];
     let requests = commands.map(|command| propose(&mut world, leader, command));
     assert!(requests.iter().all(|id| outcome(&world, *id) == RequestOutcome::Pending));
@@ -18,7 +18,7 @@ fn the_answer_comes_when_the_server_asked_has_applied_the_entry() {
     }
     let answered_at = world.now();
     assert!(matches!(outcome(&world, requests[0]), RequestOutcome::Answered { at, .. } if at == answered_at));
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     let answers: Vec<String> = requests
         .iter()
         .map(|id| match outcome(&world, *id) {
@@ -36,17 +36,17 @@ fn the_answer_comes_when_the_server_asked_has_applied_the_entry() {
 }
 
 #[test]
-fn a_command_whose_place_another_took_is_lost() {
-    let (mut world, old) = elected(2, 3);
+fn replaced_request_is_lost() {
+    let (mut world, old) = cluster_with_leader(2, 3);
     world.act(Action::Disconnect { server: old }).unwrap();
     let request = propose(&mut world, old, "set x 1");
-    pass(&mut world, 2000);
+    advance_ms(&mut world, 2000);
     let new = leader(&world).unwrap();
     propose(&mut world, new, "set x 2");
-    pass(&mut world, 500);
+    advance_ms(&mut world, 500);
     assert_eq!(outcome(&world, request), RequestOutcome::Pending, "the client still waits");
     world.act(Action::Connect { server: old }).unwrap();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     let entry = world.requests().iter().find(|other| other.id == request).unwrap().entry;
     let RequestOutcome::Lost { why: WhyLost::Replaced { by }, .. } = outcome(&world, request) else {
         panic!("{:?}", outcome(&world, request));
@@ -56,16 +56,16 @@ fn a_command_whose_place_another_took_is_lost() {
 }
 
 #[test]
-fn who_asked_a_server_that_stopped_cannot_know() {
+fn outcome_is_unknown_when_the_server_stops() {
     for (action, why) in [
         (Action::Crash { server: server(1) }, WhyUnknown::ServerStopped),
         (Action::Reload { server: server(1) }, WhyUnknown::ServerStopped),
         (Action::ReloadAll, WhyUnknown::Reloaded),
     ] {
         let mut world = World::new(Setup::new(1, 1)).unwrap();
-        pass(&mut world, 1000);
+        advance_ms(&mut world, 1000);
         let answered = propose(&mut world, server(1), "set x 1");
-        pass(&mut world, 1000);
+        advance_ms(&mut world, 1000);
         let open = propose(&mut world, server(1), "set x 2");
         world.act(action).unwrap();
         assert_eq!(outcome(&world, open), RequestOutcome::Maybe { why, at: world.now() });
@@ -74,14 +74,14 @@ fn who_asked_a_server_that_stopped_cannot_know() {
 }
 
 #[test]
-fn a_command_may_be_committed_though_its_client_cannot_know() {
-    // The entry is on its way to the followers when its leader crashes.
+fn request_with_unknown_outcome_may_be_committed() {
+    // The entry is in flight to the followers when the leader crashes.
     let committed = (0..20).filter(|seed| {
-        let (mut world, old) = elected(*seed, 3);
+        let (mut world, old) = cluster_with_leader(*seed, 3);
         let request = propose(&mut world, old, "set x 1");
-        pass(&mut world, 12);
+        advance_ms(&mut world, 12);
         world.act(Action::Crash { server: old }).unwrap();
-        pass(&mut world, 3000);
+        advance_ms(&mut world, 3000);
         let new = leader(&world).unwrap();
         let applied = world.server(new).unwrap().kv().unwrap().get("x") == Some("1");
         applied && matches!(outcome(&world, request), RequestOutcome::Maybe { .. })
@@ -90,14 +90,14 @@ fn a_command_may_be_committed_though_its_client_cannot_know() {
 }
 
 #[test]
-fn a_server_that_leads_twice_owes_two_answers_for_one_index() {
-    let (mut world, first) = elected(5, 3);
+fn reelected_leader_resolves_requests_of_both_terms() {
+    let (mut world, first) = cluster_with_leader(5, 3);
     world.act(Action::Disconnect { server: first }).unwrap();
     let lost = propose(&mut world, first, "set x 1");
-    pass(&mut world, 2000);
-    // The others elect somebody, whose no-op takes the place; then the first leads again.
+    advance_ms(&mut world, 2000);
+    // The others elect a leader, whose no-op replaces the entry. Then the first server is re-elected.
     world.act(Action::Connect { server: first }).unwrap();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert!(matches!(outcome(&world, lost), RequestOutcome::Lost { .. }));
     let other = follower(&world, first);
     for _ in 0..50 {
@@ -105,10 +105,10 @@ fn a_server_that_leads_twice_owes_two_answers_for_one_index() {
             break;
         }
         world.act(Action::Timeout { server: first }).unwrap();
-        pass(&mut world, 200);
+        advance_ms(&mut world, 200);
     }
     let kept = propose(&mut world, first, "set x 2");
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     assert!(matches!(outcome(&world, kept), RequestOutcome::Answered { .. }));
     assert_eq!(world.server(other).unwrap().kv().unwrap().get("x"), Some("2"));
 }
@@ -116,14 +116,14 @@ fn a_server_that_leads_twice_owes_two_answers_for_one_index() {
 #[test]
 fn the_newest_requests_are_kept() {
     let mut world = World::new(Setup::new(1, 1)).unwrap();
-    pass(&mut world, 1000);
+    advance_ms(&mut world, 1000);
     for number in 0..1000 {
         propose(&mut world, server(1), &format!("set x {number}"));
         if number % 100 == 0 {
-            pass(&mut world, 1000);
+            advance_ms(&mut world, 1000);
         }
     }
-    pass(&mut world, 10_000);
+    advance_ms(&mut world, 10_000);
     let requests = world.requests();
     assert_eq!(requests.len(), 256);
     assert_eq!(requests.last().unwrap().command, "set x 999");
@@ -133,7 +133,7 @@ fn the_newest_requests_are_kept() {
 
 #[test]
 fn every_server_applies_every_command_once() {
-    let (mut world, leader) = elected(3, 5);
+    let (mut world, leader) = cluster_with_leader(3, 5);
     let mut seen = world.recent().back().unwrap().number;
     let mut applied = std::collections::BTreeMap::new();
     for _ in 0..10 {
