@@ -1,4 +1,4 @@
-//! 2B: log replication, while most servers are well.
+//! Part 2B: scenarios for basic log replication.
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
 use super::verdict::{Failure, Verdict};
@@ -9,7 +9,7 @@ pub(super) async fn basic_agree(lab: Lab) -> Verdict {
             return Err(Failure::AppliedBeforeCommands);
         }
         let got = lab.one(&(index * 100).to_string(), 3, false).await?;
-        stands(got, index, index)?;
+        expect_index_in(got, index, index)?;
     }
     Ok(())
 }
@@ -34,24 +34,24 @@ pub(super) async fn fail_agree(lab: Lab) -> Verdict {
 pub(super) async fn fail_no_agree(lab: Lab) -> Verdict {
     lab.one("10", 5, false).await?;
     let leader = lab.check_one_leader().await?;
-    let followers = [1, 2, 3].map(|places| lab.after(leader, places));
+    let followers = [1, 2, 3].map(|offset| lab.after(leader, offset));
     lab.disconnect_all(&followers);
     let index = lab.must_propose(leader, "20")?;
-    stands(index, 2, 2)?;
+    expect_index_in(index, 2, 2)?;
     lab.sleep(2 * ELECTION_TIMEOUT).await?;
     if lab.committed(index) > 0 {
         return Err(Failure::AppliedWithoutMajority(lab.committed(index)));
     }
     lab.connect_all(&followers);
-    // The majority may have elected one of its own, which knows nothing of index 2.
+    // The majority may have elected a new leader that lacks the entry at index 2.
     let leader2 = lab.check_one_leader().await?;
     let index = lab.must_propose(leader2, "30")?;
-    stands(index, 2, 3)?;
+    expect_index_in(index, 2, 3)?;
     lab.one("1000", 5, true).await?;
     Ok(())
 }
 
-/// Five clients at once. It may be tried again when the term has changed meanwhile.
+/// Proposes five commands concurrently. Tries up to five times if the term changes in between.
 pub(super) async fn concurrent_starts(lab: Lab) -> Verdict {
     for attempt in 0..5 {
         if attempt > 0 {
@@ -69,8 +69,8 @@ async fn start_concurrently(lab: &Lab) -> Verdict<bool> {
     let Some(first) = lab.propose(leader, "1") else { return Ok(false) };
     let commands: Vec<String> = (100..105).map(|number| number.to_string()).collect();
     let starts = commands.iter().map(|command| {
-        let (here, command) = (lab.clone(), command.clone());
-        lab.spawn(async move { here.propose(leader, &command) })
+        let (task_lab, command) = (lab.clone(), command.clone());
+        lab.spawn(async move { task_lab.propose(leader, &command) })
     });
     let mut indexes = Vec::new();
     for start in starts.collect::<Vec<_>>() {
@@ -89,8 +89,8 @@ async fn start_concurrently(lab: &Lab) -> Verdict<bool> {
     missing.map_or(Ok(true), |command| Err(Failure::NoAgreement(command.clone())))
 }
 
-/// Whether a command stands between these two indexes.
-pub(super) fn stands(index: u64, first: u64, last: u64) -> Verdict {
+/// Checks that `index` is in `first..=last`.
+pub(super) fn expect_index_in(index: u64, first: u64, last: u64) -> Verdict {
     if (first..=last).contains(&index) {
         Ok(())
     } else {

@@ -1,134 +1,139 @@
-//! The line with which a program answers an event: read strictly, since a field that is misspelled would be one that is missing.
+//! Parses a program's answer to an event. Parsing is strict, because a misspelled field would otherwise count
+//! as omitted.
 
 use super::servers::Applied;
 use raftglass_raft::{Command, Index, Term};
 use raftglass_sim::Micros;
 use raftglass_trace::{Field, Json};
 
-/// What is wrong with an answer.
+/// A protocol error in a program's answer to an event.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Mistake {
-    /// It is no object of JSON.
+pub enum AnswerError {
+    /// The line does not start with a JSON object.
     NoObject,
-    /// Something follows the object.
+    /// The JSON object is followed by more text.
     More,
-    /// There is no field of this name.
+    /// The answer contains a field that the protocol does not define.
     UnknownField(String),
-    /// A field is missing: the first is that of which it is a part.
+    /// A required field is missing. Holds the name of the enclosing field, then that of the missing one.
     Lacks(&'static str, &'static str),
-    /// The value of a field is not of its kind.
-    Not(&'static str, Kind),
-    /// A message to a server that there is not, or to the sender itself.
+    /// A field has an invalid value. Holds the field's name and the expected kind of value.
+    Not(&'static str, ValueKind),
+    /// A message is addressed to a server that does not exist, or to its sender.
     NoServer(u64),
-    /// More messages than [`MOST_MESSAGES`].
+    /// The answer contains this many messages, which exceeds [`MAX_MESSAGES`].
     TooManyMessages(usize),
-    /// A request has to have a reply.
+    /// The answer to a request has no `reply` field.
     NoReply,
-    /// A reply, though nobody has asked.
+    /// The answer contains a reply although the event was not a request.
     ReplyToNobody,
-    /// A leader was given a command, and does not say where it stands.
+    /// A leader's answer to a command has no `index` field.
     NoIndex,
 }
 
-/// What the value of a field has to be.
+/// The kind of JSON value that a field of an answer must have.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
-    /// A whole number that is not negative.
+pub enum ValueKind {
+    /// A non-negative integer.
     Number,
-    /// A whole number from 1 on.
+    /// A log index: an integer of at least 1.
     Index,
-    /// Milliseconds, 1 at least.
+    /// A duration in milliseconds, at least 1.
     Millis,
     /// `true` or `false`.
     YesOrNo,
-    /// A text.
+    /// A string.
     Text,
-    /// An object.
+    /// A JSON object.
     Object,
-    /// A list.
+    /// A JSON array.
     List,
 }
 
-/// No answer may have more messages.
-pub const MOST_MESSAGES: usize = 1000;
+/// Maximum number of messages in one answer of a program.
+pub const MAX_MESSAGES: usize = 1000;
 
-/// What a program answers to an event.
+/// A program's parsed answer to an event.
 #[derive(Default)]
 pub(super) struct Answer<'a> {
-    /// The number of a server, and the message as it goes on.
+    /// Outgoing requests: the recipient's number, and the `rpc` and `args` fields as JSON.
     pub(super) send: Vec<(u64, String)>,
-    /// The value; `null` for none.
+    /// The raw JSON of the reply; `null` means that no reply is sent.
     pub(super) reply: Option<&'a str>,
-    /// Names and values.
+    /// Keys and raw JSON values to write to the disk.
     pub(super) save: Vec<(String, &'a str)>,
     pub(super) apply: Vec<Applied>,
-    /// How long it wants to sleep, or that nobody wakes it.
+    /// The new timer duration. `Some(None)` cancels the timer, and `None` leaves it unchanged.
     pub(super) timer: Option<Option<Micros>>,
     pub(super) term: Option<Term>,
     pub(super) leader: Option<bool>,
     pub(super) index: Option<Index>,
-    /// Whether it can be given back what it has saved.
+    /// Whether the program can restart from its saved state.
     pub(super) disk: Option<bool>,
 }
 
 impl<'a> Answer<'a> {
-    pub(super) fn read(line: &'a str) -> Result<Answer<'a>, Mistake> {
-        let (object, length) = Json::read(line).ok_or(Mistake::NoObject)?;
+    pub(super) fn parse(line: &'a str) -> Result<Answer<'a>, AnswerError> {
+        let (object, length) = Json::read(line).ok_or(AnswerError::NoObject)?;
         if !matches!(object, Json::Object(_)) {
-            return Err(Mistake::NoObject);
+            return Err(AnswerError::NoObject);
         }
         if !line.get(length..).unwrap_or_default().trim().is_empty() {
-            return Err(Mistake::More);
+            return Err(AnswerError::More);
         }
         let mut answer = Answer::default();
         for field in object.fields() {
             let value = &field.value;
             match &*field.name {
-                "send" => answer.send = messages(value)?,
+                "send" => answer.send = parse_messages(value)?,
                 "reply" => answer.reply = Some(field.raw),
                 "save" => {
-                    let kept = fields("save", value)?.iter();
-                    answer.save = kept.map(|field| (field.name.clone().into_owned(), field.raw)).collect();
+                    let entries = as_object("save", value)?.iter();
+                    answer.save = entries.map(|field| (field.name.clone().into_owned(), field.raw)).collect();
                 }
                 "apply" => {
-                    answer.apply = items("apply", value)?.iter().map(applied).collect::<Result<_, _>>()?
+                    answer.apply =
+                        as_array("apply", value)?.iter().map(parse_applied).collect::<Result<_, _>>()?
                 }
-                "timer" => answer.timer = Some(timer(value)?),
-                "term" => answer.term = Some(Term(value.as_u64().ok_or(Mistake::Not("term", Kind::Number))?)),
-                "leader" => answer.leader = Some(yes("leader", value)?),
-                "index" => answer.index = Some(index(value)?),
-                "disk" => answer.disk = Some(yes("disk", value)?),
-                other => return Err(Mistake::UnknownField(other.to_owned())),
+                "timer" => answer.timer = Some(parse_timer(value)?),
+                "term" => {
+                    answer.term =
+                        Some(Term(value.as_u64().ok_or(AnswerError::Not("term", ValueKind::Number))?))
+                }
+                "leader" => answer.leader = Some(parse_bool("leader", value)?),
+                "index" => answer.index = Some(parse_index(value)?),
+                "disk" => answer.disk = Some(parse_bool("disk", value)?),
+                other => return Err(AnswerError::UnknownField(other.to_owned())),
             }
         }
         Ok(answer)
     }
 }
 
-fn messages(value: &Json<'_>) -> Result<Vec<(u64, String)>, Mistake> {
-    let messages = items("send", value)?;
-    if messages.len() > MOST_MESSAGES {
-        return Err(Mistake::TooManyMessages(messages.len()));
+fn parse_messages(value: &Json<'_>) -> Result<Vec<(u64, String)>, AnswerError> {
+    let messages = as_array("send", value)?;
+    if messages.len() > MAX_MESSAGES {
+        return Err(AnswerError::TooManyMessages(messages.len()));
     }
     let message = |message: &Json<'_>| {
-        let part = |name| message.field(name).ok_or(Mistake::Lacks("send", name));
+        let required = |name| message.field(name).ok_or(AnswerError::Lacks("send", name));
         if let Some(other) =
-            fields("send", message)?.iter().find(|field| !["to", "rpc", "args"].contains(&&*field.name))
+            as_object("send", message)?.iter().find(|field| !["to", "rpc", "args"].contains(&&*field.name))
         {
-            return Err(Mistake::UnknownField(other.name.clone().into_owned()));
+            return Err(AnswerError::UnknownField(other.name.clone().into_owned()));
         }
-        let to = part("to")?.value.as_u64().ok_or(Mistake::Not("to", Kind::Number))?;
-        let (rpc, args) = (part("rpc")?, part("args")?);
-        rpc.value.as_str().ok_or(Mistake::Not("rpc", Kind::Text))?;
-        fields("args", &args.value)?;
+        let to = required("to")?.value.as_u64().ok_or(AnswerError::Not("to", ValueKind::Number))?;
+        let (rpc, args) = (required("rpc")?, required("args")?);
+        rpc.value.as_str().ok_or(AnswerError::Not("rpc", ValueKind::Text))?;
+        as_object("args", &args.value)?;
         Ok((to, format!("\"rpc\":{},\"args\":{}", rpc.raw, args.raw)))
     };
     messages.iter().map(message).collect()
 }
 
-fn applied(value: &Json<'_>) -> Result<Applied, Mistake> {
-    let part = |name| value.field(name).ok_or(Mistake::Lacks("apply", name));
-    let (at, command) = (index(&part("index")?.value)?, part("command")?);
+fn parse_applied(value: &Json<'_>) -> Result<Applied, AnswerError> {
+    let required = |name| value.field(name).ok_or(AnswerError::Lacks("apply", name));
+    let (at, command) = (parse_index(&required("index")?.value)?, required("command")?);
     let command = match &command.value {
         Json::Null => None,
         Json::Text(text) => Some(Command::from(text.as_bytes())),
@@ -137,43 +142,49 @@ fn applied(value: &Json<'_>) -> Result<Applied, Mistake> {
     Ok(Applied { index: at, command })
 }
 
-fn timer(value: &Json<'_>) -> Result<Option<Micros>, Mistake> {
+fn parse_timer(value: &Json<'_>) -> Result<Option<Micros>, AnswerError> {
     let Json::Number(digits) = value else {
-        return if *value == Json::Null { Ok(None) } else { Err(Mistake::Not("timer", Kind::Millis)) };
+        return if *value == Json::Null {
+            Ok(None)
+        } else {
+            Err(AnswerError::Not("timer", ValueKind::Millis))
+        };
     };
     let millis = digits.parse::<f64>().ok().filter(|millis| (1.0..1e9).contains(millis));
-    millis.map(|millis| Some(Micros((millis * 1000.0) as u64))).ok_or(Mistake::Not("timer", Kind::Millis))
+    millis
+        .map(|millis| Some(Micros((millis * 1000.0) as u64)))
+        .ok_or(AnswerError::Not("timer", ValueKind::Millis))
 }
 
-fn index(value: &Json<'_>) -> Result<Index, Mistake> {
-    value.as_u64().filter(|index| *index > 0).map(Index).ok_or(Mistake::Not("index", Kind::Index))
+fn parse_index(value: &Json<'_>) -> Result<Index, AnswerError> {
+    value.as_u64().filter(|index| *index > 0).map(Index).ok_or(AnswerError::Not("index", ValueKind::Index))
 }
 
-fn yes(name: &'static str, value: &Json<'_>) -> Result<bool, Mistake> {
-    if let Json::Bool(yes) = value { Ok(*yes) } else { Err(Mistake::Not(name, Kind::YesOrNo)) }
+fn parse_bool(name: &'static str, value: &Json<'_>) -> Result<bool, AnswerError> {
+    if let Json::Bool(flag) = value { Ok(*flag) } else { Err(AnswerError::Not(name, ValueKind::YesOrNo)) }
 }
 
-fn fields<'f, 'a>(name: &'static str, value: &'f Json<'a>) -> Result<&'f [Field<'a>], Mistake> {
-    if let Json::Object(fields) = value { Ok(fields) } else { Err(Mistake::Not(name, Kind::Object)) }
+fn as_object<'f, 'a>(name: &'static str, value: &'f Json<'a>) -> Result<&'f [Field<'a>], AnswerError> {
+    if let Json::Object(fields) = value { Ok(fields) } else { Err(AnswerError::Not(name, ValueKind::Object)) }
 }
 
-fn items<'f, 'a>(name: &'static str, value: &'f Json<'a>) -> Result<&'f [Json<'a>], Mistake> {
-    if let Json::List(items) = value { Ok(items) } else { Err(Mistake::Not(name, Kind::List)) }
+fn as_array<'f, 'a>(name: &'static str, value: &'f Json<'a>) -> Result<&'f [Json<'a>], AnswerError> {
+    if let Json::List(items) = value { Ok(items) } else { Err(AnswerError::Not(name, ValueKind::List)) }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn mistake(line: &str) -> Option<Mistake> {
-        Answer::read(line).err()
+    fn parse_error(line: &str) -> Option<AnswerError> {
+        Answer::parse(line).err()
     }
 
     #[test]
-    fn what_is_left_out_stays_as_it_was() {
-        let answer = Answer::read("{}").expect("an answer");
+    fn omitted_fields_parse_as_none() {
+        let answer = Answer::parse("{}").expect("an answer");
         assert_eq!((answer.timer, answer.term, answer.leader), (None, None, None));
-        let answer = Answer::read(r#"{"timer":150.5,"term":2,"leader":true,"save":{"log":[1, 2]}}"#).ok();
+        let answer = Answer::parse(r#"{"timer":150.5,"term":2,"leader":true,"save":{"log":[1, 2]}}"#).ok();
         let answer = answer.expect("an answer");
         assert_eq!(answer.timer, Some(Some(Micros(150_500))));
         assert_eq!((answer.term, answer.leader), (Some(Term(2)), Some(true)));
@@ -181,34 +192,34 @@ mod tests {
     }
 
     #[test]
-    fn a_message_goes_on_as_it_is_written() {
-        let answer = Answer::read(r#"{"send":[{"args":{"Term": 1.0},"to":2,"rpc":"RequestVote"}]}"#).ok();
+    fn message_json_is_forwarded_verbatim() {
+        let answer = Answer::parse(r#"{"send":[{"args":{"Term": 1.0},"to":2,"rpc":"RequestVote"}]}"#).ok();
         let message = r#""rpc":"RequestVote","args":{"Term": 1.0}"#.to_owned();
         assert_eq!(answer.expect("an answer").send, [(2, message)]);
     }
 
     #[test]
-    fn each_mistake_is_told_by_its_name() {
+    fn invalid_answers_return_specific_errors() {
         for (line, expected) in [
-            ("got 3 votes", Mistake::NoObject),
-            ("[1]", Mistake::NoObject),
-            (r#"{"term":1"#, Mistake::NoObject),
-            ("{} {}", Mistake::More),
-            (r#"{"timeout":150}"#, Mistake::UnknownField("timeout".to_owned())),
-            (r#"{"send":[{"to":2,"args":{}}]}"#, Mistake::Lacks("send", "rpc")),
-            (r#"{"send":[{"to":"S2","rpc":"A","args":{}}]}"#, Mistake::Not("to", Kind::Number)),
-            (r#"{"send":{"to":2}}"#, Mistake::Not("send", Kind::List)),
-            (r#"{"apply":[{"index":0,"command":"x"}]}"#, Mistake::Not("index", Kind::Index)),
-            (r#"{"timer":0}"#, Mistake::Not("timer", Kind::Millis)),
-            (r#"{"leader":1}"#, Mistake::Not("leader", Kind::YesOrNo)),
-            (r#"{"term":-1}"#, Mistake::Not("term", Kind::Number)),
+            ("got 3 votes", AnswerError::NoObject),
+            ("[1]", AnswerError::NoObject),
+            (r#"{"term":1"#, AnswerError::NoObject),
+            ("{} {}", AnswerError::More),
+            (r#"{"timeout":150}"#, AnswerError::UnknownField("timeout".to_owned())),
+            (r#"{"send":[{"to":2,"args":{}}]}"#, AnswerError::Lacks("send", "rpc")),
+            (r#"{"send":[{"to":"S2","rpc":"A","args":{}}]}"#, AnswerError::Not("to", ValueKind::Number)),
+            (r#"{"send":{"to":2}}"#, AnswerError::Not("send", ValueKind::List)),
+            (r#"{"apply":[{"index":0,"command":"x"}]}"#, AnswerError::Not("index", ValueKind::Index)),
+            (r#"{"timer":0}"#, AnswerError::Not("timer", ValueKind::Millis)),
+            (r#"{"leader":1}"#, AnswerError::Not("leader", ValueKind::YesOrNo)),
+            (r#"{"term":-1}"#, AnswerError::Not("term", ValueKind::Number)),
         ] {
-            assert_eq!(mistake(line), Some(expected), "{line}");
+            assert_eq!(parse_error(line), Some(expected), "{line}");
         }
-        let many = vec![r#"{"to":2,"rpc":"A","args":{}}"#; MOST_MESSAGES + 1].join(",");
+        let many = vec![r#"{"to":2,"rpc":"A","args":{}}"#; MAX_MESSAGES + 1].join(",");
         assert_eq!(
-            mistake(&format!("{{\"send\":[{many}]}}")),
-            Some(Mistake::TooManyMessages(MOST_MESSAGES + 1))
+            parse_error(&format!("{{\"send\":[{many}]}}")),
+            Some(AnswerError::TooManyMessages(MAX_MESSAGES + 1))
         );
     }
 }

@@ -1,7 +1,7 @@
-//! 2C: networks that lose and reorder, and servers that come and go while clients work.
+//! Part 2C: scenarios with an unreliable network, and with servers that crash and restart under client load.
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
-use super::persistence::pause;
+use super::persistence::random_pause;
 use super::verdict::{Failure, Verdict};
 use raftglass_raft::ServerId;
 use std::cell::Cell;
@@ -11,9 +11,10 @@ pub(super) async fn unreliable_agree(lab: Lab) -> Verdict {
     let mut clients = Vec::new();
     for round in 1..50 {
         for client in 0..4 {
-            let here = lab.clone();
-            clients
-                .push(lab.spawn(async move { here.one(&(100 * round + client).to_string(), 1, true).await }));
+            let task_lab = lab.clone();
+            clients.push(
+                lab.spawn(async move { task_lab.one(&(100 * round + client).to_string(), 1, true).await }),
+            );
         }
         lab.one(&round.to_string(), 1, true).await?;
     }
@@ -25,8 +26,8 @@ pub(super) async fn unreliable_agree(lab: Lab) -> Verdict {
     if last < 246 { Err(Failure::TooFewEntries { last, commands: 246 }) } else { Ok(()) }
 }
 
-/// Figure 8 with leaders that are cut off instead of stopped, on an unreliable network, and later on with replies that
-/// come late and in any order; it has to come to agreement under all that.
+/// Figure 8 on an unreliable network, with leaders that are disconnected instead of crashed. From round 200,
+/// replies are also delayed and reordered.
 pub(super) async fn figure_8_unreliable(lab: Lab) -> Verdict {
     lab.one(&lab.command(), 1, true).await?;
     let mut up = 5;
@@ -36,7 +37,7 @@ pub(super) async fn figure_8_unreliable(lab: Lab) -> Verdict {
         }
         let mut leaders = lab.propose_everywhere(|| lab.command());
         leaders.retain(|(leader, _)| lab.is_connected(*leader));
-        pause(&lab).await?;
+        random_pause(&lab).await?;
         if let Some((leader, _)) = leaders.last().filter(|_| lab.random(1000) < ELECTION_TIMEOUT / 2) {
             lab.disconnect(*leader);
             up -= 1;
@@ -60,13 +61,14 @@ pub(super) async fn unreliable_churn(lab: Lab) -> Verdict {
     churn(lab, true).await
 }
 
-/// Servers are cut off, crash and come back while three clients work. Whatever a client has seen committed stays.
+/// Disconnects, crashes and restarts servers while three clients propose commands. Every command that a
+/// client saw committed must survive.
 async fn churn(lab: Lab, unreliable: bool) -> Verdict {
     lab.set_unreliable(unreliable);
     let stop = Rc::new(Cell::new(false));
-    let clients = [0, 1, 2].map(|number| lab.spawn(client(lab.clone(), number, Rc::clone(&stop))));
+    let clients = [0, 1, 2].map(|number| lab.spawn(run_client(lab.clone(), number, Rc::clone(&stop))));
     for _ in 0..20 {
-        disturb(&lab);
+        inject_faults(&lab);
         lab.sleep(ELECTION_TIMEOUT * 7 / 10).await?;
     }
     lab.sleep(ELECTION_TIMEOUT).await?;
@@ -89,7 +91,7 @@ async fn churn(lab: Lab, unreliable: bool) -> Verdict {
     lost.map_or(Ok(()), |(index, command)| Err(Failure::Lost { index: *index, command: command.clone() }))
 }
 
-fn disturb(lab: &Lab) {
+fn inject_faults(lab: &Lab) {
     if lab.random(1000) < 200 {
         lab.disconnect(lab.random_server());
     }
@@ -112,14 +114,14 @@ fn start_if_down(lab: &Lab, server: ServerId) {
     }
 }
 
-/// A client's commands that it has seen committed, with where.
-async fn client(lab: Lab, number: u64, stop: Rc<Cell<bool>>) -> Verdict<Vec<(u64, String)>> {
+/// Proposes commands until `stop` is set. Returns the index and text of those that were seen committed.
+async fn run_client(lab: Lab, number: u64, stop: Rc<Cell<bool>>) -> Verdict<Vec<(u64, String)>> {
     let mut seen = Vec::new();
     while !stop.get() {
         let command = lab.command();
         match lab.propose_everywhere(|| command.clone()).last() {
             None => lab.sleep(79 + 17 * number).await?,
-            // Maybe it will be committed, maybe not.
+            // The command may or may not be committed.
             Some((_, entry)) => {
                 if await_commit(&lab, entry.index.0).await? && lab.is_at(entry.index.0, &command) {
                     seen.push((entry.index.0, command));
@@ -130,7 +132,7 @@ async fn client(lab: Lab, number: u64, stop: Rc<Cell<bool>>) -> Verdict<Vec<(u64
     Ok(seen)
 }
 
-/// Whether somebody has applied the index before the client loses its patience.
+/// Polls with backoff and returns whether any server applied `index` in time.
 async fn await_commit(lab: &Lab, index: u64) -> Verdict<bool> {
     for pause in [10, 20, 50, 100, 200] {
         if lab.committed(index) > 0 {

@@ -1,9 +1,9 @@
-//! The servers with their links, and the messages between them.
+//! The cluster under test: server lifecycle, connectivity and message delivery.
 
-use super::applied::AppliedLogs;
-use super::clock::Clock;
+use super::event_log::{EventLog, TraceEvent};
+use super::event_queue::EventQueue;
 use super::network::Network;
-use super::record::{Happened, Record};
+use super::safety::SafetyChecker;
 use super::servers::{Actions, Call, Event, PendingCall, Servers};
 use super::tasks::TaskId;
 use super::verdict::{Counted, Failure};
@@ -12,97 +12,99 @@ use raftglass_sim::Micros;
 use std::mem;
 use std::rc::Rc;
 
-/// Everything that a run is made from, but for its scenario and its servers.
+/// The parameters of a lab run, apart from its scenario and its servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Setup {
-    /// What chance is made from.
+    /// Seed of the random number generators.
     pub seed: u64,
-    /// How many servers there are.
+    /// Number of servers.
     pub servers: u8,
-    /// Whether the network loses no message.
+    /// Whether the network starts without message loss.
     pub reliable: bool,
-    /// Whether all that happens is kept for a trace.
+    /// Whether events are recorded for a trace.
     pub recorded: bool,
 }
 
-/// No test needs a third of these requests. Servers that repeat theirs without waiting would never come to an end.
-const MOST_REQUESTS: u64 = 50_000;
+/// Maximum number of requests in a run; no test needs a third of it. Stops servers that resend in a loop
+/// without waiting.
+const MAX_REQUESTS: u64 = 50_000;
 
-/// What is going to happen.
-pub(super) enum Planned {
-    /// A task of the scenario goes on.
+/// An event in the cluster's queue.
+pub(super) enum Scheduled {
+    /// Resumes a task of the scenario.
     Wake(TaskId),
-    /// A request comes to its server.
+    /// Delivers a request.
     Request(Call),
-    /// A reply comes back to who asked.
+    /// Delivers a reply to the caller.
     Reply(Call, Vec<u8>),
-    /// A server is woken with its number, if it is still the same instance.
+    /// Fires a server's timer, unless the server has restarted or stopped since. Holds the server, its
+    /// incarnation and the timer ID.
     Timer(ServerId, u32, u64),
 }
 
 pub(super) struct Cluster {
-    pub(super) clock: Clock<Planned>,
+    pub(super) queue: EventQueue<Scheduled>,
     pub(super) network: Network,
-    pub(super) applied: AppliedLogs,
-    /// What has happened, if somebody wants to know.
-    record: Option<Record>,
+    pub(super) safety: SafetyChecker,
+    /// The event log, if the run is recorded.
+    event_log: Option<EventLog>,
     members: ServerSet,
-    links: Vec<Link>,
+    states: Vec<ServerState>,
     servers: Box<dyn Servers>,
 }
 
-/// What the lab knows of a server.
+/// The lab's state for one server.
 #[derive(Default)]
-struct Link {
-    runs: bool,
+struct ServerState {
+    running: bool,
     connected: bool,
-    /// Rises with each start and each stop.
+    /// Incremented at each start and each stop.
     incarnation: u32,
-    /// What it has said and done last.
+    /// The server's latest actions, including its term and whether it is leader.
     actions: Actions,
 }
 
 impl Cluster {
-    /// All servers with empty disks, started and connected.
+    /// Creates a cluster whose servers are all started and connected, with empty disks.
     pub(super) fn new(setup: Setup, servers: Box<dyn Servers>) -> Cluster {
-        let link = || Link { connected: true, ..Link::default() };
+        let state = || ServerState { connected: true, ..ServerState::default() };
         let mut cluster = Cluster {
-            clock: Clock::new(),
+            queue: EventQueue::new(),
             network: Network::new(setup.seed, setup.reliable),
-            applied: AppliedLogs::new(setup.servers),
-            record: setup.recorded.then(Record::default),
+            safety: SafetyChecker::new(setup.servers),
+            event_log: setup.recorded.then(EventLog::default),
             members: ServerSet::up_to(setup.servers),
-            links: (0..setup.servers).map(|_| link()).collect(),
+            states: (0..setup.servers).map(|_| state()).collect(),
             servers,
         };
         for server in cluster.members.iter() {
-            cluster.note(|| Happened::Started(server));
+            cluster.log_event(|| TraceEvent::Started(server));
         }
         for server in cluster.members.iter() {
-            cluster.make(server);
+            cluster.start_instance(server);
         }
         cluster
     }
 
-    /// Keeps what has happened, if somebody wants to know.
-    fn note(&mut self, happened: impl FnOnce() -> Happened) {
-        let now = self.clock.now();
-        if let Some(record) = &mut self.record {
-            record.add(now, happened());
+    /// Appends an event to the event log, if the run is recorded.
+    fn log_event(&mut self, make_event: impl FnOnce() -> TraceEvent) {
+        let now = self.queue.now();
+        if let Some(event_log) = &mut self.event_log {
+            event_log.add(now, make_event());
         }
     }
 
-    /// Ends the run, and returns what has happened in it. Messages under way are lost.
-    pub(super) fn finish(&mut self) -> Option<Record> {
-        let (now, mut record) = (self.clock.now(), self.record.take()?);
-        while let Some(planned) = self.clock.next() {
-            match planned {
-                Planned::Request(call) => record.add(now, Happened::LostRequest(call)),
-                Planned::Reply(call, _) => record.add(now, Happened::LostReply(call)),
-                Planned::Wake(_) | Planned::Timer(..) => {}
+    /// Ends a recorded run and returns its event log. Messages in flight are logged as lost.
+    pub(super) fn finish(&mut self) -> Option<EventLog> {
+        let (now, mut event_log) = (self.queue.now(), self.event_log.take()?);
+        while let Some(scheduled) = self.queue.pop() {
+            match scheduled {
+                Scheduled::Request(call) => event_log.add(now, TraceEvent::LostRequest(call)),
+                Scheduled::Reply(call, _) => event_log.add(now, TraceEvent::LostReply(call)),
+                Scheduled::Wake(_) | Scheduled::Timer(..) => {}
             }
         }
-        Some(record)
+        Some(event_log)
     }
 
     pub(super) fn members(&self) -> ServerSet {
@@ -110,178 +112,184 @@ impl Cluster {
     }
 
     pub(super) fn is_connected(&self, id: ServerId) -> bool {
-        self.links[id.position()].connected
+        self.states[id.position()].connected
     }
 
     pub(super) fn is_running(&self, id: ServerId) -> bool {
-        self.links[id.position()].runs
+        self.states[id.position()].running
     }
 
-    /// GetState: the term, and whether the server thinks that it leads; `None` for one that does not run.
+    /// Returns a server's term and whether it is leader (MIT's `GetState`), or `None` if it is stopped.
     pub(super) fn state(&self, id: ServerId) -> Option<(Term, bool)> {
-        let link = &self.links[id.position()];
-        link.runs.then_some((link.actions.term, link.actions.leads))
+        let state = &self.states[id.position()];
+        state.running.then_some((state.actions.term, state.actions.leads))
     }
 
-    /// Start: where the command would stand, if this server runs and leads.
+    /// Proposes a command (MIT's `Start`). Returns its log entry if the server is a running leader.
     pub(super) fn propose(&mut self, id: ServerId, command: &str) -> Option<EntryId> {
-        let index = self.happen(id, Event::Command(command))?;
-        Some(EntryId { index, term: self.links[id.position()].actions.term })
+        let index = self.dispatch(id, Event::Command(command))?;
+        Some(EntryId { index, term: self.states[id.position()].actions.term })
     }
 
-    /// Connects a server with all others that are connected, or cuts it off from all.
+    /// Connects a server to all connected servers, or disconnects it from all.
     pub(super) fn set_connected(&mut self, id: ServerId, connected: bool) {
-        let link = &mut self.links[id.position()];
-        if mem::replace(&mut link.connected, connected) != connected {
-            self.note(|| if connected { Happened::Connected(id) } else { Happened::Disconnected(id) });
+        let state = &mut self.states[id.position()];
+        if mem::replace(&mut state.connected, connected) != connected {
+            self.log_event(
+                || if connected { TraceEvent::Connected(id) } else { TraceEvent::Disconnected(id) },
+            );
         }
     }
 
-    /// Stops a server.
+    /// Stops a server if it is running.
     pub(super) fn stop(&mut self, id: ServerId) {
-        let link = &mut self.links[id.position()];
-        if mem::take(&mut link.runs) {
-            link.incarnation += 1;
+        let state = &mut self.states[id.position()];
+        if mem::take(&mut state.running) {
+            state.incarnation += 1;
             self.servers.stop(id);
-            self.note(|| Happened::Stopped(id));
+            self.log_event(|| TraceEvent::Stopped(id));
         }
     }
 
-    /// Starts a server, which does not run, from its disk.
+    /// Starts a stopped server from its disk.
     pub(super) fn start(&mut self, id: ServerId) {
-        self.note(|| Happened::Started(id));
-        self.make(id);
+        self.log_event(|| TraceEvent::Started(id));
+        self.start_instance(id);
     }
 
-    fn make(&mut self, id: ServerId) {
-        let link = &mut self.links[id.position()];
-        link.incarnation += 1;
-        link.runs = true;
-        link.actions = Actions::default();
-        self.applied.started(id);
-        self.happen(id, Event::Start);
+    fn start_instance(&mut self, id: ServerId) {
+        let state = &mut self.states[id.position()];
+        state.incarnation += 1;
+        state.running = true;
+        state.actions = Actions::default();
+        self.safety.on_start(id);
+        self.dispatch(id, Event::Start);
     }
 
-    /// Lets something happen to the servers. Tasks are not theirs.
-    pub(super) fn process(&mut self, planned: Planned) {
-        match planned {
-            Planned::Wake(_) => {}
-            Planned::Request(call) => {
-                let link = &self.links[call.to().position()];
-                let is_there = link.connected && link.incarnation == call.0.to_incarnation;
-                if is_there && !self.applied.has_failed() {
+    /// Delivers a message or fires a timer. Task wake-ups are left to `next_task`.
+    pub(super) fn process(&mut self, scheduled: Scheduled) {
+        match scheduled {
+            Scheduled::Wake(_) => {}
+            Scheduled::Request(call) => {
+                let state = &self.states[call.to().position()];
+                let reachable = state.connected && state.incarnation == call.0.to_incarnation;
+                if reachable && !self.safety.has_failed() {
                     self.network.rpcs += 1;
-                    self.note(|| Happened::Came(call.clone()));
-                    self.happen(call.to(), Event::Request(&call));
+                    self.log_event(|| TraceEvent::RequestDelivered(call.clone()));
+                    self.dispatch(call.to(), Event::Request(&call));
                 } else {
-                    self.note(|| Happened::LostRequest(call));
+                    self.log_event(|| TraceEvent::LostRequest(call));
                 }
             }
-            // A reply that is on its way is not held up by a cut, but nobody takes it when who asked is no more.
-            Planned::Reply(call, reply) => {
-                if self.links[call.from().position()].incarnation == call.0.from_incarnation {
+            // A reply in flight survives a disconnection, but is dropped if the caller has stopped or
+            // restarted.
+            Scheduled::Reply(call, reply) => {
+                if self.states[call.from().position()].incarnation == call.0.from_incarnation {
                     self.network.bytes += reply.len() as u64;
-                    self.note(|| Happened::Heard(call.clone()));
-                    self.happen(call.from(), Event::Reply(&call, &reply));
+                    self.log_event(|| TraceEvent::ReplyDelivered(call.clone()));
+                    self.dispatch(call.from(), Event::Reply(&call, &reply));
                 } else {
-                    self.note(|| Happened::LostReply(call));
+                    self.log_event(|| TraceEvent::LostReply(call));
                 }
             }
-            Planned::Timer(id, incarnation, number) => {
-                if self.links[id.position()].incarnation == incarnation {
-                    self.happen(id, Event::Timer(number));
+            Scheduled::Timer(id, incarnation, number) => {
+                if self.states[id.position()].incarnation == incarnation {
+                    self.dispatch(id, Event::Timer(number));
                 }
             }
         }
     }
 
-    /// Lets something happen to a running server, and does what it wants to be done. Returns where it has put a command.
-    fn happen(&mut self, id: ServerId, event: Event<'_>) -> Option<Index> {
-        let now = self.clock.now();
-        let link = &mut self.links[id.position()];
-        if !link.runs || self.applied.has_failed() {
+    /// Passes an event to a running server and executes its actions. Returns the log index if it accepted a
+    /// command.
+    fn dispatch(&mut self, id: ServerId, event: Event<'_>) -> Option<Index> {
+        let now = self.queue.now();
+        let state = &mut self.states[id.position()];
+        if !state.running || self.safety.has_failed() {
             return None;
         }
-        let mut actions = mem::take(&mut link.actions);
+        let mut actions = mem::take(&mut state.actions);
         actions.clear();
-        let led = actions.leads.then_some(actions.term);
+        let led_term = actions.leads.then_some(actions.term);
         if let Err(failure) = self.servers.handle(id, now, event, &mut actions) {
-            self.applied.fail(failure);
+            self.safety.fail(failure);
         }
         if actions.saved {
-            self.note(|| Happened::Saved(id));
+            self.log_event(|| TraceEvent::Saved(id));
         }
         for (call, reply) in &actions.replies {
-            self.note(|| Happened::Replied(call.clone(), reply.clone()));
+            self.log_event(|| TraceEvent::Replied(call.clone(), reply.clone()));
         }
-        if actions.leads && led != Some(actions.term) {
-            let has = |index, command: &[u8]| self.servers.has(id, index, command);
-            self.applied.elected(id, actions.term, has);
+        if actions.leads && led_term != Some(actions.term) {
+            let log_contains = |index, command: &[u8]| self.servers.has(id, index, command);
+            self.safety.on_elected(id, actions.term, log_contains);
         }
         for applied in &actions.applied {
-            self.note(|| Happened::Applied(id, applied.clone()));
-            self.applied.apply(id, actions.term, applied);
+            self.log_event(|| TraceEvent::Applied(id, applied.clone()));
+            self.safety.apply(id, actions.term, applied);
         }
-        let incarnation = self.links[id.position()].incarnation;
+        let incarnation = self.states[id.position()].incarnation;
         for (after, number) in actions.wake.drain(..) {
-            self.clock.plan(after, Planned::Timer(id, incarnation, number));
+            self.queue.schedule(after, Scheduled::Timer(id, incarnation, number));
         }
         for (to, message) in actions.requests.drain(..) {
-            self.request(id, to, message);
+            self.send_request(id, to, message);
         }
         for (call, reply) in actions.replies.drain(..) {
-            self.reply(call, reply);
+            self.send_reply(call, reply);
         }
         let taken = actions.taken;
-        self.links[id.position()].actions = actions;
+        self.states[id.position()].actions = actions;
         taken
     }
 
-    fn request(&mut self, from: ServerId, to: ServerId, message: Vec<u8>) {
+    fn send_request(&mut self, from: ServerId, to: ServerId, message: Vec<u8>) {
         self.network.sent += 1;
-        if self.network.sent > MOST_REQUESTS {
-            let (what, got, limit) = (Counted::Requests, self.network.sent, MOST_REQUESTS);
-            self.applied.fail(Failure::TooMuch { what, got, limit });
+        if self.network.sent > MAX_REQUESTS {
+            let (what, got, limit) = (Counted::Requests, self.network.sent, MAX_REQUESTS);
+            self.safety.fail(Failure::TooMuch { what, got, limit });
         }
         self.network.bytes += message.len() as u64;
-        let [caller, callee] = [from, to].map(|id| &self.links[id.position()]);
-        let reachable = caller.connected && callee.connected && callee.runs;
+        let [caller, callee] = [from, to].map(|id| &self.states[id.position()]);
+        let reachable = caller.connected && callee.connected && callee.running;
         let (from_incarnation, to_incarnation) = (caller.incarnation, callee.incarnation);
-        let (number, now) = (self.network.sent, self.clock.now());
-        let sent = self.record.as_mut().map_or(0, |record| record.next(now));
+        let (number, now) = (self.network.sent, self.queue.now());
+        let sent = self.event_log.as_mut().map_or(0, |event_log| event_log.next_timestamp(now));
         let call =
             Call(Rc::new(PendingCall { from, to, message, number, sent, from_incarnation, to_incarnation }));
-        // The lab's call to a server that cannot be reached fails after up to seven seconds; nobody waits for it here.
-        match reachable.then(|| self.network.request()).flatten() {
-            Some(delay) => self.clock.plan(delay, Planned::Request(call)),
-            None => self.note(|| Happened::LostRequest(call)),
+        // In MIT's lab, a call to an unreachable server fails after up to seven seconds. Here it is just
+        // lost.
+        match reachable.then(|| self.network.request_delay()).flatten() {
+            Some(delay) => self.queue.schedule(delay, Scheduled::Request(call)),
+            None => self.log_event(|| TraceEvent::LostRequest(call)),
         }
     }
 
-    /// There is no reply if one of the two has been cut off or stopped since the request.
-    fn reply(&mut self, call: Call, reply: Vec<u8>) {
-        let [caller, callee] = [call.from(), call.to()].map(|id| &self.links[id.position()]);
-        let same =
+    /// Sends a reply, or drops it if either server is disconnected or has stopped since the request.
+    fn send_reply(&mut self, call: Call, send_reply: Vec<u8>) {
+        let [caller, callee] = [call.from(), call.to()].map(|id| &self.states[id.position()]);
+        let same_instances =
             caller.incarnation == call.0.from_incarnation && callee.incarnation == call.0.to_incarnation;
-        let reachable = same && caller.connected && callee.connected;
-        match reachable.then(|| self.network.reply()).flatten() {
-            Some(delay) => self.clock.plan(delay, Planned::Reply(call, reply)),
-            None => self.note(|| Happened::LostReply(call)),
+        let reachable = same_instances && caller.connected && callee.connected;
+        match reachable.then(|| self.network.reply_delay()).flatten() {
+            Some(delay) => self.queue.schedule(delay, Scheduled::Reply(call, send_reply)),
+            None => self.log_event(|| TraceEvent::LostReply(call)),
         }
     }
 
-    /// Lets things happen until one of them wakes a task; `None` if nothing will ever happen again.
+    /// Processes events until one wakes a task, and returns that task. Returns `None` if the queue runs
+    /// empty.
     pub(super) fn next_task(&mut self) -> Option<TaskId> {
         loop {
-            match self.clock.next()? {
-                Planned::Wake(task) => return Some(task),
-                planned => self.process(planned),
+            match self.queue.pop()? {
+                Scheduled::Wake(task) => return Some(task),
+                scheduled => self.process(scheduled),
             }
         }
     }
 
-    /// The time now.
+    /// Returns the current virtual time.
     pub(super) fn now(&self) -> Micros {
-        self.clock.now()
+        self.queue.now()
     }
 }

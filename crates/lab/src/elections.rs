@@ -1,4 +1,4 @@
-//! 2A: leader election.
+//! Part 2A: scenarios for leader election.
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
 use super::verdict::{Failure, Verdict};
@@ -13,7 +13,7 @@ pub(super) async fn initial_election(lab: Lab) -> Verdict {
     }
     lab.sleep(2 * ELECTION_TIMEOUT).await?;
     let after = lab.check_terms()?;
-    // The lab only warns.
+    // MIT's test only warns about this.
     if before != after {
         lab.warn(Failure::TermChanged(before, after));
     }
@@ -25,7 +25,7 @@ pub(super) async fn re_election(lab: Lab) -> Verdict {
     let leader1 = lab.check_one_leader().await?;
     lab.disconnect(leader1);
     lab.check_one_leader().await?;
-    // An old leader that comes back disturbs nobody.
+    // An old leader that rejoins must not disturb the new one.
     lab.connect(leader1);
     let leader2 = lab.check_one_leader().await?;
     // Without a majority there is no leader.
@@ -43,7 +43,7 @@ pub(super) async fn re_election(lab: Lab) -> Verdict {
 pub(super) async fn many_elections(lab: Lab) -> Verdict {
     lab.check_one_leader().await?;
     for _ in 1..10 {
-        // They may coincide.
+        // The same server may be chosen more than once.
         let chosen = [0; 3].map(|_| lab.random_server());
         lab.disconnect_all(&chosen);
         lab.check_one_leader().await?;

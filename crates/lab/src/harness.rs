@@ -1,7 +1,7 @@
-//! The lab's harness: what its `config.go` does, on virtual time.
+//! The test harness: the equivalent of MIT's `config.go`, on virtual time.
 
-use super::cluster::{Cluster, Planned, Setup};
-use super::record::Record;
+use super::cluster::{Cluster, Scheduled, Setup};
+use super::event_log::EventLog;
 use super::servers::Servers;
 use super::tasks::{self, Handle, Tasks};
 use super::verdict::Figures;
@@ -14,41 +14,41 @@ use std::future::{Future, poll_fn};
 use std::rc::Rc;
 use std::task::Poll;
 
-/// The lab's RaftElectionTimeout, in milliseconds.
+/// Time that the tests allow for an election, in milliseconds (MIT's `RaftElectionTimeout`).
 pub const ELECTION_TIMEOUT: u64 = 1000;
-/// No test may take longer.
-const LONGEST_TEST: Micros = Micros::from_millis(120_000);
+/// Maximum virtual duration of a test.
+const MAX_TEST_DURATION: Micros = Micros::from_millis(120_000);
 
-/// One run of a scenario; a clone is a handle to the same run, for its goroutines.
+/// A handle to one run of a test scenario. Clones refer to the same run, for use in spawned tasks.
 #[derive(Clone)]
 pub struct Lab(Rc<Run>);
 
 struct Run {
     cluster: RefCell<Cluster>,
     tasks: Tasks,
-    chance: RefCell<Generator>,
-    commands: Cell<u64>,
+    rng: RefCell<Generator>,
+    command_count: Cell<u64>,
     warning: RefCell<Option<Failure>>,
 }
 
 impl Lab {
-    /// A run with these servers, which have never run before.
+    /// Creates a run and starts its servers, which must not have run before.
     #[must_use]
     pub fn new(setup: Setup, servers: Box<dyn Servers>) -> Lab {
         Lab(Rc::new(Run {
-            chance: RefCell::new(Generator::new(setup.seed, b"lab", 0)),
+            rng: RefCell::new(Generator::new(setup.seed, b"lab", 0)),
             cluster: RefCell::new(Cluster::new(setup, servers)),
             tasks: Tasks::default(),
-            commands: Cell::new(0),
+            command_count: Cell::new(0),
             warning: RefCell::default(),
         }))
     }
 
-    pub(super) fn cluster(&self) -> RefMut<'_, Cluster> {
+    pub(super) fn cluster_mut(&self) -> RefMut<'_, Cluster> {
         self.0.cluster.borrow_mut()
     }
 
-    fn look(&self) -> Ref<'_, Cluster> {
+    fn cluster_ref(&self) -> Ref<'_, Cluster> {
         self.0.cluster.borrow()
     }
 
@@ -56,192 +56,197 @@ impl Lab {
         &self.0.tasks
     }
 
-    /// Virtual time since the run began.
+    /// Returns the virtual time since the start of the run.
     #[must_use]
     pub fn now(&self) -> Micros {
-        self.look().now()
+        self.cluster_ref().now()
     }
 
-    /// All servers.
+    /// Returns the IDs of all servers.
     #[must_use]
     pub fn servers(&self) -> Vec<ServerId> {
-        self.look().members().iter().collect()
+        self.cluster_ref().members().iter().collect()
     }
 
-    /// The server that is `places` after this one, around the ring.
-    pub fn after(&self, server: ServerId, places: usize) -> ServerId {
+    /// Returns the server `offset` positions after `server`, wrapping around.
+    pub fn after(&self, server: ServerId, offset: usize) -> ServerId {
         let all = self.servers();
-        all[(server.position() + places) % all.len()]
+        all[(server.position() + offset) % all.len()]
     }
 
-    /// A number from 0 up to but not including `bound`.
+    /// Returns a random number in `0..bound`.
     pub fn random(&self, bound: u64) -> u64 {
-        self.0.chance.borrow_mut().below(bound)
+        self.0.rng.borrow_mut().below(bound)
     }
 
-    /// One of them.
+    /// Returns a random server.
     #[must_use]
     pub fn random_server(&self) -> ServerId {
         let all = self.servers();
         all[self.random(all.len() as u64) as usize]
     }
 
-    /// A command that no other is equal to, where the lab draws one at random.
+    /// Returns a new unique command. Used where MIT's tests draw a random one.
     pub fn command(&self) -> String {
-        self.0.commands.set(self.0.commands.get() + 1);
-        format!("command {}", self.0.commands.get())
+        self.0.command_count.set(self.0.command_count.get() + 1);
+        format!("command {}", self.0.command_count.get())
     }
 
-    /// Runs a scenario to its end, with all that happens meanwhile. Goroutines that go on then are dropped.
+    /// Runs a scenario to completion, advancing virtual time. Tasks that are unfinished at its end are
+    /// dropped.
     ///
     /// # Errors
-    /// Why it has failed.
+    /// Returns the scenario's failure, or `Failure::TooLong` if it waits while no event is scheduled.
     pub fn run<T>(&self, scenario: impl Future<Output = Verdict<T>>) -> Verdict<T> {
         tasks::run(self, scenario)
     }
 
-    /// Ends the run, and returns what has happened in it if that was recorded.
-    pub(super) fn finish(&self) -> Option<Record> {
-        self.cluster().finish()
+    /// Ends the run and returns its event log, if it was recorded.
+    pub(super) fn finish(&self) -> Option<EventLog> {
+        self.cluster_mut().finish()
     }
 
-    /// What the run has taken until now.
+    /// Returns the statistics of the run so far: time, requests, bytes and commits.
     #[must_use]
     pub fn figures(&self) -> Figures {
-        let cluster = self.look();
-        let (network, commits) = (&cluster.network, cluster.applied.highest());
+        let cluster = self.cluster_ref();
+        let (network, commits) = (&cluster.network, cluster.safety.highest_index());
         let (sent, rpcs, bytes) = (network.sent, Some(network.rpcs), network.bytes);
         Figures { time: cluster.now(), sent, rpcs, bytes, commits }
     }
 
-    /// A goroutine.
+    /// Spawns a concurrent task, the equivalent of a goroutine in MIT's tests.
     pub fn spawn<T: 'static>(&self, task: impl Future<Output = T> + 'static) -> Handle<T> {
         self.tasks().spawn(task)
     }
 
-    /// Lets virtual time pass. It fails when something that was applied is wrong, or the test takes too long.
+    /// Sleeps for `millis` milliseconds of virtual time. Fails if the run has recorded a failure, such as a
+    /// safety violation, or exceeds two minutes.
     pub async fn sleep(&self, millis: u64) -> Verdict {
-        let length = Micros::from_millis(millis);
-        let end = self.now().plus(length);
+        let duration = Micros::from_millis(millis);
+        let end = self.now().plus(duration);
         if millis > 0 {
-            self.cluster().clock.plan(length, Planned::Wake(self.tasks().running()));
+            self.cluster_mut().queue.schedule(duration, Scheduled::Wake(self.tasks().running()));
             poll_fn(|_| if self.now() < end { Poll::Pending } else { Poll::Ready(()) }).await;
         }
-        if end > LONGEST_TEST {
+        if end > MAX_TEST_DURATION {
             return Err(Failure::TooLong);
         }
         self.verdict()
     }
 
-    /// Something that is worth a look, but no failure. Only the first is told.
+    /// Records a warning that does not fail the test. Only the first is kept.
     pub(super) fn warn(&self, warning: Failure) {
         self.0.warning.borrow_mut().get_or_insert(warning);
     }
 
-    /// What was worth a look.
+    /// Returns the first warning, if any.
     pub(super) fn warning(&self) -> Option<Failure> {
         self.0.warning.borrow().clone()
     }
 
-    /// Whether all that was applied until now was right.
+    /// Returns the first failure recorded so far, such as a safety violation or a server's error, or `Ok` if
+    /// there is none.
     pub fn verdict(&self) -> Verdict {
-        self.look().applied.verdict()
+        self.cluster_ref().safety.verdict()
     }
 
     // ---- Servers and their links --------------------------------------------------------------------------
 
-    /// Whether a server is connected with the others.
+    /// Returns whether a server is connected to the network.
     #[must_use]
     pub fn is_connected(&self, server: ServerId) -> bool {
-        self.look().is_connected(server)
+        self.cluster_ref().is_connected(server)
     }
 
-    /// Whether a server runs.
+    /// Returns whether a server is running.
     #[must_use]
     pub fn is_running(&self, server: ServerId) -> bool {
-        self.look().is_running(server)
+        self.cluster_ref().is_running(server)
     }
 
-    /// disconnect: cut off from all others, both ways.
+    /// Disconnects a server from all others, in both directions.
     pub fn disconnect(&self, server: ServerId) {
-        self.cluster().set_connected(server, false);
+        self.cluster_mut().set_connected(server, false);
     }
 
-    /// disconnect, of several.
+    /// Disconnects each of `servers`.
     pub fn disconnect_all(&self, servers: &[ServerId]) {
         servers.iter().for_each(|server| self.disconnect(*server));
     }
 
-    /// connect: to all others that are connected.
+    /// Connects a server to all other connected servers.
     pub fn connect(&self, server: ServerId) {
-        self.cluster().set_connected(server, true);
+        self.cluster_mut().set_connected(server, true);
     }
 
-    /// connect, of several.
+    /// Connects each of `servers`.
     pub fn connect_all(&self, servers: &[ServerId]) {
         servers.iter().for_each(|server| self.connect(*server));
     }
 
-    /// crash1: cut off, and stopped.
+    /// Disconnects and stops a server (MIT's `crash1`).
     pub fn crash(&self, server: ServerId) {
         self.disconnect(server);
-        self.cluster().stop(server);
+        self.cluster_mut().stop(server);
     }
 
-    /// start1: stopped if it runs, and made anew from its disk; still cut off.
+    /// Starts a server from its disk, crashing it first if it is running (MIT's `start1`). The server is left
+    /// disconnected.
     pub fn start(&self, server: ServerId) {
         self.crash(server);
-        self.cluster().start(server);
+        self.cluster_mut().start(server);
     }
 
-    /// start1 and connect.
+    /// Restarts a server from its disk and connects it.
     pub fn restart(&self, server: ServerId) {
         self.start(server);
         self.connect(server);
     }
 
-    /// setunreliable.
+    /// Turns random message loss and request delays on or off (MIT's `setunreliable`).
     pub fn set_unreliable(&self, unreliable: bool) {
-        self.cluster().network.reliable = !unreliable;
+        self.cluster_mut().network.reliable = !unreliable;
     }
 
-    /// setlongreordering.
+    /// Turns long reordering on or off: two thirds of the replies are delayed by 200 ms to 2.2 s (MIT's
+    /// `setlongreordering`).
     pub fn set_long_reordering(&self, on: bool) {
-        self.cluster().network.long_reordering = on;
+        self.cluster_mut().network.long_reordering = on;
     }
 
-    /// rpcCount, of all servers.
+    /// Returns the number of requests delivered to all servers (the sum of MIT's `rpcCount`).
     pub fn rpcs(&self) -> u64 {
-        self.look().network.rpcs
+        self.cluster_ref().network.rpcs
     }
 
-    /// bytesTotal.
+    /// Returns the total size of all requests sent and replies delivered (MIT's `bytesTotal`).
     pub fn bytes(&self) -> u64 {
-        self.look().network.bytes
+        self.cluster_ref().network.bytes
     }
 
-    // ---- What the servers say -----------------------------------------------------------------------------
+    // ---- Terms and leaders --------------------------------------------------------------------------------
 
-    /// GetState of the servers that run and are connected.
+    /// Returns the ID, term and leader flag of each running, connected server.
     fn states(&self) -> Vec<(ServerId, Term, bool)> {
-        let cluster = self.look();
+        let cluster = self.cluster_ref();
         let connected = cluster.members().iter().filter(|server| cluster.is_connected(*server));
         connected
             .filter_map(|server| cluster.state(server).map(|(term, leads)| (server, term, leads)))
             .collect()
     }
 
-    /// The term of a server, 0 for one that does not run.
+    /// Returns a server's current term, or 0 if it is stopped.
     pub fn term(&self, server: ServerId) -> Term {
-        self.look().state(server).map_or(Term::ZERO, |(term, _)| term)
+        self.cluster_ref().state(server).map_or(Term::ZERO, |(term, _)| term)
     }
 
-    /// Whether a server runs and thinks that it leads.
+    /// Returns whether a server is running and in the leader state.
     pub fn leads(&self, server: ServerId) -> bool {
-        self.look().state(server).is_some_and(|(_, leads)| leads)
+        self.cluster_ref().state(server).is_some_and(|(_, leads)| leads)
     }
 
-    /// Whether all servers are in this term.
+    /// Returns whether all servers are in `term`.
     pub fn all_in(&self, term: Term) -> bool {
         self.servers().iter().all(|server| self.term(*server) == term)
     }
@@ -256,7 +261,9 @@ impl Lab {
         Ok(leaders)
     }
 
-    /// checkOneLeader: within ten polls there is a leader among the connected, and only one in a term.
+    /// Waits for a leader among the connected servers, and returns the one with the highest term (MIT's
+    /// `checkOneLeader`). Fails if a term has two leaders, or if there is none after ten polls about 500 ms
+    /// apart.
     pub async fn check_one_leader(&self) -> Verdict<ServerId> {
         for _ in 0..10 {
             self.sleep(450 + self.random(100)).await?;
@@ -267,7 +274,7 @@ impl Lab {
         Err(Failure::NoLeader)
     }
 
-    /// checkNoLeader.
+    /// Checks that no connected server is leader (MIT's `checkNoLeader`).
     pub fn check_no_leader(&self) -> Verdict {
         match self.leaders()?.values().next() {
             None => Ok(()),
@@ -275,7 +282,7 @@ impl Lab {
         }
     }
 
-    /// checkTerms: all connected servers are in one term.
+    /// Checks that all connected servers are in the same term, and returns it (MIT's `checkTerms`).
     pub fn check_terms(&self) -> Verdict<Term> {
         let terms: BTreeSet<Term> = self.states().into_iter().map(|(_, term, _)| term).collect();
         match (terms.first(), terms.len()) {
@@ -286,35 +293,38 @@ impl Lab {
 
     // ---- Commands -----------------------------------------------------------------------------------------
 
-    /// Start: asks a server to replicate a command; where it would stand if the server leads.
+    /// Proposes a command to a server (MIT's `Start`). Returns the new entry's index and term, or `None`
+    /// unless the server is a running leader.
     pub fn propose(&self, server: ServerId, command: &str) -> Option<EntryId> {
-        self.cluster().propose(server, command)
+        self.cluster_mut().propose(server, command)
     }
 
-    /// Start on a server that must be the leader: the index.
+    /// Proposes a command to a server and returns its log index. Fails if the server does not accept it.
     pub fn must_propose(&self, server: ServerId, command: &str) -> Verdict<u64> {
         let entry = self.propose(server, command);
         entry.map(|entry| entry.index.0).ok_or_else(|| Failure::Refused(server, command.to_owned()))
     }
 
-    /// Start on each server that runs: who has taken the command, and where.
+    /// Proposes a command to every running server. Returns the servers that accepted, each with its new log
+    /// entry.
     pub fn propose_everywhere(&self, command: impl Fn() -> String) -> Vec<(ServerId, EntryId)> {
         let all = self.servers();
         all.into_iter().filter_map(|server| Some((server, self.propose(server, &command())?))).collect()
     }
 
-    /// nCommitted: how many servers have applied this index.
+    /// Returns the number of servers that have applied `index` (MIT's `nCommitted`).
     pub fn committed(&self, index: u64) -> usize {
-        self.look().applied.servers_at(index)
+        self.cluster_ref().safety.applied_count(index)
     }
 
-    /// Whether this is what is committed at an index.
+    /// Returns whether `command` was applied at `index`.
     pub fn is_at(&self, index: u64, command: &str) -> bool {
-        self.look().applied.command_at(index) == Some(command.as_bytes())
+        self.cluster_ref().safety.command_at(index) == Some(command.as_bytes())
     }
 
-    /// wait: until this many servers have applied the index, for some ten seconds. `false` as soon as a server is
-    /// past the term.
+    /// Waits until at least `servers` servers have applied `index` (MIT's `wait`).
+    ///
+    /// Returns `false` as soon as any server is past `term`. Fails after 30 polls, about 30 seconds.
     pub async fn wait(&self, index: u64, servers: usize, term: Option<Term>) -> Verdict<bool> {
         let mut pause = 10;
         for _ in 0..30 {
@@ -335,15 +345,18 @@ impl Lab {
         }
     }
 
-    /// one: a command reaches agreement among at least so many servers within ten seconds; its index. With `retry`
-    /// it may be sent again, to whoever leads then.
+    /// Proposes a command, waits until at least `servers` servers have applied it, and returns its index
+    /// (MIT's `one`).
+    ///
+    /// With `retry`, the command is proposed again after two seconds without agreement, for up to ten seconds
+    /// in total.
     pub async fn one(&self, command: &str, servers: usize, retry: bool) -> Verdict<u64> {
         let end = self.now().plus(Micros::from_millis(10_000));
-        let mut asked = 0;
+        let mut cursor = 0;
         while self.now() < end {
-            match self.propose_somewhere(command, &mut asked) {
+            match self.propose_round_robin(command, &mut cursor) {
                 None => self.sleep(50).await?,
-                Some(index) if self.agreed(index, command, servers).await? => return Ok(index),
+                Some(index) if self.await_agreement(index, command, servers).await? => return Ok(index),
                 Some(_) if retry => {}
                 Some(_) => break,
             }
@@ -351,19 +364,19 @@ impl Lab {
         Err(Failure::NoAgreement(command.to_owned()))
     }
 
-    /// Asks one connected server after the other.
-    fn propose_somewhere(&self, command: &str, asked: &mut usize) -> Option<u64> {
+    /// Proposes a command to each connected server in turn, until one accepts it. Returns the log index.
+    fn propose_round_robin(&self, command: &str, cursor: &mut usize) -> Option<u64> {
         let all = self.servers();
         all.iter()
             .find_map(|_| {
-                *asked = (*asked + 1) % all.len();
-                let server = all[*asked];
+                *cursor = (*cursor + 1) % all.len();
+                let server = all[*cursor];
                 if self.is_connected(server) { self.propose(server, command) } else { None }
             })
             .map(|entry| entry.index.0)
     }
 
-    async fn agreed(&self, index: u64, command: &str, servers: usize) -> Verdict<bool> {
+    async fn await_agreement(&self, index: u64, command: &str, servers: usize) -> Verdict<bool> {
         let end = self.now().plus(Micros::from_millis(2_000));
         while self.now() < end {
             if self.committed(index) >= servers.max(1) && self.is_at(index, command) {

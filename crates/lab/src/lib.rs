@@ -1,34 +1,36 @@
-//! The Raft lab's tests (MIT 6.5840, 2A to 2C), on virtual time: the same scenarios, faults and limits, for any Raft.
+//! The tests of the MIT 6.5840 Raft lab (2A to 2C) on virtual time: the same scenarios, faults and limits,
+//! for any Raft.
 //!
-//! A test drives [`Servers`]: an event goes in, what the server does comes out. Time, network and chance are the lab's, so
-//! that a seed repeats its run.
+//! A test drives an implementation of [`Servers`]: it passes an event to a server and executes the resulting
+//! actions. The lab controls time, network and randomness, so a seed reproduces its run.
 //!
-//! This crate must never start a process or print: its caller supplies the servers and reports the results. It is
-//! public API, re-exported as `raftglass::lab`.
+//! This crate must never start a process or print: its caller supplies the servers and reports the results.
+//! It is public API, re-exported as `raftglass::lab`.
 //!
-//! | to read | look into |
+//! | topic | files |
 //! |---|---|
-//! | all tests | `suite.rs`; the scenarios in `elections.rs`, `agreement.rs`, `failures.rs`, `limits.rs`, `persistence.rs`, `churn.rs` |
-//! | what scenarios can do and ask | `harness.rs`, `tasks.rs` |
-//! | what a Raft has to implement | `servers.rs` |
-//! | the cluster: links, crashes, messages under way | `cluster.rs`, `network.rs`, `clock.rs` |
-//! | programs as servers, in any language: the protocol of `docs/lab.md` | `program.rs`, `answer.rs` |
-//! | programs for Maelstrom, in real time | `maelstrom.rs` |
-//! | a run as a trace for the judge | `record.rs`, `trace.rs` |
-//! | what is checked at each entry and election | `applied.rs` |
-//! | whether the replies to clients are those of a single store | `linearizability.rs` |
-//! | what can be wrong | `verdict.rs` |
+//! | the list of tests | `suite.rs` |
+//! | the scenarios | `elections.rs`, `agreement.rs`, `disconnections.rs`, `limits.rs`, `persistence.rs`, `churn.rs` |
+//! | the API for scenarios | `harness.rs`, `tasks.rs` |
+//! | the interface that a Raft implements | `servers.rs` |
+//! | the cluster: links, crashes, messages in flight | `cluster.rs`, `network.rs`, `event_queue.rs` |
+//! | external programs as servers: the protocol of `docs/lab.md` | `program.rs`, `answer.rs` |
+//! | Maelstrom programs, in real time | `maelstrom.rs` |
+//! | recording a run and exporting it as a trace | `event_log.rs`, `trace.rs` |
+//! | safety checks at each applied entry and election | `safety.rs` |
+//! | the linearizability checker | `linearizability.rs` |
+//! | test failures and run statistics | `verdict.rs` |
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod agreement;
 mod answer;
-mod applied;
 mod churn;
-mod clock;
 mod cluster;
+mod disconnections;
 mod elections;
-mod failures;
+mod event_log;
+mod event_queue;
 mod harness;
 mod limits;
 pub mod linearizability;
@@ -36,18 +38,24 @@ pub mod maelstrom;
 mod network;
 mod persistence;
 mod program;
-mod record;
+mod safety;
 mod servers;
 mod suite;
 mod tasks;
 mod trace;
 mod verdict;
 
-pub use answer::{Kind, MOST_MESSAGES, Mistake};
+pub use answer::{AnswerError, MAX_MESSAGES, ValueKind};
 pub use cluster::Setup;
 pub use harness::{ELECTION_TIMEOUT, Lab};
-pub use program::{Lines, ProgramFailure, ProgramFault, Programs, Silence};
+pub use program::{Lines, NoAnswer, ProgramFailure, ProgramFault, Programs};
 pub use servers::{Actions, Applied, Call, Event, Servers};
 pub use suite::{ALL, Part, Report, Test};
 pub use tasks::Handle;
 pub use verdict::{Counted, Failure, Figures, Verdict};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    AnswerError as Mistake, MAX_MESSAGES as MOST_MESSAGES, NoAnswer as Silence, ValueKind as Kind,
+};

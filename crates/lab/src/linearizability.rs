@@ -1,9 +1,9 @@
-//! Are the answers that clients got those of one store that did one command at a time?
+//! A linearizability checker for client histories of the key-value store.
 //!
-//! A history is linearizable (Herlihy and Wing) if each command can be put at one moment between its being asked and
-//! its answer so that a store that does them in that order gives just these answers. What clients promise each other
-//! by it is what Raft promises them (§8). A command without an answer may have been done at any moment after it was
-//! asked, or never.
+//! A history is linearizable (Herlihy and Wing) if each operation can be placed at one instant between its
+//! invocation and its response, so that executing the operations in that order yields the same responses.
+//! Raft guarantees this to its clients (§8). An operation without a response may have taken effect at any
+//! time after its invocation, or never.
 
 mod evidence;
 pub mod register;
@@ -15,29 +15,32 @@ use raftglass_node::kv::{Answer, Command};
 use search::Verdict;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A command that a client asked for.
+/// A client's command with its invocation time and its response.
 ///
-/// Moments may be anything that all clients share, microseconds or a count of events: an answer at a lower moment
-/// than another's asking came before it; at equal moments the two count as concurrent.
+/// Times may use any scale that all clients share, such as microseconds or an event count. An operation
+/// precedes another if its response time is less than the other's invocation time; at equal times they are
+/// concurrent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Operation {
-    /// Who asked; for the reader of the evidence only.
+    /// The client's ID. Used only when a counterexample is displayed.
     pub client: u64,
-    /// What was asked.
+    /// The command that the client sent.
     pub command: Command,
-    /// When it was asked for the first time.
+    /// Time at which the command was first sent.
     pub invoked: u64,
-    /// When the client was answered and what; `None` if it was not, and the command may have been done or not.
+    /// Time and content of the response. `None` if there was none, in which case the command may or may not
+    /// have taken effect.
     pub answered: Option<(u64, Answer)>,
 }
 
-/// Checks a history, in any order. All keys begin absent.
+/// Checks that a history is linearizable. The operations may be in any order, and all keys are initially
+/// absent.
 ///
-/// Keys know nothing of each other, and so each is checked by itself: a history is linearizable if each of its keys'
-/// histories is.
+/// Each key is checked separately: a history is linearizable if the history of each key is.
 ///
 /// # Errors
-/// [`Evidence`]: the first key whose answers no order explains, up to the first answer that cannot be.
+/// Returns [`Evidence`] for the first key that is not linearizable or exceeds the search limit, with its
+/// history up to the first offending response.
 pub fn check(history: &[Operation]) -> Result<(), Box<Evidence>> {
     let mut keys: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
     for operation in history {
@@ -45,36 +48,36 @@ pub fn check(history: &[Operation]) -> Result<(), Box<Evidence>> {
     }
     for (_, mut operations) in keys {
         operations.sort_by_key(|operation| operation.invoked);
-        if search::verdict(&operations) != Verdict::Linearizable {
-            return Err(Box::new(first_wrong_answer(&operations)));
+        if search::linearize(&operations) != Verdict::Linearizable {
+            return Err(Box::new(shortest_failing_prefix(&operations)));
         }
     }
     Ok(())
 }
 
-/// A beginning of a linearizable history is linearizable, and so the first answer that makes one not so can be found
-/// by halving.
-fn first_wrong_answer(operations: &[&Operation]) -> Evidence {
+/// Finds the shortest prefix that is not linearizable. Binary search works because every prefix of a
+/// linearizable history is linearizable.
+fn shortest_failing_prefix(operations: &[&Operation]) -> Evidence {
     let answers = operations.iter().filter_map(|operation| operation.answered.as_ref());
     let moments: Vec<u64> = answers.map(|(at, _)| *at).collect::<BTreeSet<u64>>().into_iter().collect();
-    let good = moments.partition_point(|moment| judged(operations, *moment) == Verdict::Linearizable);
+    let good = moments.partition_point(|moment| check_prefix(operations, *moment) == Verdict::Linearizable);
     let moment = moments.get(good).copied().unwrap_or(u64::MAX);
     Evidence {
-        operations: beginning(operations, moment),
+        operations: prefix(operations, moment),
         moment,
-        undecided: judged(operations, moment) == Verdict::Undecided,
+        undecided: check_prefix(operations, moment) == Verdict::Undecided,
     }
 }
 
-fn judged(operations: &[&Operation], moment: u64) -> Verdict {
-    let beginning = beginning(operations, moment);
-    search::verdict(&beginning.iter().collect::<Vec<_>>())
+fn check_prefix(operations: &[&Operation], moment: u64) -> Verdict {
+    let truncated = prefix(operations, moment);
+    search::linearize(&truncated.iter().collect::<Vec<_>>())
 }
 
-/// What had been asked and answered at a moment.
-fn beginning(operations: &[&Operation], moment: u64) -> Vec<Operation> {
-    let asked = operations.iter().filter(|operation| operation.invoked <= moment);
-    asked
+/// Returns the history as it was at `moment`: later invocations and responses are removed.
+fn prefix(operations: &[&Operation], moment: u64) -> Vec<Operation> {
+    let invoked = operations.iter().filter(|operation| operation.invoked <= moment);
+    invoked
         .map(|operation| Operation {
             answered: operation.answered.clone().filter(|(at, _)| *at <= moment),
             ..(*operation).clone()

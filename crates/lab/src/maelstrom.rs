@@ -1,70 +1,71 @@
-//! Programs for [Maelstrom](https://github.com/jepsen-io/maelstrom) with the workload `lin-kv`: nodes that speak its protocol, and
-//! clients whose history has to be linearizable.
+//! Tests [Maelstrom](https://github.com/jepsen-io/maelstrom) programs with the `lin-kv` workload: routes
+//! messages between nodes, injects faults, and checks that the clients' history is linearizable.
 //!
-//! Such programs read the clock themselves. So nobody here knows what time it is: whoever runs them says so with each line.
+//! Such programs read the real clock. This module reads no clock, so the caller passes the current time to
+//! each method.
 
-mod calls;
 mod clients;
 mod faults;
+mod tracer;
 
-use super::clock::Clock;
+use super::event_queue::EventQueue;
 use super::linearizability::{Evidence, Operation, check};
-use calls::Calls;
 use clients::Clients;
 use faults::Links;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Generator, Micros};
 use raftglass_trace::{Json, quoted};
+use tracer::Tracer;
 
-/// How long the faults last, and the time without any before and after them.
-const FAULTS: (Micros, Micros) = (Micros::from_millis(6_000), Micros::from_millis(22_000));
-/// So long the first one waits for a moment that is worse than others.
-const CHOICE: Micros = Micros::from_millis(1_000);
-/// When it is over.
+/// Start and end of the period with faults, measured from the time when all nodes are ready.
+const FAULT_PERIOD: (Micros, Micros) = (Micros::from_millis(6_000), Micros::from_millis(22_000));
+/// Maximum time by which the first fault is postponed while waiting for an unreplicated write.
+const FIRST_FAULT_DELAY: Micros = Micros::from_millis(1_000);
+/// Duration of a run, measured from the time when all nodes are ready.
 pub const END: Micros = Micros::from_millis(32_000);
-/// So long a node may take to say that it is there.
-const GREETING: Micros = Micros::from_millis(15_000);
+/// Time allowed for the nodes to reply to `init`.
+const INIT_TIMEOUT: Micros = Micros::from_millis(15_000);
 
-/// A run of a few nodes, with faults between them, and clients.
+/// A Maelstrom `lin-kv` run: the network between the nodes, its faults, and the clients.
 pub struct Maelstrom {
     nodes: ServerSet,
-    chance: Generator,
-    clock: Clock<Planned>,
+    rng: Generator,
+    queue: EventQueue<Scheduled>,
     links: Links,
-    /// When the links change next.
-    change: Option<Micros>,
+    /// Time of the next link change.
+    next_link_change: Option<Micros>,
     clients: Clients,
-    calls: Calls,
-    /// The nodes that have said that they are there.
+    tracer: Tracer,
+    /// The nodes that have replied to `init`.
     ready: ServerSet,
-    /// When the last of them has.
-    begin: Option<Micros>,
+    /// Time at which the last node replied to `init`.
+    ready_at: Option<Micros>,
     failure: Option<NodeFailure>,
 }
 
-/// What is going to happen.
-enum Planned {
-    /// A line comes to a node.
+/// An event in the run's queue.
+enum Scheduled {
+    /// Delivers a line to a node. Holds the call number if the line is a traced request.
     Line(ServerId, String, Option<u64>),
-    /// A client asks for something, or gives up what it has asked for last.
+    /// Lets a client send a request or time out.
     Client(usize),
     /// The links between the nodes change.
     Links,
 }
 
-/// What is wrong with a node, but for its answers.
+/// A failure of a Maelstrom node other than a wrong response to a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NodeFailure {
-    /// It does not answer `init`.
+    /// The node did not reply to `init` in time.
     NotThere(ServerId),
-    /// It has printed a line that is no message.
+    /// The node printed this line, which is not a valid message.
     NoMessage(ServerId, String),
-    /// It has ended.
+    /// The node's process exited.
     Ended(ServerId),
 }
 
 impl NodeFailure {
-    /// Which node it is.
+    /// Returns the node that failed.
     #[must_use]
     pub fn node(&self) -> ServerId {
         match self {
@@ -73,33 +74,33 @@ impl NodeFailure {
     }
 }
 
-/// What has come of a run.
+/// The result of a Maelstrom run.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// What is wrong with a node.
+    /// The first node failure, if any.
     pub failure: Option<NodeFailure>,
-    /// Why the clients' history is not linearizable, if so.
+    /// The counterexample, if the clients' history is not linearizable.
     pub evidence: Option<Box<Evidence>>,
-    /// How many commands were answered, and how many after the last fault.
+    /// Number of answered commands: in total, and after the faults ended.
     pub answered: (usize, usize),
-    /// The messages between the nodes, in the form of `docs/trace.md`.
+    /// The messages between the nodes, in the format of `docs/trace.md`.
     pub trace: String,
 }
 
 impl Maelstrom {
-    /// A run with so many nodes. The seed decides on the faults and the commands.
+    /// Creates a run with `nodes` nodes. The seed determines the faults and the commands.
     #[must_use]
     pub fn new(seed: u64, nodes: u8) -> Maelstrom {
         let mut run = Maelstrom {
             nodes: ServerSet::up_to(nodes),
-            chance: Generator::new(seed, b"maelstrom", 0),
-            clock: Clock::new(),
+            rng: Generator::new(seed, b"maelstrom", 0),
+            queue: EventQueue::new(),
             links: Links::new(nodes),
-            change: None,
+            next_link_change: None,
             clients: Clients::new(seed, nodes),
-            calls: Calls::new(nodes),
+            tracer: Tracer::new(nodes),
             ready: ServerSet::EMPTY,
-            begin: None,
+            ready_at: None,
             failure: None,
         };
         let names = run.nodes.iter().map(|id| quoted(&name(id))).collect::<Vec<_>>().join(",");
@@ -108,64 +109,68 @@ impl Maelstrom {
                 "{{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"{}\",\"node_ids\":[{names}]}}",
                 name(id)
             );
-            run.clock.plan(Micros::ZERO, Planned::Line(id, message("c0", id, &body), None));
+            run.queue.schedule(Micros::ZERO, Scheduled::Line(id, client_message("c0", id, &body), None));
         }
         run
     }
 
-    /// When something is to be done next. Nothing is once the run is over.
+    /// Returns the time of the next scheduled event, if any.
     #[must_use]
     pub fn next(&self) -> Option<Micros> {
-        self.clock.first()
+        self.queue.next_time()
     }
 
-    /// The lines that nodes are given until now.
+    /// Processes all events due by `now`, and returns the lines to write to the nodes.
     pub fn due(&mut self, now: Micros) -> Vec<(ServerId, String)> {
         let mut lines = Vec::new();
-        if self.begin.is_none() && now > GREETING {
+        if self.ready_at.is_none() && now > INIT_TIMEOUT {
             let missing = self.nodes.iter().find(|node| !self.ready.contains(*node));
             missing.into_iter().for_each(|node| self.fail(NodeFailure::NotThere(node)));
         }
-        while self.clock.first().is_some_and(|first| first <= now) {
-            match self.clock.next() {
-                Some(Planned::Line(to, line, call)) => {
+        while self.queue.next_time().is_some_and(|first| first <= now) {
+            match self.queue.pop() {
+                Some(Scheduled::Line(to, line, call)) => {
                     if let Some(call) = call {
-                        self.calls.came(call, now);
+                        self.tracer.on_deliver(call, now);
                     }
                     lines.push((to, line));
                 }
-                Some(Planned::Client(client)) => {
-                    let (asked, again) = self.clients.turn(client, now);
-                    self.clock.plan_at(now.plus(again), Planned::Client(client));
-                    lines.extend(asked);
+                Some(Scheduled::Client(client)) => {
+                    let (request, next_step) = self.clients.step(client, now);
+                    self.queue.schedule_at(now.plus(next_step), Scheduled::Client(client));
+                    lines.extend(request);
                 }
-                // They may have changed early.
-                Some(Planned::Links) if self.change.is_some_and(|change| change > now) => {}
-                Some(Planned::Links) => self.change_links(now, false),
+                // Stale event: the links were changed ahead of schedule.
+                Some(Scheduled::Links)
+                    if self.next_link_change.is_some_and(|next_link_change| next_link_change > now) => {}
+                Some(Scheduled::Links) => self.change_links(now, false),
                 None => break,
             }
         }
         lines
     }
 
-    /// The next fault, or the end of the last one. It may be that the node that leads has to be left by itself.
-    fn change_links(&mut self, now: Micros, by_itself: bool) {
-        let Some(begin) = self.begin else { return };
-        let (first, end) = (begin.plus(FAULTS.0), begin.plus(FAULTS.1));
-        if by_itself && !(first..end).contains(&now) {
+    /// Starts the next fault, or heals the links after the fault period. `isolate_leader` forces the fault to
+    /// isolate the presumed leader.
+    fn change_links(&mut self, now: Micros, isolate_leader: bool) {
+        let Some(ready_at) = self.ready_at else { return };
+        let (first, end) = (ready_at.plus(FAULT_PERIOD.0), ready_at.plus(FAULT_PERIOD.1));
+        if isolate_leader && !(first..end).contains(&now) {
             return;
         }
-        self.change = if now < end {
-            Some(now.plus(self.links.disturb(by_itself, &mut self.chance)).min(end))
+        self.next_link_change = if now < end {
+            Some(now.plus(self.links.next_fault(isolate_leader, &mut self.rng)).min(end))
         } else {
             self.links.heal();
             None
         };
-        self.change.into_iter().for_each(|change| self.clock.plan_at(change, Planned::Links));
+        self.next_link_change
+            .into_iter()
+            .for_each(|next_link_change| self.queue.schedule_at(next_link_change, Scheduled::Links));
     }
 
-    /// A node has printed a line: one message, several or none.
-    pub fn hear(&mut self, now: Micros, node: ServerId, line: &str) {
+    /// Handles a line that a node printed. The line may contain any number of messages.
+    pub fn handle_output(&mut self, now: Micros, node: ServerId, line: &str) {
         let mut rest = line.trim();
         while !rest.is_empty() {
             let Some((message, length)) = Json::read(rest) else {
@@ -178,11 +183,12 @@ impl Maelstrom {
             let text = rest.get(..length).unwrap_or_default();
             match self.nodes.iter().find(|id| name(*id) == to) {
                 Some(to) => self.send(now, node, to, text, &body.value),
-                None if to == "c0" => self.greeted(now, node),
+                None if to == "c0" => self.on_init_reply(now, node),
                 None => {
-                    // What is said to be written before others can know of it is lost if the node that leads is cut off now.
-                    let written = self.clients.hear(node, to, &body.value, now);
-                    if written.is_some_and(|asked| self.links.are_silent_since(asked)) {
+                    // A write that is acknowledged before it was replicated is lost if the leader is isolated
+                    // now.
+                    let written = self.clients.handle_response(node, to, &body.value, now);
+                    if written.is_some_and(|invoked| self.links.is_idle_since(invoked)) {
                         self.change_links(now, true);
                     }
                 }
@@ -191,7 +197,7 @@ impl Maelstrom {
         }
     }
 
-    /// A node has ended, which none should.
+    /// Reports that a node's process exited, which fails the run.
     pub fn ended(&mut self, node: ServerId) {
         self.fail(NodeFailure::Ended(node));
     }
@@ -200,35 +206,35 @@ impl Maelstrom {
         self.failure.get_or_insert(failure);
     }
 
-    /// Whether nothing is to be found out any more.
+    /// Returns whether the run is over, because a node failed or its time has elapsed.
     #[must_use]
     pub fn is_over(&self, now: Micros) -> bool {
-        self.failure.is_some() || self.begin.is_some_and(|begin| now.since(begin) > END)
+        self.failure.is_some() || self.ready_at.is_some_and(|ready_at| now.since(ready_at) > END)
     }
 
-    /// Nobody talks to a node that is not there yet: the clients and the faults begin with the last one.
-    fn greeted(&mut self, now: Micros, node: ServerId) {
+    /// Marks a node as ready. Clients and faults start once all nodes are ready.
+    fn on_init_reply(&mut self, now: Micros, node: ServerId) {
         if self.ready.insert(node) && self.ready == self.nodes {
-            self.begin = Some(now);
-            (0..clients::CLIENTS).for_each(|client| self.clock.plan_at(now, Planned::Client(client)));
-            let first = now.plus(FAULTS.0).plus(CHOICE);
-            self.change = Some(first);
-            self.clock.plan_at(first, Planned::Links);
+            self.ready_at = Some(now);
+            (0..clients::CLIENTS).for_each(|client| self.queue.schedule_at(now, Scheduled::Client(client)));
+            let first = now.plus(FAULT_PERIOD.0).plus(FIRST_FAULT_DELAY);
+            self.next_link_change = Some(first);
+            self.queue.schedule_at(first, Scheduled::Links);
         }
     }
 
     fn send(&mut self, now: Micros, from: ServerId, to: ServerId, text: &str, body: &Json<'_>) {
-        let way = self.links.way(from, to, &mut self.chance).filter(|_| self.begin.is_some());
-        let call = self.calls.sent(now, (from, to), body, way);
+        let delay = self.links.draw_delay(from, to, &mut self.rng).filter(|_| self.ready_at.is_some());
+        let call = self.tracer.on_send(now, (from, to), body, delay);
         if call.is_some() {
-            self.links.asks(from, now);
+            self.links.record_request(from, now);
         }
-        if let Some(way) = way {
-            self.clock.plan_at(now.plus(way), Planned::Line(to, text.to_owned(), call));
+        if let Some(delay) = delay {
+            self.queue.schedule_at(now.plus(delay), Scheduled::Line(to, text.to_owned(), call));
         }
     }
 
-    /// What has come of it.
+    /// Ends the run, checks the clients' history and returns the result.
     #[must_use]
     pub fn finish(self, now: Micros) -> Outcome {
         let history: Vec<Operation> = self.clients.history();
@@ -237,23 +243,31 @@ impl Maelstrom {
                 |operation: &&Operation| operation.answered.as_ref().is_some_and(|(at, _)| *at >= since.0);
             history.iter().filter(is_late).count()
         };
-        let last_fault = self.begin.unwrap_or(now).plus(FAULTS.1);
+        let last_fault = self.ready_at.unwrap_or(now).plus(FAULT_PERIOD.1);
         Outcome {
             evidence: check(&history).err().filter(|evidence| !evidence.undecided),
             answered: (answered(Micros::ZERO), answered(last_fault)),
             failure: self.failure,
-            trace: self.calls.trace(),
+            trace: self.tracer.finish(),
         }
     }
 }
 
-/// What a node is called.
+/// Returns a node's Maelstrom name, such as `n1`.
 #[must_use]
 pub fn name(node: ServerId) -> String {
     format!("n{}", node.number())
 }
 
-/// A message from a client.
-fn message(from: &str, to: ServerId, body: &str) -> String {
+/// Formats a Maelstrom message from a client to a node.
+fn client_message(from: &str, to: ServerId, body: &str) -> String {
     format!("{{\"id\":0,\"src\":\"{from}\",\"dest\":\"{}\",\"body\":{body}}}", name(to))
+}
+
+// Names from earlier releases.
+impl Maelstrom {
+    #[doc(hidden)]
+    pub fn hear(&mut self, now: Micros, node: ServerId, line: &str) {
+        self.handle_output(now, node, line)
+    }
 }

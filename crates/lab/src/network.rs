@@ -1,57 +1,57 @@
-//! The network's faults and counts, as `labrpc.go` has them.
+//! Message loss, delays and traffic counters, modeled on MIT's `labrpc.go`.
 
 use raftglass_sim::{Generator, Micros, Span};
 
-/// A call is a goroutine of its own in the lab, and so is its reply: which of several runs first is open. Here each
-/// way takes up to a tenth of a millisecond more.
-const SCHEDULING: Span = Span { min: Micros::ZERO, max: Micros(100) };
-/// On an unreliable network, how long a request takes.
-const SHORT_DELAY: u64 = 27;
-/// On an unreliable network, how many requests in a million are lost, and of the replies to the others as many again.
-const LOSS: u32 = 100_000;
-/// With long reordering, how many replies of 900 are late.
-const LATE: u64 = 600;
+/// Random delay of every message. It models goroutine scheduling: in MIT's lab each call is a goroutine, and
+/// their order is undefined.
+const SCHEDULING_JITTER: Span = Span { min: Micros::ZERO, max: Micros(100) };
+/// Exclusive upper bound of a request's delay on an unreliable network, in milliseconds.
+const MAX_REQUEST_DELAY_MS: u64 = 27;
+/// Loss rate of requests, and of replies, on an unreliable network, in parts per million.
+const LOSS_PPM: u32 = 100_000;
+/// Number of replies in 900 that long reordering delays.
+const LATE_REPLIES_PER_900: u64 = 600;
 
-/// Which messages are lost and how long the others take, and what the lab counts.
+/// Decides the loss and delay of each message, and counts traffic.
 pub(super) struct Network {
-    chance: Generator,
+    rng: Generator,
     pub(super) reliable: bool,
     pub(super) long_reordering: bool,
-    /// Requests sent, also to nobody: what the lab prints behind "Passed".
+    /// Number of requests sent, including undelivered ones. MIT's tests print this after "Passed".
     pub(super) sent: u64,
-    /// Requests handed to a server that runs and is connected: what the lab's limits are about.
+    /// Number of requests delivered to a running, connected server. The tests' limits apply to this count.
     pub(super) rpcs: u64,
-    /// All requests sent, also to nobody, and all replies that arrived.
+    /// Total size of all requests sent and all replies delivered.
     pub(super) bytes: u64,
 }
 
 impl Network {
     pub(super) fn new(seed: u64, reliable: bool) -> Network {
-        let chance = Generator::new(seed, b"labrpc", 0);
-        Network { chance, reliable, long_reordering: false, sent: 0, rpcs: 0, bytes: 0 }
+        let rng = Generator::new(seed, b"labrpc", 0);
+        Network { rng, reliable, long_reordering: false, sent: 0, rpcs: 0, bytes: 0 }
     }
 
-    /// How long a request takes to its server; `None` for one that is lost.
-    pub(super) fn request(&mut self) -> Option<Micros> {
-        let way = self.chance.within(SCHEDULING);
+    /// Draws a request's delay, or returns `None` if the request is lost.
+    pub(super) fn request_delay(&mut self) -> Option<Micros> {
+        let jitter = self.rng.within(SCHEDULING_JITTER);
         if self.reliable {
-            return Some(way);
+            return Some(jitter);
         }
-        let delay = Micros::from_millis(self.chance.below(SHORT_DELAY));
-        (!self.chance.chance(LOSS)).then(|| way.plus(delay))
+        let delay = Micros::from_millis(self.rng.below(MAX_REQUEST_DELAY_MS));
+        (!self.rng.chance(LOSS_PPM)).then(|| jitter.plus(delay))
     }
 
-    /// How long a reply takes; `None` for one that is lost.
-    pub(super) fn reply(&mut self) -> Option<Micros> {
-        let way = self.chance.within(SCHEDULING);
-        if !self.reliable && self.chance.chance(LOSS) {
+    /// Draws a reply's delay, or returns `None` if the reply is lost.
+    pub(super) fn reply_delay(&mut self) -> Option<Micros> {
+        let jitter = self.rng.within(SCHEDULING_JITTER);
+        if !self.reliable && self.rng.chance(LOSS_PPM) {
             return None;
         }
-        if self.long_reordering && self.chance.below(900) < LATE {
-            let most = 1 + self.chance.below(2000);
-            return Some(way.plus(Micros::from_millis(200 + self.chance.below(most))));
+        if self.long_reordering && self.rng.below(900) < LATE_REPLIES_PER_900 {
+            let bound = 1 + self.rng.below(2000);
+            return Some(jitter.plus(Micros::from_millis(200 + self.rng.below(bound))));
         }
-        Some(way)
+        Some(jitter)
     }
 }
 
@@ -65,21 +65,21 @@ mod tests {
     fn a_reliable_network_loses_nothing_and_takes_no_time() {
         let mut network = Network::new(1, true);
         for _ in 0..DRAWS {
-            assert!(network.request().is_some_and(|delay| delay <= Micros(100)));
-            assert!(network.reply().is_some_and(|delay| delay <= Micros(100)));
+            assert!(network.request_delay().is_some_and(|delay| delay <= Micros(100)));
+            assert!(network.reply_delay().is_some_and(|delay| delay <= Micros(100)));
         }
     }
 
     #[test]
     fn an_unreliable_network_loses_a_tenth_each_way_and_delays_requests() {
         let mut network = Network::new(1, false);
-        let requests: Vec<Micros> = (0..DRAWS).filter_map(|_| network.request()).collect();
+        let requests: Vec<Micros> = (0..DRAWS).filter_map(|_| network.request_delay()).collect();
         assert_about(requests.len(), DRAWS * 9 / 10);
         let longest = requests.iter().max().expect("some get through");
         assert!((26_000..=26_100).contains(&longest.0), "{longest}");
         let delay: u64 = requests.iter().map(|delay| delay.0).sum::<u64>() / requests.len() as u64;
         assert_about(delay as usize, 13_050);
-        let replies: Vec<Micros> = (0..DRAWS).filter_map(|_| network.reply()).collect();
+        let replies: Vec<Micros> = (0..DRAWS).filter_map(|_| network.reply_delay()).collect();
         assert_about(replies.len(), DRAWS * 9 / 10);
         assert!(replies.iter().all(|delay| *delay <= Micros(100)));
     }
@@ -88,7 +88,7 @@ mod tests {
     fn with_long_reordering_two_replies_of_three_are_late() {
         let mut network = Network::new(1, true);
         network.long_reordering = true;
-        let mut late: Vec<Micros> = (0..DRAWS).filter_map(|_| network.reply()).collect();
+        let mut late: Vec<Micros> = (0..DRAWS).filter_map(|_| network.reply_delay()).collect();
         late.retain(|delay| *delay > Micros(100));
         assert_about(late.len(), DRAWS * 2 / 3);
         assert!(late.iter().all(|delay| (200_000..2_200_000).contains(&delay.0)));
@@ -96,7 +96,7 @@ mod tests {
         assert_about(mean as usize, 700_000);
     }
 
-    /// Within two in a hundred.
+    /// Asserts that `found` is within 2% of `expected`.
     fn assert_about(found: usize, expected: usize) {
         assert!(found.abs_diff(expected) * 50 <= expected, "{found}, where about {expected} was expected");
     }

@@ -1,4 +1,4 @@
-//! 2C: persistence.
+//! Part 2C: scenarios for persistence across crashes.
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
 use super::verdict::Verdict;
@@ -16,7 +16,7 @@ pub(super) async fn persist1(lab: Lab) -> Verdict {
     lab.disconnect(leader2);
     lab.one("14", 2, true).await?;
     lab.restart(leader2);
-    // It has to catch up before the next one goes.
+    // The restarted server must catch up before the next one is disconnected.
     lab.wait(4, 3, None).await?;
     let follower = lab.after(lab.check_one_leader().await?, 1);
     lab.disconnect(follower);
@@ -31,7 +31,7 @@ pub(super) async fn persist2(lab: Lab) -> Verdict {
         let command = |number: u64| (11 + 3 * round + number).to_string();
         lab.one(&command(0), 5, true).await?;
         let leader = lab.check_one_leader().await?;
-        let [s1, s2, s3, s4] = [1, 2, 3, 4].map(|places| lab.after(leader, places));
+        let [s1, s2, s3, s4] = [1, 2, 3, 4].map(|offset| lab.after(leader, offset));
         lab.disconnect_all(&[s1, s2]);
         lab.one(&command(1), 3, true).await?;
         lab.disconnect_all(&[leader, s3, s4]);
@@ -50,7 +50,7 @@ pub(super) async fn persist2(lab: Lab) -> Verdict {
 pub(super) async fn persist3(lab: Lab) -> Verdict {
     lab.one("101", 3, true).await?;
     let leader = lab.check_one_leader().await?;
-    let [s1, s2] = [1, 2].map(|places| lab.after(leader, places));
+    let [s1, s2] = [1, 2].map(|offset| lab.after(leader, offset));
     lab.disconnect(s2);
     lab.one("102", 2, true).await?;
     lab.crash(leader);
@@ -63,15 +63,15 @@ pub(super) async fn persist3(lab: Lab) -> Verdict {
     Ok(())
 }
 
-/// Leaders crash again and again, some before they could commit or even send what they took, so that entries of
-/// earlier terms come back as in the paper's Figure 8.
+/// Crashes leaders repeatedly, some before they commit or even send their new entries, so that entries of
+/// earlier terms reappear as in the paper's Figure 8.
 pub(super) async fn figure_8(lab: Lab) -> Verdict {
     lab.one(&lab.command(), 1, true).await?;
     let mut up = 5;
     for _ in 0..1000 {
-        let taken = lab.propose_everywhere(|| lab.command());
-        pause(&lab).await?;
-        if let Some((leader, _)) = taken.last() {
+        let accepted = lab.propose_everywhere(|| lab.command());
+        random_pause(&lab).await?;
+        if let Some((leader, _)) = accepted.last() {
             lab.crash(*leader);
             up -= 1;
         }
@@ -90,8 +90,8 @@ pub(super) async fn figure_8(lab: Lab) -> Verdict {
     Ok(())
 }
 
-/// Mostly too short for anything to be committed, now and then long enough for an election.
-pub(super) async fn pause(lab: &Lab) -> Verdict {
+/// Sleeps for a random time: usually too short for a commit, occasionally long enough for an election.
+pub(super) async fn random_pause(lab: &Lab) -> Verdict {
     let long = lab.random(1000) < 100;
     let millis = lab.random(if long { ELECTION_TIMEOUT / 2 } else { 13 });
     lab.sleep(millis).await

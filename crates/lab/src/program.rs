@@ -1,6 +1,7 @@
-//! Servers that are programs, in any language: each event is a line of JSON, and so is the answer. `docs/lab.md` has the protocol.
+//! Runs external programs as servers. Each event and each answer is one line of JSON; `docs/lab.md` describes
+//! the protocol.
 
-use super::answer::{Answer, Mistake};
+use super::answer::{Answer, AnswerError};
 use super::servers::{Actions, Call, Event, Servers};
 use super::verdict::{Failure, Verdict};
 use raftglass_raft::{ServerId, ServerSet};
@@ -9,118 +10,121 @@ use raftglass_trace::quoted;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// Carries lines to the programs of the servers, and their answers back.
+/// A line-based transport to the programs that act as servers.
 pub trait Lines {
-    /// Starts the program of a server, which does not run.
+    /// Starts the program of a stopped server.
     ///
     /// # Errors
-    /// Why there is none.
-    fn start(&mut self, server: ServerId) -> Result<(), Silence>;
+    /// Returns an error if the program cannot be started.
+    fn start(&mut self, server: ServerId) -> Result<(), NoAnswer>;
 
-    /// Gives a line to the program of a server, and waits for the line that it answers.
+    /// Sends a line to a server's program, and waits for the line that it answers with.
     ///
     /// # Errors
-    /// Why there is none.
-    fn ask(&mut self, server: ServerId, line: &str) -> Result<String, Silence>;
+    /// Returns the reason if the program gives no usable answer.
+    fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer>;
 
-    /// Ends the program of a server.
+    /// Terminates a server's program.
     fn stop(&mut self, server: ServerId);
 
-    /// What the program of a server has printed last besides its answers, such as the reason why it has ended.
+    /// Returns the latest output of a server's program other than its answers, such as an error message.
+    /// Default: empty.
     fn printed(&mut self, _server: ServerId) -> String {
         String::new()
     }
 }
 
-/// Why a program gives no answer.
+/// The reason why a program gave no usable answer to an event.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Silence {
-    /// It cannot be started, for this reason in the system's words.
+pub enum NoAnswer {
+    /// The program could not be started. Holds the system's error message.
     NotStarted(String),
-    /// It says nothing for so many seconds.
+    /// The program printed nothing for this many seconds.
     Slow(u64),
-    /// It has begun a line, and does not end it for so many seconds.
+    /// The program printed this partial line and did not finish it within this many seconds.
     HalfALine(String, u64),
-    /// It has printed this, though it was not asked again.
+    /// The program printed this extra output after its answer.
     Unasked(String),
-    /// It has ended, in this way in the system's words.
+    /// The program exited. Holds a description of how, such as its exit status.
     Ended(String),
-    /// It has taken more than so many megabytes of memory.
+    /// The program used more than this many megabytes of memory.
     Memory(u64),
-    /// Its answer is longer than so many megabytes.
+    /// The answer is longer than this many megabytes.
     Length(u64),
-    /// All answers together have taken longer than so many seconds.
+    /// All answers together took longer than this many seconds.
     Patience(u64),
 }
 
-/// What is wrong with a program, and where.
+/// A failure of a server's program, with the context in which it occurred.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ProgramFailure {
-    /// Whose program it is.
+    /// The server whose program failed.
     pub server: ServerId,
-    /// When it has happened, in virtual time.
+    /// Virtual time of the failure.
     pub time: Micros,
-    /// The line that the program was given.
+    /// The event line that was sent to the program.
     pub given: String,
-    /// What it has answered.
+    /// The cause of the failure.
     pub fault: ProgramFault,
-    /// What it has printed last besides its answers.
+    /// The program's latest output other than its answers.
     pub printed: String,
 }
 
-/// What is wrong with the answer of a program.
+/// The cause of a program's failure: a missing or an invalid answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ProgramFault {
-    /// There is none.
-    Silence(Silence),
-    /// It is not what it should be: the answer, and its mistake.
-    Mistake(String, Mistake),
+    /// The program gave no usable answer.
+    Silence(NoAnswer),
+    /// The answer violates the protocol. Holds the answer and the error.
+    Mistake(String, AnswerError),
 }
 
-/// Programs as servers of the lab.
+/// An implementation of `Servers` that exchanges JSON lines with one external program per server.
 pub struct Programs<L> {
-    lines: L,
+    transport: L,
     members: ServerSet,
-    chance: Generator,
+    rng: Generator,
     servers: Vec<Server>,
     has_disk: bool,
 }
 
 #[derive(Default)]
 struct Server {
-    /// What it has saved: names, and values as it has written them.
+    /// The saved state: keys and their raw JSON values.
     disk: BTreeMap<String, String>,
-    /// The number of the timer that it waits for.
+    /// ID of the active timer, if any.
     timer: Option<u64>,
-    timers: u64,
+    last_timer_id: u64,
 }
 
 impl<L: Lines> Programs<L> {
-    /// So many servers that have never run; the seed is that of the chance that they are given.
-    pub fn new(lines: L, seed: u64, servers: u8) -> Programs<L> {
+    /// Creates `servers` servers with empty disks. `seed` determines the random numbers that are passed to
+    /// the programs.
+    pub fn new(transport: L, seed: u64, servers: u8) -> Programs<L> {
         Programs {
-            lines,
+            transport,
             members: ServerSet::up_to(servers),
-            chance: Generator::new(seed, b"programs", 0),
+            rng: Generator::new(seed, b"programs", 0),
             servers: (0..servers).map(|_| Server::default()).collect(),
             has_disk: true,
         }
     }
 
-    /// Starts one server, to see whether its program answers at all. Returns whether it can be given back what it has saved.
+    /// Starts one server to check that its program answers. Returns whether the program can restart from its
+    /// saved state.
     ///
     /// # Errors
-    /// What is wrong with the program.
-    pub fn greet(mut self) -> Verdict<bool> {
+    /// Returns `Failure::Program` if the answer is missing or invalid.
+    pub fn probe(mut self) -> Verdict<bool> {
         if let Some(first) = self.members.iter().next() {
             self.handle(first, Micros::ZERO, Event::Start, &mut Actions::default())?;
         }
         Ok(self.has_disk)
     }
 
-    /// The line that tells a program what has happened.
-    fn line(&mut self, id: ServerId, now: Micros, event: &Event<'_>) -> String {
-        let (millis, chance) = (now.0 / 1000, self.chance.below(1_000_000));
+    /// Formats an event as a line of JSON.
+    fn format_event(&mut self, id: ServerId, now: Micros, event: &Event<'_>) -> String {
+        let (millis, random) = (now.0 / 1000, self.rng.below(1_000_000));
         let kind = match event {
             Event::Start => "start",
             Event::Timer(_) => "timer",
@@ -128,50 +132,50 @@ impl<L: Lines> Programs<L> {
             Event::Reply(..) => "reply",
             Event::Command(_) => "command",
         };
-        let mut line = format!("{{\"event\":\"{kind}\",\"time\":{millis},\"random\":0.{chance:06}");
+        let mut line = format!("{{\"event\":\"{kind}\",\"time\":{millis},\"random\":0.{random:06}");
         // Writing into a string cannot fail.
         let _ = match event {
             Event::Start => {
                 let others = self.members.iter().filter(|other| *other != id);
                 let peers = others.map(|other| other.number().to_string()).collect::<Vec<_>>().join(",");
-                let kept = self.servers[id.position()].disk.iter();
-                let kept = kept.map(|(name, value)| format!("{}:{value}", quoted(name)));
-                let disk = kept.collect::<Vec<_>>().join(",");
+                let saved = self.servers[id.position()].disk.iter();
+                let saved = saved.map(|(name, value)| format!("{}:{value}", quoted(name)));
+                let disk = saved.collect::<Vec<_>>().join(",");
                 write!(line, ",\"id\":{},\"peers\":[{peers}],\"disk\":{{{disk}}}", id.number())
             }
             Event::Timer(_) => Ok(()),
             Event::Request(call) => {
-                write!(line, ",\"from\":{},{}", call.from().number(), text(call.message()))
+                write!(line, ",\"from\":{},{}", call.from().number(), as_str(call.message()))
             }
             Event::Reply(call, reply) => {
-                write!(line, ",\"from\":{},{},{}", call.to().number(), text(call.message()), text(reply))
+                write!(line, ",\"from\":{},{},{}", call.to().number(), as_str(call.message()), as_str(reply))
             }
             Event::Command(command) => write!(line, ",\"command\":{}", quoted(command)),
         };
         line + "}"
     }
 
-    /// Does what an answer says.
-    fn carry_out(
+    /// Parses an answer and applies it to `actions` and to the server's disk and timer.
+    fn apply_answer(
         &mut self,
         id: ServerId,
         event: &Event<'_>,
         answer: &str,
         actions: &mut Actions,
-    ) -> Result<(), Mistake> {
-        let answer = Answer::read(answer)?;
+    ) -> Result<(), AnswerError> {
+        let answer = Answer::parse(answer)?;
         for (number, message) in answer.send {
             let to = self.members.iter().find(|to| *to != id && u64::from(to.number()) == number);
-            actions.requests.push((to.ok_or(Mistake::NoServer(number))?, message.into_bytes()));
+            actions.requests.push((to.ok_or(AnswerError::NoServer(number))?, message.into_bytes()));
         }
         match (event, answer.reply) {
-            // It does not want to reply.
+            // The program chose not to reply.
             (_, Some("null")) => {}
             (Event::Request(call), Some(reply)) => {
                 actions.replies.push((Call::clone(call), format!("\"reply\":{reply}").into_bytes()));
             }
-            (Event::Request(_), None) => return Err(Mistake::NoReply),
-            (_, Some(_)) => return Err(Mistake::ReplyToNobody),
+            (Event::Request(_), None) => return Err(AnswerError::NoReply),
+            (_, Some(_)) => return Err(AnswerError::ReplyToNobody),
             (_, None) => {}
         }
         self.has_disk = answer.disk.unwrap_or(self.has_disk);
@@ -185,16 +189,16 @@ impl<L: Lines> Programs<L> {
             }
         }
         if let Some(timer) = answer.timer {
-            server.timers += 1;
-            server.timer = timer.map(|_| server.timers);
-            actions.wake.extend(timer.map(|after| (after, server.timers)));
+            server.last_timer_id += 1;
+            server.timer = timer.map(|_| server.last_timer_id);
+            actions.wake.extend(timer.map(|after| (after, server.last_timer_id)));
         }
         actions.applied = answer.apply;
         actions.term = answer.term.unwrap_or(actions.term);
         actions.leads = answer.leader.unwrap_or(actions.leads);
         if let Event::Command(_) = event {
             if actions.leads && answer.index.is_none() {
-                return Err(Mistake::NoIndex);
+                return Err(AnswerError::NoIndex);
             }
             actions.taken = answer.index.filter(|_| actions.leads);
         }
@@ -205,33 +209,41 @@ impl<L: Lines> Programs<L> {
 impl<L: Lines> Servers for Programs<L> {
     fn handle(&mut self, id: ServerId, now: Micros, event: Event<'_>, actions: &mut Actions) -> Verdict {
         match event {
-            // Only leaders take commands.
+            // Only leaders receive commands.
             Event::Command(_) if !actions.leads => return Ok(()),
-            // It has set another one since.
+            // The timer was replaced or cancelled.
             Event::Timer(number) if self.servers[id.position()].timer != Some(number) => return Ok(()),
             Event::Timer(_) | Event::Start => self.servers[id.position()].timer = None,
             _ => {}
         }
-        let given = self.line(id, now, &event);
-        let started = if let Event::Start = event { self.lines.start(id) } else { Ok(()) };
-        let fault = match started.and_then(|()| self.lines.ask(id, &given)) {
-            Err(silence) => ProgramFault::Silence(silence),
-            Ok(answer) => match self.carry_out(id, &event, &answer, actions) {
+        let given = self.format_event(id, now, &event);
+        let started = if let Event::Start = event { self.transport.start(id) } else { Ok(()) };
+        let fault = match started.and_then(|()| self.transport.ask(id, &given)) {
+            Err(reason) => ProgramFault::Silence(reason),
+            Ok(answer) => match self.apply_answer(id, &event, &answer, actions) {
                 Ok(()) => return Ok(()),
-                Err(mistake) => ProgramFault::Mistake(answer, mistake),
+                Err(error) => ProgramFault::Mistake(answer, error),
             },
         };
-        let printed = self.lines.printed(id);
+        let printed = self.transport.printed(id);
         Err(Failure::Program(Box::new(ProgramFailure { server: id, time: now, given, fault, printed })))
     }
 
     fn stop(&mut self, id: ServerId) {
-        self.lines.stop(id);
+        self.transport.stop(id);
     }
 }
 
-fn text(bytes: &[u8]) -> &str {
+fn as_str(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).unwrap_or_default()
+}
+
+// Names from earlier releases.
+impl<L: Lines> Programs<L> {
+    #[doc(hidden)]
+    pub fn greet(self) -> Verdict<bool> {
+        self.probe()
+    }
 }
 
 #[cfg(test)]
@@ -240,15 +252,15 @@ mod tests {
     use super::super::verdict::Counted;
     use super::*;
 
-    /// Programs that ask each other something as soon as they have a reply.
-    struct Restless;
+    /// Programs that send a new request as soon as they receive a reply.
+    struct BusyLoop;
 
-    impl Lines for Restless {
-        fn start(&mut self, _: ServerId) -> Result<(), Silence> {
+    impl Lines for BusyLoop {
+        fn start(&mut self, _: ServerId) -> Result<(), NoAnswer> {
             Ok(())
         }
 
-        fn ask(&mut self, server: ServerId, line: &str) -> Result<String, Silence> {
+        fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
             let other = if server.number() == 2 { 3 } else { 2 };
             Ok(match line.split('"').nth(3) {
                 Some("start") => r#"{"timer":1}"#.to_owned(),
@@ -261,8 +273,8 @@ mod tests {
     }
 
     #[test]
-    fn servers_that_repeat_themselves_without_waiting_come_to_an_end() {
-        let (report, _) = ALL[0].run_with_trace(1, Box::new(Programs::new(Restless, 1, 3)), false);
+    fn busy_looping_servers_hit_the_request_limit() {
+        let (report, _) = ALL[0].run_with_trace(1, Box::new(Programs::new(BusyLoop, 1, 3)), false);
         assert!(
             matches!(report.verdict, Err(Failure::TooMuch { what: Counted::Requests, .. })),
             "{report:?}"

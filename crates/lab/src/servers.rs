@@ -1,4 +1,4 @@
-//! What a Raft has to be for the lab to test it.
+//! The interface that a Raft implements to be tested by the lab.
 
 use super::verdict::Verdict;
 use raftglass_raft::{Command, Index, ServerId, Term};
@@ -6,69 +6,70 @@ use raftglass_sim::Micros;
 use std::fmt;
 use std::rc::Rc;
 
-/// The servers that the lab tests, whatever they are made of. All time is the lab's, and every message passes through it.
+/// The set of Raft servers under test. The lab supplies the time and carries every message.
 pub trait Servers {
-    /// Lets something happen to a server, and says what it does then.
+    /// Handles an event at `server`, and writes the server's reaction to `actions`.
     ///
     /// # Errors
-    /// What is wrong with the server itself, if it cannot go on. The test ends with it.
+    /// Returns a failure if the server cannot continue. This ends the test.
     fn handle(&mut self, server: ServerId, now: Micros, event: Event<'_>, actions: &mut Actions) -> Verdict;
 
-    /// Stops a server. Only its disk stays, for the next [`Event::Start`].
+    /// Stops a server. Only its disk is kept for the next [`Event::Start`].
     fn stop(&mut self, server: ServerId);
 
-    /// Whether a server's log has this command at this index, as far as that can be seen.
+    /// Returns whether a server's log contains `command` at `index`. Used to check Leader Completeness; the
+    /// default returns `true`, which skips that check.
     fn has(&self, _server: ServerId, _index: Index, _command: &[u8]) -> bool {
         true
     }
 }
 
-/// What can happen to a server.
+/// An input to a server under test.
 #[derive(Clone, Debug)]
 pub enum Event<'a> {
-    /// It starts, from its disk if it has run before.
+    /// The server starts, from its disk if it has run before.
     Start,
-    /// A time is over for which it has asked, with the number that it gave it.
+    /// The timer with this ID, requested in `Actions::wake`, has expired.
     Timer(u64),
-    /// Another server asks it something.
+    /// A request from another server has arrived.
     Request(&'a Call),
-    /// Another server has answered its question.
+    /// The reply to one of this server's requests has arrived.
     Reply(&'a Call, &'a [u8]),
-    /// A client wants a command in the log.
+    /// A client proposes a command.
     Command(&'a str),
 }
 
-/// What a server does in answer to an event.
+/// A server's output in response to an event.
 #[derive(Clone, Debug, Default)]
 pub struct Actions {
-    /// When it wants to be woken, after how long, each with a number of its own.
+    /// Timers to start, each with its delay and an ID of the server's choice.
     pub wake: Vec<(Micros, u64)>,
-    /// Questions to other servers.
+    /// Requests to send, each with its recipient.
     pub requests: Vec<(ServerId, Vec<u8>)>,
-    /// Its answers to theirs, also to earlier ones.
+    /// Replies to send, to the current request or to earlier ones.
     pub replies: Vec<(Call, Vec<u8>)>,
-    /// Whether it has written to its disk, before anything else here.
+    /// Whether the server wrote to its disk, before any of the other actions.
     pub saved: bool,
-    /// What it gives to its service, in order.
+    /// Entries applied to the state machine, in order.
     pub applied: Vec<Applied>,
-    /// Where it has put the client's command, if it leads.
+    /// Log index of the proposed command, if the server is leader and accepted it.
     pub taken: Option<Index>,
-    /// The term in which it is now. It stays unless it is changed.
+    /// The server's current term. Keeps its value between events.
     pub term: Term,
-    /// Whether it thinks that it leads. It stays, too.
+    /// Whether the server is in the leader state. Keeps its value between events.
     pub leads: bool,
 }
 
-/// An entry that a server gives to its service.
+/// A log entry that a server applies to its state machine.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Applied {
-    /// Where it stands in the log: the first entry is 1.
+    /// The entry's log index, starting at 1.
     pub index: Index,
-    /// `None` for a no-op.
+    /// The entry's command, or `None` for a no-op.
     pub command: Option<Command>,
 }
 
-/// A question from one server to another. Its clones are the same one.
+/// An RPC request from one server to another. Clones refer to the same request.
 #[derive(Clone)]
 pub struct Call(pub(super) Rc<PendingCall>);
 
@@ -76,29 +77,29 @@ pub(super) struct PendingCall {
     pub(super) from: ServerId,
     pub(super) to: ServerId,
     pub(super) message: Vec<u8>,
-    /// Counted in the order of sending, from 1 on.
+    /// Sequence number in sending order, starting at 1.
     pub(super) number: u64,
-    /// When, by the clock of the run's record.
+    /// Send time, as a timestamp of the event log.
     pub(super) sent: u64,
-    /// The instances of both servers: a reply goes to the one that asked, and only as long as both can still talk.
+    /// Incarnations of both servers at send time. A reply is sent only if neither has stopped since.
     pub(super) from_incarnation: u32,
     pub(super) to_incarnation: u32,
 }
 
 impl Call {
-    /// Who asks.
+    /// Returns the sender of the request.
     #[must_use]
     pub fn from(&self) -> ServerId {
         self.0.from
     }
 
-    /// Who is asked.
+    /// Returns the recipient of the request.
     #[must_use]
     pub fn to(&self) -> ServerId {
         self.0.to
     }
 
-    /// What is asked.
+    /// Returns the encoded request.
     #[must_use]
     pub fn message(&self) -> &[u8] {
         &self.0.message
@@ -113,7 +114,7 @@ impl fmt::Debug for Call {
 }
 
 impl Actions {
-    /// Forgets what was done, and keeps what stays.
+    /// Clears everything except `term` and `leads`.
     pub(super) fn clear(&mut self) {
         self.wake.clear();
         self.requests.clear();

@@ -1,4 +1,4 @@
-//! Scenarios and their goroutines as tasks on virtual time, one at a time and always in the same order.
+//! A deterministic single-threaded executor that runs a scenario and its spawned tasks on virtual time.
 
 use super::harness::Lab;
 use super::verdict::{Failure, Verdict};
@@ -9,74 +9,76 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
-/// The number of a task, from 0, the scenario itself.
+/// The ID of a task. Task 0 is the scenario itself.
 pub(super) type TaskId = usize;
 
 type Task<T = ()> = Pin<Box<dyn Future<Output = T>>>;
 
-/// Which tasks there are. Time and what happens in it are the cluster's.
+/// The executor's task bookkeeping. Time and wake-ups are in the cluster's event queue.
 #[derive(Default)]
 pub(super) struct Tasks {
     running: Cell<TaskId>,
-    begun: Cell<TaskId>,
+    last_id: Cell<TaskId>,
     spawned: RefCell<Vec<(TaskId, Task)>>,
 }
 
-/// What a task will have found.
+/// A handle to the result of a task spawned with `Lab::spawn`.
 pub struct Handle<T>(Rc<RefCell<Option<T>>>);
 
 impl<T> Handle<T> {
-    /// Waits for the task's end. Only the scenario itself may: nobody else is told of it.
+    /// Waits for the task to finish and returns its result. Only the scenario itself may call this, because
+    /// no other task is woken when a task ends.
     pub async fn join(self) -> T {
         poll_fn(|_| self.0.borrow_mut().take().map_or(Poll::Pending, Poll::Ready)).await
     }
 }
 
 impl Tasks {
-    /// The task that runs now.
+    /// Returns the ID of the running task.
     pub(super) fn running(&self) -> TaskId {
         self.running.get()
     }
 
-    /// Starts a task beside the one that runs, which goes on first.
+    /// Spawns a task. It starts once the running task yields.
     pub(super) fn spawn<T: 'static>(&self, task: impl Future<Output = T> + 'static) -> Handle<T> {
         let result = Rc::new(RefCell::new(None));
         let slot = Rc::clone(&result);
-        let id = self.begun.get() + 1;
-        self.begun.set(id);
+        let id = self.last_id.get() + 1;
+        self.last_id.set(id);
         let task = async move { *slot.borrow_mut() = Some(task.await) };
         self.spawned.borrow_mut().push((id, Box::pin(task)));
         Handle(result)
     }
 }
 
-/// Runs a scenario to its end, with all that happens meanwhile. Tasks that go on then are dropped.
+/// Runs a scenario to completion, advancing virtual time. Tasks that are unfinished at its end are dropped.
 ///
 /// # Errors
-/// Why it has failed.
+/// Returns the scenario's failure, or `Failure::TooLong` if it waits while no event is scheduled.
 pub(super) fn run<T>(lab: &Lab, scenario: impl Future<Output = Verdict<T>>) -> Verdict<T> {
     let mut scenario = Box::pin(scenario);
     let mut others: Vec<Option<Task>> = Vec::new();
-    let mut wake = vec![0];
+    let mut ready = vec![0];
     loop {
-        for task in mem::take(&mut wake) {
+        for task in mem::take(&mut ready) {
             match poll(lab, task, scenario.as_mut(), &mut others) {
                 Some(result) => {
-                    // A task that has not begun keeps the lab, and with it the servers.
+                    // Drop unstarted tasks: they hold a clone of the lab, which would keep the servers alive.
                     lab.tasks().spawned.take();
                     return result;
                 }
-                None => wake.extend(begin_spawned(lab, &mut others)),
+                None => ready.extend(start_spawned(lab, &mut others)),
             }
         }
-        if wake.is_empty() {
-            // Nobody who waits for nothing goes on.
-            wake.push(lab.cluster().next_task().ok_or(Failure::TooLong)?);
+        if ready.is_empty() {
+            // No task is ready, so advance the clock.
+            ready.push(lab.cluster_mut().next_task().ok_or(Failure::TooLong)?);
         }
     }
 }
 
-/// Lets a task go on; the scenario's result if it is over. The scenario hears of every task's end.
+/// Polls a task, and then the scenario if that task has finished. Returns the scenario's result once it is
+/// complete.
 fn poll<T>(
     lab: &Lab,
     task: TaskId,
@@ -85,9 +87,9 @@ fn poll<T>(
 ) -> Option<T> {
     let mut context = Context::from_waker(Waker::noop());
     lab.tasks().running.set(task);
-    if let Some(slot) = task.checked_sub(1).and_then(|place| others.get_mut(place)) {
-        let over = slot.as_mut().is_some_and(|future| future.as_mut().poll(&mut context).is_ready());
-        if !over {
+    if let Some(slot) = task.checked_sub(1).and_then(|index| others.get_mut(index)) {
+        let finished = slot.as_mut().is_some_and(|future| future.as_mut().poll(&mut context).is_ready());
+        if !finished {
             return None;
         }
         *slot = None;
@@ -99,7 +101,7 @@ fn poll<T>(
     }
 }
 
-fn begin_spawned(lab: &Lab, others: &mut Vec<Option<Task>>) -> Vec<TaskId> {
+fn start_spawned(lab: &Lab, others: &mut Vec<Option<Task>>) -> Vec<TaskId> {
     let spawned = mem::take(&mut *lab.tasks().spawned.borrow_mut());
     let ids = spawned.iter().map(|(id, _)| *id).collect();
     others.extend(spawned.into_iter().map(|(_, task)| Some(task)));

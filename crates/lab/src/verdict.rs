@@ -1,115 +1,116 @@
-//! What a test can find wrong.
+//! Test results: failures and run statistics.
 
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 
-/// What a test has found, or why it has failed.
+/// The result of a test or of one of its steps.
 pub type Verdict<T = ()> = Result<T, Failure>;
 
-/// Why a test has failed.
+/// The reason why a test failed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Failure {
-    /// No connected server leads, though a majority could elect one.
+    /// No connected server became leader, although a majority was connected.
     NoLeader,
-    /// Two servers lead in one term (Election Safety).
+    /// Two servers are leaders in the same term (Election Safety).
     TwoLeaders(ServerId, ServerId, Term),
-    /// This server leads, though nobody can have a majority.
+    /// This server is leader although no majority is connected.
     LeaderWithoutMajority(ServerId),
-    /// Connected servers that could talk to each other are in several terms.
+    /// Connected servers are in these different terms.
     TermsDiffer(Vec<Term>),
-    /// There is a leader in term 0.
+    /// A server is leader in term 0.
     TermZero,
-    /// The term has changed from one to the other though nothing failed. The test only warns.
+    /// The term changed from the first to the second without any fault. This is only a warning.
     TermChanged(Term, Term),
-    /// The term changes so often that the test cannot be made.
+    /// The term changed too often for the test to complete.
     TermChangesTooOften,
-    /// A command that servers should have agreed on.
+    /// The servers did not agree on this command.
     NoAgreement(String),
-    /// Too few servers have applied an index.
+    /// Too few servers applied an index in time.
     TooFewApplied {
-        /// The index.
+        /// The log index.
         index: u64,
-        /// How many have.
+        /// Number of servers that applied it.
         servers: usize,
-        /// How many should.
+        /// Number of servers required.
         wanted: usize,
     },
-    /// Servers have applied something before any command was sent.
+    /// An entry was applied before any command was proposed.
     AppliedBeforeCommands,
-    /// So many servers have applied a command that no majority can have.
+    /// This many servers applied a command that cannot be on a majority.
     AppliedWithoutMajority(usize),
-    /// A command stands at another index than expected.
+    /// A command was placed at an unexpected log index.
     WrongIndex {
-        /// Where it stands.
+        /// The actual index.
         index: u64,
-        /// Where it should: between these two.
+        /// The first and last acceptable index.
         expected: (u64, u64),
     },
-    /// A leader has not taken a command.
+    /// A server that was expected to be leader rejected this command.
     Refused(ServerId, String),
-    /// A command is not at the index that its leader named.
+    /// The command applied at an index differs from the one that the leader accepted there.
     NotAt {
-        /// The index.
+        /// The log index that the leader returned.
         index: u64,
-        /// The command.
+        /// The expected command.
         command: String,
     },
-    /// Fewer entries than commands.
+    /// The log has fewer entries than commands were agreed on.
     TooFewEntries {
-        /// The last index.
+        /// The last log index.
         last: u64,
-        /// How many commands were agreed on.
+        /// Number of commands agreed on.
         commands: u64,
     },
-    /// Something was applied, and is not there any more.
+    /// A command that was applied is no longer in the log.
     Lost {
-        /// Where it was.
+        /// The index at which the command was applied.
         index: u64,
-        /// The command.
+        /// The lost command.
         command: String,
     },
-    /// A leader, though no server has asked another one.
+    /// A leader was elected although no request was delivered.
     NoRequests,
-    /// More than it may take.
+    /// A limit on requests or bytes was exceeded.
     TooMuch {
-        /// What was counted.
+        /// The quantity that was counted.
         what: Counted,
-        /// How much it was.
+        /// The measured amount.
         got: u64,
-        /// How much it may be.
+        /// The maximum allowed.
         limit: u64,
     },
-    /// A server has applied an index out of order.
+    /// A server applied an entry out of order.
     OutOfOrder {
-        /// The server.
+        /// The server that applied the entry.
         server: ServerId,
-        /// The index.
+        /// The index that it applied.
         index: u64,
-        /// The last one that it had applied before.
+        /// The index that it had applied last.
         after: u64,
     },
-    /// A server has applied a no-op, which has no place among the lab's commands.
+    /// A server applied a no-op at this index. The tests count indexes, so they do not allow no-ops.
     Noop(ServerId, u64),
     /// Two servers have applied different commands at one index (State Machine Safety).
     OtherCommand {
-        /// The server that came later.
+        /// The server that applied the index later.
         server: ServerId,
-        /// The index.
+        /// The log index.
         index: u64,
-        /// What it has applied.
+        /// The command that `server` applied.
         applied: String,
-        /// What was applied there before.
+        /// The command that was first applied at this index.
         before: String,
     },
-    /// A leader lacks an entry that was committed before (Leader Completeness).
+    /// The leader of this term lacks the entry at this index, which was committed earlier (Leader
+    /// Completeness).
     LeaderLacks(ServerId, Term, u64),
-    /// A program does not what it should.
+    /// An external program gave no answer or an invalid one.
     Program(Box<super::program::ProgramFailure>),
-    /// It has taken more than two minutes of virtual time.
+    /// The test took more than two minutes of virtual time, or waited while no event was scheduled.
     TooLong,
 }
 
-/// What the tests count.
+/// A quantity that the tests limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Counted {
     /// Bytes of all messages, for ten long commands.
@@ -124,14 +125,14 @@ pub enum Counted {
     Requests,
 }
 
-/// What a run has taken: what the lab prints behind "Passed".
+/// Statistics of a run, as MIT's tests print them after "Passed".
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Figures {
-    /// Virtual time.
+    /// Elapsed virtual time.
     pub time: Micros,
-    /// Requests sent, also to nobody.
+    /// Number of requests sent, including undelivered ones.
     pub sent: u64,
-    /// Requests that reached a server, where that is known.
+    /// Number of requests delivered, if known.
     pub rpcs: Option<u64>,
     /// Bytes of all requests sent and all replies that arrived.
     pub bytes: u64,

@@ -1,10 +1,11 @@
-//! The checker of histories (`raftglass_lab::linearizability`), held against stateright's, and clients of simulated clusters.
+//! Tests of the linearizability checker (`raftglass_lab::linearizability`): examples, a comparison with
+//! stateright, and client histories of simulated clusters.
 //!
-//! `examples/swarm.rs` has this, too.
+//! The simulator's `examples/swarm.rs` also uses `history.rs`.
 
 mod checker;
 mod crosscheck;
 mod history;
-mod worlds;
+mod simulation;
 
 use raftglass_lab::linearizability::*;

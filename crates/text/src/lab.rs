@@ -3,7 +3,9 @@
 use super::Label;
 use super::units::{decimals, grouped, seconds, truncated};
 use raftglass_lab::maelstrom::{self, NodeFailure, name};
-use raftglass_lab::{Counted, Failure, Kind, MOST_MESSAGES, Mistake, ProgramFailure, ProgramFault, Silence};
+use raftglass_lab::{
+    AnswerError, Counted, Failure, MAX_MESSAGES, NoAnswer, ProgramFailure, ProgramFault, ValueKind,
+};
 use raftglass_raft::Term;
 use raftglass_sim::Micros;
 
@@ -132,27 +134,27 @@ fn too_much(what: Counted, got: u64, limit: u64) -> String {
 fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> String {
     match fault {
         ProgramFault::Silence(silence) => match silence {
-            Silence::NotStarted(why) => not_started(why),
-            Silence::Slow(seconds) => t!(
+            NoAnswer::NotStarted(why) => not_started(why),
+            NoAnswer::Slow(seconds) => t!(
                 "{server} gave no answer within {seconds} seconds. Does it flush standard output after each line?",
                 server,
                 seconds
             ),
-            Silence::HalfALine(_, seconds) => {
+            NoAnswer::HalfALine(_, seconds) => {
                 t!("{server} did not end its answer with a newline within {seconds} seconds", server, seconds)
             }
-            Silence::Unasked(_) => t!(
+            NoAnswer::Unasked(_) => t!(
                 "{server} printed more than one line for an event. Print debug output to standard error",
                 server
             ),
-            Silence::Ended(how) => t!("the program of {server} ended ({how})", server, how),
-            Silence::Memory(megabytes) => {
+            NoAnswer::Ended(how) => t!("the program of {server} ended ({how})", server, how),
+            NoAnswer::Memory(megabytes) => {
                 t!("{server} used more than {megabytes} MB of memory", server, megabytes)
             }
-            Silence::Length(megabytes) => {
+            NoAnswer::Length(megabytes) => {
                 t!("an answer from {server} exceeds {megabytes} MB", server, megabytes)
             }
-            Silence::Patience(seconds) => {
+            NoAnswer::Patience(seconds) => {
                 t!("the test timed out after {seconds} seconds of real time", seconds)
             }
         },
@@ -160,44 +162,44 @@ fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> Str
     }
 }
 
-fn mistake_of(server: &str, mistake: &Mistake) -> String {
+fn mistake_of(server: &str, mistake: &AnswerError) -> String {
     match mistake {
-        Mistake::NoObject => {
+        AnswerError::NoObject => {
             t!("the answer from {server} is not a JSON object. Print debug output to standard error", server)
         }
-        Mistake::More => t!("{server} answered with more than one object on a line", server),
-        Mistake::UnknownField(field) => {
+        AnswerError::More => t!("{server} answered with more than one object on a line", server),
+        AnswerError::UnknownField(field) => {
             t!("the answer from {server} has an unknown field “{field}”", server, field = short(field))
         }
-        Mistake::Lacks(place, field) => {
+        AnswerError::Lacks(place, field) => {
             t!("in the answer from {server}, “{place}” is missing the field “{field}”", server, place, field)
         }
-        Mistake::Not(field, kind) => {
+        AnswerError::Not(field, kind) => {
             let kind = match kind {
-                Kind::Number => t!("a non-negative integer"),
-                Kind::Index => t!("a positive integer: the first entry has index 1"),
-                Kind::Millis => t!("a number of milliseconds, at least 1"),
-                Kind::YesOrNo => t!("true or false"),
-                Kind::Text => t!("a string"),
-                Kind::Object => t!("an object"),
-                Kind::List => t!("an array"),
+                ValueKind::Number => t!("a non-negative integer"),
+                ValueKind::Index => t!("a positive integer: the first entry has index 1"),
+                ValueKind::Millis => t!("a number of milliseconds, at least 1"),
+                ValueKind::YesOrNo => t!("true or false"),
+                ValueKind::Text => t!("a string"),
+                ValueKind::Object => t!("an object"),
+                ValueKind::List => t!("an array"),
             };
             t!("in the answer from {server}, “{field}” must be {kind}", server, field, kind)
         }
-        Mistake::NoServer(to) => {
+        AnswerError::NoServer(to) => {
             t!("{server} sent a message to server {to}, which is not one of its peers", server, to)
         }
-        Mistake::TooManyMessages(messages) => t!(
+        AnswerError::TooManyMessages(messages) => t!(
             "{server} sent {messages} messages in one answer; the limit is {most}",
             server,
             messages = grouped(*messages as u64),
-            most = grouped(MOST_MESSAGES as u64)
+            most = grouped(MAX_MESSAGES as u64)
         ),
-        Mistake::NoReply => t!("{server} received a request, but its answer has no “reply”", server),
-        Mistake::ReplyToNobody => {
+        AnswerError::NoReply => t!("{server} received a request, but its answer has no “reply”", server),
+        AnswerError::ReplyToNobody => {
             t!("the answer from {server} has a “reply”, but the event is not a request", server)
         }
-        Mistake::NoIndex => t!(
+        AnswerError::NoIndex => t!(
             "{server} is the leader and received a command, but its answer has no “index” (the command's log index)",
             server
         ),

@@ -88,7 +88,7 @@ fn one(program: &[OsString], seed: u64, host: &mut dyn Host) -> io::Result<(Foun
         }
         let until_next = run.next().map_or(PAUSE, |next| Duration::from_micros(next.since(now()).0));
         listen(&heard, until_next.min(PAUSE), |(node, line)| match line {
-            Some(line) => run.hear(now(), node, &line),
+            Some(line) => run.handle_output(now(), node, &line),
             None => run.ended(node),
         });
         host.progress(&words::seconds_of(now().0 / 1_000_000, END.0 / 1_000_000));

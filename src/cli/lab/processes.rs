@@ -2,7 +2,7 @@
 
 use super::printed::Printed;
 use super::watch::{Killed, Watched, watch};
-use raftglass_lab::{Lines, Silence};
+use raftglass_lab::{Lines, NoAnswer};
 use raftglass_raft::ServerId;
 use std::ffi::OsString;
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
@@ -42,10 +42,10 @@ impl Processes {
 }
 
 impl Lines for Processes {
-    fn start(&mut self, server: ServerId) -> Result<(), Silence> {
+    fn start(&mut self, server: ServerId) -> Result<(), NoAnswer> {
         self.stop(server);
         let process =
-            Process::start(&self.command).map_err(|error| Silence::NotStarted(error.to_string()))?;
+            Process::start(&self.command).map_err(|error| NoAnswer::NotStarted(error.to_string()))?;
         if self.running.len() <= server.position() {
             self.running.resize_with(server.position() + 1, || None);
         }
@@ -55,11 +55,11 @@ impl Lines for Processes {
         Ok(())
     }
 
-    fn ask(&mut self, server: ServerId, line: &str) -> Result<String, Silence> {
+    fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
         if self.since.elapsed() > PATIENCE {
-            return Err(Silence::Patience(PATIENCE.as_secs()));
+            return Err(NoAnswer::Patience(PATIENCE.as_secs()));
         }
-        self.process(server).map_or(Err(Silence::Ended(String::new())), |process| process.ask(line))
+        self.process(server).map_or(Err(NoAnswer::Ended(String::new())), |process| process.ask(line))
     }
 
     fn stop(&mut self, server: ServerId) {
@@ -81,14 +81,14 @@ impl Process {
     }
 
     /// Whether nothing is there besides what was asked for.
-    fn has_said_all(&self) -> Result<(), Silence> {
+    fn has_said_all(&self) -> Result<(), NoAnswer> {
         match self.output.buffer() {
             [] => Ok(()),
-            more => Err(Silence::Unasked(String::from_utf8_lossy(more).into_owned())),
+            more => Err(NoAnswer::Unasked(String::from_utf8_lossy(more).into_owned())),
         }
     }
 
-    fn ask(&mut self, line: &str) -> Result<String, Silence> {
+    fn ask(&mut self, line: &str) -> Result<String, NoAnswer> {
         self.has_said_all()?;
         let mut answer = Vec::new();
         let waits = self.watched.waits();
@@ -100,16 +100,16 @@ impl Process {
             written.is_none_or(|written| written.is_err()) || read.is_err() || !answer.ends_with(b"\n");
         let answer = String::from_utf8_lossy(&answer);
         match self.watched.killed() {
-            Some(Killed::Slow(seconds)) if answer.is_empty() => Err(Silence::Slow(seconds)),
-            Some(Killed::Slow(seconds)) => Err(Silence::HalfALine(answer.into_owned(), seconds)),
-            Some(Killed::Memory(megabytes)) => Err(Silence::Memory(megabytes)),
+            Some(Killed::Slow(seconds)) if answer.is_empty() => Err(NoAnswer::Slow(seconds)),
+            Some(Killed::Slow(seconds)) => Err(NoAnswer::HalfALine(answer.into_owned(), seconds)),
+            Some(Killed::Memory(megabytes)) => Err(NoAnswer::Memory(megabytes)),
             // What is no answer is told first: it was printed before the answer.
             None if !has_ended => match self.has_said_all() {
                 Err(more) if answer.starts_with('{') => Err(more),
                 _ => Ok(answer.trim_end().to_owned()),
             },
-            None if answer.len() as u64 == LONGEST_ANSWER => Err(Silence::Length(LONGEST_ANSWER >> 20)),
-            None => Err(Silence::Ended(self.watched.end())),
+            None if answer.len() as u64 == LONGEST_ANSWER => Err(NoAnswer::Length(LONGEST_ANSWER >> 20)),
+            None => Err(NoAnswer::Ended(self.watched.end())),
         }
     }
 }

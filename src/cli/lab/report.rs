@@ -6,7 +6,7 @@ use super::runs::{self, Failed, JudgedTrace, Runs};
 use crate::cli::host::Host;
 use crate::cli::messages::plain;
 use crate::cli::outcome::Outcome;
-use raftglass_lab::{ALL, Failure, ProgramFailure, ProgramFault, Silence, Test};
+use raftglass_lab::{ALL, Failure, NoAnswer, ProgramFailure, ProgramFault, Test};
 use raftglass_text::cli::{NO_PAGE, not_written};
 use raftglass_text::{Sentence, lab as words, seconds, traces};
 use raftglass_trace::{Judgement, quoted};
@@ -142,12 +142,12 @@ fn details(failure: &Failure) -> Vec<String> {
     let ProgramFailure { time, given, fault, printed, .. } = &**failure;
     let answer = match fault {
         ProgramFault::Mistake(answer, _)
-        | ProgramFault::Silence(Silence::HalfALine(answer, _) | Silence::Unasked(answer)) => {
+        | ProgramFault::Silence(NoAnswer::HalfALine(answer, _) | NoAnswer::Unasked(answer)) => {
             Some(words::answer(&cut(answer)))
         }
         ProgramFault::Silence(_) => None,
     };
-    let given = (!matches!(fault, ProgramFault::Silence(Silence::NotStarted(_))))
+    let given = (!matches!(fault, ProgramFault::Silence(NoAnswer::NotStarted(_))))
         .then(|| words::given(&seconds(time.0), &cut(given)));
     let lines = given.into_iter().chain(answer);
     let mut lines: Vec<String> = lines.map(|line| format!("  {}", plain(&line))).collect();

@@ -46,7 +46,7 @@ type RunResult = (usize, u64, Report, Option<Box<Failed>>, Option<String>);
 
 /// Starts the program once, to see whether it answers at all. Returns whether it has a disk.
 pub(super) fn greet(program: &[String]) -> Result<bool, Failure> {
-    Programs::new(Processes::new(&words(program)), 1, 3).greet()
+    Programs::new(Processes::new(&words(program)), 1, 3).probe()
 }
 
 /// Runs each of these tests with each seed, and tells after each run how many have been done and failed. The result has a place for

@@ -1,7 +1,7 @@
 //! Runs a student's program as the lab's servers, in the JavaScript interpreter that `write/worker.js` has loaded.
 
 use js_sys::{Reflect, global};
-use raftglass_lab::{Lines, Silence};
+use raftglass_lab::{Lines, NoAnswer};
 use raftglass_raft::ServerId;
 use raftglass_text::write_raft as words;
 use std::cell::RefCell;
@@ -68,7 +68,7 @@ impl Interpreted {
         Ok(Interpreted { program: program.to_owned(), cluster, stopped: stopped.clone() })
     }
 
-    fn silence(&self, exception: JsValue) -> Silence {
+    fn silence(&self, exception: JsValue) -> NoAnswer {
         let exception: Exception = exception.unchecked_into();
         let why = match &*exception.kind() {
             "loop" => words::ENDLESS.to_string(),
@@ -76,22 +76,22 @@ impl Interpreted {
             _ => exception.message(),
         };
         self.stopped.replace(Some(Stopped { line: exception.line(), why: why.clone() }));
-        Silence::Ended(why)
+        NoAnswer::Ended(why)
     }
 }
 
 impl Lines for Interpreted {
-    fn start(&mut self, server: ServerId) -> Result<(), Silence> {
+    fn start(&mut self, server: ServerId) -> Result<(), NoAnswer> {
         self.cluster.start(server.number(), &self.program).map_err(|exception| self.silence(exception))
     }
 
-    fn ask(&mut self, server: ServerId, line: &str) -> Result<String, Silence> {
+    fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
         let printed = self.cluster.ask(server.number(), line).map_err(|exception| self.silence(exception))?;
         match printed.trim_end().split_once('\n') {
-            Some((_, more)) => Err(Silence::Unasked(more.to_owned())),
+            Some((_, more)) => Err(NoAnswer::Unasked(more.to_owned())),
             None if printed.is_empty() => {
                 self.stopped.replace(Some(Stopped { line: None, why: words::NO_ANSWER.to_string() }));
-                Err(Silence::Slow(0))
+                Err(NoAnswer::Slow(0))
             }
             None => Ok(printed),
         }

@@ -1,17 +1,17 @@
-//! What is shown when no order explains the answers.
+//! The counterexample that is reported for a history that is not linearizable.
 
 use super::Operation;
 use std::fmt;
 
-/// One key's history up to the first answer that cannot be.
+/// A counterexample to linearizability: one key's history up to the first response that no ordering explains.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Evidence {
-    /// What was asked of this key up to then, in the order of asking; what was answered later, or never, without an
-    /// answer.
+    /// The operations on the key invoked up to `moment`, in invocation order. Responses after `moment` are
+    /// removed.
     pub operations: Vec<Operation>,
-    /// When the first answer came that cannot be.
+    /// Time of the first response that no ordering explains.
     pub moment: u64,
-    /// The search was given up: too many orders are possible.
+    /// Whether the search hit its state limit, so that the history may still be linearizable.
     pub undecided: bool,
 }
 
@@ -29,8 +29,11 @@ impl fmt::Display for Evidence {
         for Operation { client, command, invoked, answered } in &self.operations {
             match answered {
                 Some((at, answer)) => {
-                    let here = if *at == self.moment { "  <- this one" } else { "" };
-                    writeln!(f, "  {invoked:>10} .. {at:<10} client {client}: {command} -> {answer}{here}")?;
+                    let marker = if *at == self.moment { "  <- this one" } else { "" };
+                    writeln!(
+                        f,
+                        "  {invoked:>10} .. {at:<10} client {client}: {command} -> {answer}{marker}"
+                    )?;
                 }
                 None => writeln!(f, "  {invoked:>10} .. {:<10} client {client}: {command}", "?")?,
             }

@@ -1,12 +1,12 @@
-//! What one key of the store does, one command at a time.
+//! The sequential specification of one key of the key-value store.
 
 use raftglass_node::kv::{Answer, Command};
 
-/// A key's value; `None` while there is no such key.
+/// A key's value, or `None` if the key is absent.
 pub type Value = Option<String>;
 
-/// The answer to a command, and the value after it.
-pub fn done(value: &Value, command: &Command) -> (Answer, Value) {
+/// Applies a command to a key's value, and returns the response and the new value.
+pub fn apply(value: &Value, command: &Command) -> (Answer, Value) {
     match (command, value) {
         (Command::Set { value: new, .. }, _) => (Answer::Ok, Some(new.clone())),
         (Command::Incr { .. }, None) => (Answer::Value("1".into()), Some("1".into())),
@@ -28,7 +28,7 @@ fn incremented(text: &str) -> (Answer, Value) {
     (answer, Some(value.into()))
 }
 
-/// Whether a command that was answered so has changed nothing, whatever the value was.
+/// Returns whether a command with this response left the value unchanged, whatever the value was.
 pub fn changed_nothing(command: &Command, answer: &Answer) -> bool {
     matches!(command, Command::Get { .. })
         || matches!(
@@ -36,3 +36,7 @@ pub fn changed_nothing(command: &Command, answer: &Answer) -> bool {
             Answer::NotFound | Answer::Differs { .. } | Answer::NotANumber { .. } | Answer::Overflow
         )
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::apply as done;

@@ -1,130 +1,139 @@
-//! The search for an order that explains the answers (Wing and Gong), which never looks twice at the same place (Lowe).
+//! Depth-first search for a linearization (Wing and Gong), with memoization of visited states (Lowe).
 
 use super::Operation;
-use super::register::{Value, changed_nothing, done};
+use super::register::{Value, apply, changed_nothing};
 use raftglass_node::kv::{Answer, Command};
 use std::collections::BTreeMap;
 
-/// What is known of a history.
+/// The result of the search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// There is an order that explains all answers.
+    /// An ordering explains all responses.
     Linearizable,
-    /// There is none.
+    /// No ordering explains all responses.
     NotLinearizable,
-    /// There is none among the first hundred thousand places.
+    /// No linearization was found within `MAX_STATES` states.
     Undecided,
 }
 
-/// The most places that are looked at.
-const MOST_PLACES: usize = 100_000;
+/// Maximum number of states to visit.
+const MAX_STATES: usize = 100_000;
 
-/// Whether one key's history, sorted by the moments of asking, is linearizable.
-pub fn verdict(operations: &[&Operation]) -> Verdict {
-    let (answered, open): (Vec<&Operation>, Vec<&Operation>) =
+/// Searches for a linearization of one key's operations, which must be sorted by invocation time.
+pub fn linearize(operations: &[&Operation]) -> Verdict {
+    let (answered, pending): (Vec<&Operation>, Vec<&Operation>) =
         operations.iter().partition(|operation| operation.answered.is_some());
     let answered =
         answered.into_iter().filter_map(|operation| Some((operation, operation.answered.as_ref()?)));
-    Search { answered: answered.collect(), open, seen: BTreeMap::new(), places: 0 }.verdict()
+    Search { answered: answered.collect(), pending, seen: BTreeMap::new(), visited: 0 }.run()
 }
 
 struct Search<'a> {
     answered: Vec<(&'a Operation, &'a (u64, Answer))>,
-    /// Without an answer: each may be done or not.
-    open: Vec<&'a Operation>,
-    /// The places seen: which answered ones were done and what the value then is, and for these the sets of open
-    /// ones that were done on the way.
+    /// Operations without a response. Each may or may not have taken effect.
+    pending: Vec<&'a Operation>,
+    /// The visited states. Maps the linearized answered operations and the resulting value to the sets of
+    /// pending operations that were used to get there.
     seen: BTreeMap<(LinearizedSet, Value), Vec<Vec<usize>>>,
-    places: usize,
+    visited: usize,
 }
 
-/// Which of the answered operations are done, by their numbers: all below the first that is not, and some of those
-/// after it that overlap with it.
+/// The indexes of the answered operations that are linearized: all below `first_missing`, and those in
+/// `later`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct LinearizedSet {
-    first_left: usize,
-    after_it: Vec<usize>,
+    first_missing: usize,
+    later: Vec<usize>,
 }
 
-/// How far an order has come.
+/// A partial linearization.
 #[derive(Clone)]
-struct Place {
-    done: LinearizedSet,
-    open_done: Vec<usize>,
+struct State {
+    linearized: LinearizedSet,
+    linearized_pending: Vec<usize>,
     value: Value,
-    /// What was done last has no answer: nobody has seen its value yet.
-    unseen: bool,
+    /// Whether the last linearized operation is a pending one, so that no client has observed its value yet.
+    unobserved: bool,
 }
 
 impl Search<'_> {
-    fn verdict(mut self) -> Verdict {
-        let done = LinearizedSet { first_left: 0, after_it: Vec::new() };
-        let mut places = vec![Place { done, open_done: Vec::new(), value: None, unseen: false }];
-        while let Some(place) = places.pop() {
-            if place.done.first_left == self.answered.len() {
+    fn run(mut self) -> Verdict {
+        let linearized = LinearizedSet { first_missing: 0, later: Vec::new() };
+        let mut stack =
+            vec![State { linearized, linearized_pending: Vec::new(), value: None, unobserved: false }];
+        while let Some(state) = stack.pop() {
+            if state.linearized.first_missing == self.answered.len() {
                 return Verdict::Linearizable;
             }
-            if self.is_new(&place) {
-                self.places += 1;
-                if self.places > MOST_PLACES {
+            if self.visit(&state) {
+                self.visited += 1;
+                if self.visited > MAX_STATES {
                     return Verdict::Undecided;
                 }
-                places.append(&mut self.next(&place));
+                stack.append(&mut self.successors(&state));
             }
         }
         Verdict::NotLinearizable
     }
 
-    /// A place is worth looking at if none was seen that differs only in that fewer open ones were needed.
-    fn is_new(&mut self, place: &Place) -> bool {
-        let seen = self.seen.entry((place.done.clone(), place.value.clone())).or_default();
-        let worse = |fewer: &Vec<usize>| fewer.iter().all(|open| place.open_done.contains(open));
-        if seen.iter().any(worse) {
+    /// Marks a state as visited. Returns `false` if an equal state was already reached with a subset of its
+    /// pending operations.
+    fn visit(&mut self, state: &State) -> bool {
+        let seen = self.seen.entry((state.linearized.clone(), state.value.clone())).or_default();
+        let dominates =
+            |subset: &Vec<usize>| subset.iter().all(|index| state.linearized_pending.contains(index));
+        if seen.iter().any(dominates) {
             return false;
         }
-        seen.push(place.open_done.clone());
+        seen.push(state.linearized_pending.clone());
         true
     }
 
-    /// The places that come next, the most promising last: servers mostly do first what was asked first, and where that
-    /// cannot have had its answer, perhaps an open one came before it.
-    fn next(&self, place: &Place) -> Vec<Place> {
-        let (candidates, until) = self.candidates(&place.done);
+    /// Returns the successor states, the most promising last. Servers usually execute operations in
+    /// invocation order; if that does not explain the next response, a pending operation may have come first.
+    fn successors(&self, state: &State) -> Vec<State> {
+        let (candidates, until) = self.candidates(&state.linearized);
         let explains_first = |value: &Value| {
             let first = candidates.first().map(|number| self.answered[*number]);
-            first.is_some_and(|(operation, (_, answer))| done(value, &operation.command).0 == *answer)
+            first.is_some_and(|(operation, (_, answer))| apply(value, &operation.command).0 == *answer)
         };
-        let (mut explaining, mut next): (Vec<Place>, Vec<Place>) = self
-            .with_open(place, until)
+        let (mut explaining, mut next): (Vec<State>, Vec<State>) = self
+            .pending_successors(state, until)
             .into_iter()
-            .partition(|open| !explains_first(&place.value) && explains_first(&open.value));
+            .partition(|candidate| !explains_first(&state.value) && explains_first(&candidate.value));
         for number in candidates.iter().rev().copied() {
             let (operation, (_, answer)) = self.answered[number];
-            let (said, value) = done(&place.value, &operation.command);
-            if said != *answer || (place.unseen && is_blind(&operation.command)) {
+            let (expected, value) = apply(&state.value, &operation.command);
+            if expected != *answer || (state.unobserved && is_blind_write(&operation.command)) {
                 continue;
             }
-            let open_done = place.open_done.clone();
-            let follows = Place { done: place.done.with(number), open_done, value, unseen: false };
+            let linearized_pending = state.linearized_pending.clone();
+            let successor = State {
+                linearized: state.linearized.with(number),
+                linearized_pending,
+                value,
+                unobserved: false,
+            };
             if changed_nothing(&operation.command, answer) {
-                // Whatever comes next, this one may as well come before it.
-                return vec![follows];
+                // An operation that changes nothing can be linearized first without losing any solution.
+                return vec![successor];
             }
-            next.push(follows);
+            next.push(successor);
         }
         next.append(&mut explaining);
         next
     }
 
-    /// The answered ones that may be done next: those that were asked before any that is left was answered; and the
-    /// moment of that answer.
-    fn candidates(&self, done: &LinearizedSet) -> (Vec<usize>, u64) {
+    /// Returns the answered operations that may be linearized next, and the earliest response time among the
+    /// remaining ones. Candidates are those invoked no later than that time.
+    fn candidates(&self, linearized: &LinearizedSet) -> (Vec<usize>, u64) {
         let (mut until, mut candidates) = (u64::MAX, Vec::new());
-        for (number, (operation, (at, _))) in self.answered.iter().enumerate().skip(done.first_left) {
+        for (number, (operation, (at, _))) in self.answered.iter().enumerate().skip(linearized.first_missing)
+        {
             if operation.invoked > until {
                 break;
             }
-            if !done.after_it.contains(&number) {
+            if !linearized.later.contains(&number) {
                 until = until.min(*at);
                 candidates.push(number);
             }
@@ -133,41 +142,46 @@ impl Search<'_> {
         (candidates, until)
     }
 
-    /// With an open one more, of those that may be done next and would change something; of several that are alike
-    /// only with the one that was asked first.
-    fn with_open(&self, place: &Place, until: u64) -> Vec<Place> {
+    /// Returns the states reached by linearizing one more pending operation that changes the value. Of equal
+    /// commands, only the earliest is tried.
+    fn pending_successors(&self, state: &State, until: u64) -> Vec<State> {
         let (mut next, mut tried) = (Vec::new(), Vec::new());
-        for (number, operation) in self.open.iter().enumerate() {
-            let possible = operation.invoked <= until && !place.open_done.contains(&number);
+        for (number, operation) in self.pending.iter().enumerate() {
+            let possible = operation.invoked <= until && !state.linearized_pending.contains(&number);
             if !possible || tried.contains(&&operation.command) {
                 continue;
             }
             tried.push(&operation.command);
-            let (_, value) = done(&place.value, &operation.command);
-            if value != place.value && !(place.unseen && is_blind(&operation.command)) {
-                let open_done = [&place.open_done[..], &[number]].concat();
-                next.push(Place { done: place.done.clone(), open_done, value, unseen: true });
+            let (_, value) = apply(&state.value, &operation.command);
+            if value != state.value && !(state.unobserved && is_blind_write(&operation.command)) {
+                let linearized_pending = [&state.linearized_pending[..], &[number]].concat();
+                next.push(State {
+                    linearized: state.linearized.clone(),
+                    linearized_pending,
+                    value,
+                    unobserved: true,
+                });
             }
         }
         next
     }
 }
 
-/// Whether a command does the same and is answered the same whatever was there before: an open one right before it
-/// would be for nothing.
-fn is_blind(command: &Command) -> bool {
+/// Returns whether a command's effect and response are independent of the previous value, so that a pending
+/// operation right before it is redundant.
+fn is_blind_write(command: &Command) -> bool {
     matches!(command, Command::Set { .. })
 }
 
 impl LinearizedSet {
     fn with(&self, number: usize) -> LinearizedSet {
-        let mut done = self.clone();
-        done.after_it.push(number);
-        done.after_it.sort_unstable();
-        while done.after_it.first() == Some(&done.first_left) {
-            done.after_it.remove(0);
-            done.first_left += 1;
+        let mut linearized = self.clone();
+        linearized.later.push(number);
+        linearized.later.sort_unstable();
+        while linearized.later.first() == Some(&linearized.first_missing) {
+            linearized.later.remove(0);
+            linearized.first_missing += 1;
         }
-        done
+        linearized
     }
 }

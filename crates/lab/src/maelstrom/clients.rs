@@ -1,6 +1,7 @@
-//! Clients that read, write, and compare and set whole numbers, one command after the other, and remember what they were told.
+//! Maelstrom clients that send read, write and compare-and-set commands one at a time, and record the
+//! history.
 
-use super::message;
+use super::client_message;
 use crate::linearizability::Operation;
 use raftglass_node::kv::{Answer, Command};
 use raftglass_raft::ServerId;
@@ -8,85 +9,89 @@ use raftglass_sim::{Generator, Micros};
 use raftglass_trace::Json;
 
 pub(super) const CLIENTS: usize = 8;
-/// So long a client waits for an answer.
-const PATIENCE: Micros = Micros::from_millis(1_000);
-/// How long it pauses after one, and how often it looks whether there is one.
-const PAUSE: Micros = Micros::from_millis(20);
-/// How long it pauses after an error: mostly there is no leader.
-const REST: Micros = Micros::from_millis(100);
-/// So many keys are in use, and after so many commands another takes the place of the oldest: histories stay short, and what was written
-/// before a fault is read after it.
-const KEYS: u64 = 3;
-const COMMANDS: u64 = 30;
+/// Time that a client waits for a response.
+const REQUEST_TIMEOUT: Micros = Micros::from_millis(1_000);
+/// Interval at which a client checks for a response and sends its next request.
+const POLL_INTERVAL: Micros = Micros::from_millis(20);
+/// Pause after an error, which usually means that there is no leader.
+const ERROR_BACKOFF: Micros = Micros::from_millis(100);
+/// Number of keys in use at a time. The oldest is replaced every `COMMANDS_PER_KEY` commands, so histories
+/// stay short while values written before a fault are still read after it.
+const ACTIVE_KEYS: u64 = 3;
+const COMMANDS_PER_KEY: u64 = 30;
 
 pub(super) struct Clients {
-    chance: Generator,
+    rng: Generator,
     nodes: u8,
     clients: Vec<Client>,
     operations: Vec<Operation>,
-    /// Those that have changed nothing, or told nothing.
-    void: Vec<usize>,
-    /// How many names were given: a client that gives up takes another, so that nothing late is taken for its answer.
-    names: u64,
+    /// Indexes of operations that had no effect and returned no information. They are left out of the
+    /// history.
+    discarded: Vec<usize>,
+    /// Highest client ID so far. A client takes a new ID after a timeout, so a late response is not mistaken
+    /// for the current one.
+    last_id: u64,
 }
 
 #[derive(Clone, Default)]
 struct Client {
-    name: u64,
-    /// Which operation it waits for.
-    waits: Option<usize>,
-    /// Who has answered it last: most clients stay there.
+    id: u64,
+    /// Index of the operation that awaits a response.
+    pending: Option<usize>,
+    /// The node that responded last. Most requests go to the same node again.
     node: Option<ServerId>,
-    /// Until when it asks for nothing.
-    rests: Micros,
+    /// Time until which the client sends no request.
+    backoff_until: Micros,
 }
 
 impl Clients {
     pub(super) fn new(seed: u64, nodes: u8) -> Clients {
-        let clients = (1..=CLIENTS as u64).map(|name| Client { name, ..Client::default() }).collect();
-        let (operations, void) = (Vec::new(), Vec::new());
+        let clients = (1..=CLIENTS as u64).map(|id| Client { id, ..Client::default() }).collect();
+        let (operations, discarded) = (Vec::new(), Vec::new());
         Clients {
-            chance: Generator::new(seed, b"clients", 0),
+            rng: Generator::new(seed, b"clients", 0),
             nodes,
             clients,
             operations,
-            void,
-            names: CLIENTS as u64,
+            discarded,
+            last_id: CLIENTS as u64,
         }
     }
 
-    /// It is a client's turn: it asks for something unless it still waits. Returns what it asks, and when it is its turn again.
-    pub(super) fn turn(&mut self, client: usize, now: Micros) -> (Option<(ServerId, String)>, Micros) {
-        let Some(Client { name, waits, node, rests }) = self.clients.get_mut(client) else {
-            return (None, PATIENCE);
+    /// Lets a client send its next request, unless it is waiting or backing off. Returns the request with its
+    /// recipient, and the delay until the next call.
+    pub(super) fn step(&mut self, client: usize, now: Micros) -> (Option<(ServerId, String)>, Micros) {
+        let Some(Client { id, pending, node, backoff_until }) = self.clients.get_mut(client) else {
+            return (None, REQUEST_TIMEOUT);
         };
-        if now < *rests {
-            return (None, PAUSE);
+        if now < *backoff_until {
+            return (None, POLL_INTERVAL);
         }
-        if let Some(operation) = waits.and_then(|operation| self.operations.get(operation)) {
-            if now.since(Micros(operation.invoked)) < PATIENCE {
-                return (None, PAUSE);
+        if let Some(operation) = pending.and_then(|operation| self.operations.get(operation)) {
+            if now.since(Micros(operation.invoked)) < REQUEST_TIMEOUT {
+                return (None, POLL_INTERVAL);
             }
-            self.names += 1;
-            (*name, *node) = (self.names, None);
+            self.last_id += 1;
+            (*id, *node) = (self.last_id, None);
         }
-        let (name, number, last) = (*name, self.operations.len() as u64, *node);
-        *waits = Some(self.operations.len());
-        let done = (self.operations.len() - self.void.len()) as u64;
-        let key = done / COMMANDS + self.chance.below(KEYS);
-        // Who has lost its node reads first: what was written before has to be there.
-        let (body, command) = self.command(key, number + 1, last.is_none());
-        self.operations.push(Operation { client: name, command, invoked: now.0, answered: None });
-        let any = ServerId::new(1 + self.chance.below(u64::from(self.nodes)) as u8);
-        let node = last.filter(|_| self.chance.below(4) > 0).or(any);
+        let (id, number, last) = (*id, self.operations.len() as u64, *node);
+        *pending = Some(self.operations.len());
+        let done = (self.operations.len() - self.discarded.len()) as u64;
+        let key = done / COMMANDS_PER_KEY + self.rng.below(ACTIVE_KEYS);
+        // A client without a current node reads first, to check that earlier writes survived.
+        let (body, command) = self.random_command(key, number + 1, last.is_none());
+        self.operations.push(Operation { client: id, command, invoked: now.0, answered: None });
+        let any = ServerId::new(1 + self.rng.below(u64::from(self.nodes)) as u8);
+        let node = last.filter(|_| self.rng.below(4) > 0).or(any);
         let body = format!("{{{body},\"msg_id\":{}}}", number + 1);
-        (node.map(|node| (node, message(&format!("c{name}"), node, &body))), PAUSE)
+        (node.map(|node| (node, client_message(&format!("c{id}"), node, &body))), POLL_INTERVAL)
     }
 
-    /// A command for this key, as the protocol has it, and as the checker. Each writes a number of its own.
-    fn command(&mut self, key: u64, new: u64, reads: bool) -> (String, Command) {
+    /// Draws a command for `key`, and returns it as message fields and as a `Command`. `new` is the unique
+    /// value to write.
+    fn random_command(&mut self, key: u64, new: u64, force_read: bool) -> (String, Command) {
         let (name, value) = (key.to_string(), new.to_string());
-        match if reads { 0 } else { self.chance.below(4) } {
+        match if force_read { 0 } else { self.rng.below(4) } {
             0 | 1 => (format!("\"type\":\"read\",\"key\":{key}"), Command::Get { key: name }),
             2 => (
                 format!("\"type\":\"write\",\"key\":{key},\"value\":{new}"),
@@ -100,7 +105,8 @@ impl Clients {
         }
     }
 
-    /// What somebody was told last of a key, so that it may still be there.
+    /// Returns the value of a key that was last read or written, so that a compare-and-set is likely to
+    /// succeed.
     fn last_seen(&self, key: &str) -> String {
         let seen = self.operations.iter().rev().filter(|operation| operation.command.key() == key).find_map(
             |operation| match (&operation.command, operation.answered.as_ref()?) {
@@ -114,25 +120,27 @@ impl Clients {
         seen.unwrap_or_else(|| "0".to_owned())
     }
 
-    /// A client is told something. Some programs leave out to which of its messages: it has sent only one by this name.
-    /// Returns when it has asked for it if something has been written.
-    pub(super) fn hear(
+    /// Handles a response to a client. Returns the operation's invocation time if it was a successful write.
+    ///
+    /// Some programs omit `in_reply_to`. That is unambiguous, because each client ID has at most one
+    /// outstanding request.
+    pub(super) fn handle_response(
         &mut self,
         node: ServerId,
         name: &str,
         body: &Json<'_>,
         now: Micros,
     ) -> Option<Micros> {
-        let is_it = |client: &&mut Client| format!("c{}", client.name) == name;
-        let client = self.clients.iter_mut().find(is_it)?;
+        let is_recipient = |client: &&mut Client| format!("c{}", client.id) == name;
+        let client = self.clients.iter_mut().find(is_recipient)?;
         let number = |name| body.get(name).and_then(Json::as_u64);
-        let place =
-            client.waits.filter(|place| number("in_reply_to").is_none_or(|to| to == *place as u64 + 1))?;
-        let operation = self.operations.get_mut(place)?;
-        client.waits = None;
+        let index =
+            client.pending.filter(|index| number("in_reply_to").is_none_or(|to| to == *index as u64 + 1))?;
+        let operation = self.operations.get_mut(index)?;
+        client.pending = None;
         let is_busy = !matches!(number("code"), None | Some(20 | 22));
         client.node = (!is_busy).then_some(node);
-        client.rests = if is_busy { now.plus(REST) } else { now };
+        client.backoff_until = if is_busy { now.plus(ERROR_BACKOFF) } else { now };
         let answer = match (body.get("type").and_then(Json::as_str), &operation.command) {
             (Some("read_ok"), Command::Get { .. }) => match body.get("value") {
                 None | Some(Json::Null) => Some(Answer::NotFound),
@@ -144,9 +152,9 @@ impl Clients {
             (_, Command::Get { .. }) if number("code") == Some(20) => Some(Answer::NotFound),
             _ => None,
         };
-        // Nothing was done by a node that is not available, or where there is no such key, or another value. Of any other error nobody
-        // knows what it means.
-        let is_void = match number("code") {
+        // Error 11 (unavailable), and 20 (no such key) or 22 (value differs) for a compare-and-set, mean that
+        // the command had no effect. After any other error, the effect is unknown.
+        let had_no_effect = match number("code") {
             Some(11) => true,
             Some(20 | 22) => matches!(operation.command, Command::Cas { .. }),
             _ => false,
@@ -154,16 +162,18 @@ impl Clients {
         let written = (answer == Some(Answer::Ok)).then_some(Micros(operation.invoked));
         match answer {
             Some(answer) => operation.answered = Some((now.0, answer)),
-            None if is_void || matches!(operation.command, Command::Get { .. }) => self.void.push(place),
+            None if had_no_effect || matches!(operation.command, Command::Get { .. }) => {
+                self.discarded.push(index)
+            }
             None => {}
         }
         written
     }
 
-    /// What was asked, and answered.
+    /// Returns the history of operations, without the discarded ones.
     pub(super) fn history(&self) -> Vec<Operation> {
-        let asked = self.operations.iter().enumerate().filter(|(place, _)| !self.void.contains(place));
-        asked.map(|(_, operation)| operation.clone()).collect()
+        let kept = self.operations.iter().enumerate().filter(|(index, _)| !self.discarded.contains(index));
+        kept.map(|(_, operation)| operation.clone()).collect()
     }
 }
 
@@ -172,18 +182,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_client_that_reads_a_missing_key_goes_on_to_write() {
+    fn client_writes_after_reading_a_missing_key() {
         let mut clients = Clients::new(1, 3);
         let mut now = Micros::ZERO;
         let writes = (0..20).any(|_| {
-            now = now.plus(PATIENCE);
-            let name = format!("c{}", clients.clients[0].name);
-            let (asked, _) = clients.turn(0, now);
-            let (node, asked) = asked.expect("it waits for nothing");
+            now = now.plus(REQUEST_TIMEOUT);
+            let name = format!("c{}", clients.clients[0].id);
+            let (request, _) = clients.step(0, now);
+            let (node, request) = request.expect("no request is pending");
             let missing = r#"{"type":"error","code":20}"#;
             let (missing, _) = Json::read(missing).expect("an answer");
-            clients.hear(node, &name, &missing, now);
-            asked.contains("write")
+            clients.handle_response(node, &name, &missing, now);
+            request.contains("write")
         });
         assert!(writes);
     }

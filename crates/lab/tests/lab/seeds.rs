@@ -1,12 +1,12 @@
-//! Running the tests with many seeds.
+//! Runs each lab test with many seeds.
 
-use super::core::Core;
+use super::node_servers::NodeServers;
 use super::setup::{Disk, Options};
 use raftglass_lab::{ALL, Report, Test};
 use std::env;
 
-/// How many seeds a test runs with when nothing else is said.
-const SEEDS: u64 = 100;
+/// Default number of seeds per test.
+const DEFAULT_SEED_COUNT: u64 = 100;
 
 macro_rules! tests {
     ($($function:ident $name:ident)*) => {
@@ -15,7 +15,7 @@ macro_rules! tests {
 
         $(#[test]
         fn $function() {
-            check(stringify!($function), named(stringify!($name)));
+            check(stringify!($function), find_test(stringify!($name)));
         })*
     };
 }
@@ -49,7 +49,7 @@ fn no_test_of_the_lab_is_left_out() {
     assert_eq!(ALL.iter().map(|test| test.name).collect::<Vec<_>>(), NAMES);
 }
 
-/// Runs a test with each seed; the first that fails ends it with the command that repeats it.
+/// Runs a test with each seed. Panics at the first failure, with the command that reproduces it.
 fn check(function: &str, test: &Test) {
     for seed in seeds() {
         for disk in Disk::ALL {
@@ -66,21 +66,21 @@ fn check(function: &str, test: &Test) {
     }
 }
 
-pub fn named(name: &str) -> &'static Test {
+pub fn find_test(name: &str) -> &'static Test {
     ALL.iter().find(|test| test.name == name).expect("a test of the lab")
 }
 
-/// One run of a test.
+/// Runs a test once with the default options.
 pub fn run(test: &Test, seed: u64, disk: Disk) -> Report {
     run_with(test, seed, Options::new(disk))
 }
 
-/// One run of a test with servers that have options of their own.
+/// Runs a test once with the given server options.
 pub fn run_with(test: &Test, seed: u64, options: Options) -> Report {
-    test.run(seed, Box::new(Core::new(test.setup(seed), options)))
+    test.run(seed, Box::new(NodeServers::new(test.setup(seed), options)))
 }
 
-/// The seeds to run with: the one that `RAFTGLASS_SEED` names, or 1 to `RAFTGLASS_SEEDS`.
+/// Returns the seeds to run: `RAFTGLASS_SEED` if set, or else 1 to `RAFTGLASS_SEEDS`.
 pub fn seeds() -> Vec<u64> {
     let number = |name: &str| {
         let value = env::var(name).ok()?;
@@ -88,6 +88,6 @@ pub fn seeds() -> Vec<u64> {
     };
     match number("RAFTGLASS_SEED") {
         Some(seed) => vec![seed],
-        None => (1..=number("RAFTGLASS_SEEDS").unwrap_or(SEEDS)).collect(),
+        None => (1..=number("RAFTGLASS_SEEDS").unwrap_or(DEFAULT_SEED_COUNT)).collect(),
     }
 }

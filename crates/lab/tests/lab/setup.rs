@@ -1,31 +1,31 @@
-//! What this project's own servers are made from.
+//! Timeouts, disk models and options of this project's servers in the lab.
 
 use raftglass_raft as raft;
 use raftglass_sim::{Micros, Span};
 use std::env;
 
-/// How long a follower waits for its leader: long enough for several heartbeats to be lost, short enough for a new
-/// leader within the five seconds that the lab asks for.
+/// Range of the election timeout: long enough to tolerate several lost heartbeats, short enough to elect a
+/// leader within the five seconds that the lab allows.
 pub const ELECTION_TIMEOUT: Span = Span::millis(250, 500);
-/// The lab allows ten heartbeats a second.
+/// Heartbeat interval. The lab allows ten heartbeats per second.
 pub const HEARTBEAT: Micros = Micros::from_millis(100);
 
 #[derive(Clone, Copy)]
 pub struct Options {
-    /// How long a write takes.
+    /// Duration of a write.
     pub disk: Span,
-    /// The default is the lab's configuration: no no-op, for the first command has to stand at index 1.
+    /// Raft options. The default appends no no-op, because the lab expects the first command at index 1.
     pub raft: raft::Options,
-    /// Whether disks say that all is durable before it is, to see that a scenario notices.
+    /// Whether disks report writes as durable too early, to test that a scenario detects it.
     pub lying_disks: bool,
-    /// Whether every decision is printed: `RAFTGLASS_TRACE` says so.
+    /// Whether every decision is printed. Set by `RAFTGLASS_TRACE`.
     pub trace: bool,
 }
 
 impl Options {
     pub fn new(disk: Disk) -> Options {
         let trace = env::var_os("RAFTGLASS_TRACE").is_some();
-        Options { disk: disk.time(), raft: raft::Options::default(), lying_disks: false, trace }
+        Options { disk: disk.write_duration(), raft: raft::Options::default(), lying_disks: false, trace }
     }
 }
 
@@ -41,7 +41,7 @@ pub enum Disk {
 impl Disk {
     pub const ALL: [Disk; 2] = [Disk::Instant, Disk::Slow];
 
-    fn time(self) -> Span {
+    fn write_duration(self) -> Span {
         match self {
             Disk::Instant => Span::always(Micros::ZERO),
             Disk::Slow => Span::millis(0, 10),

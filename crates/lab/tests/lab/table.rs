@@ -1,4 +1,4 @@
-//! What the tests take, beside the lab's own figures.
+//! Prints the table that compares this project's run statistics with MIT's.
 
 use super::seeds::{run, seeds};
 use super::setup::{Disk, ELECTION_TIMEOUT, HEARTBEAT};
@@ -6,7 +6,7 @@ use raftglass_lab::{ALL, Figures, Test};
 use raftglass_sim::Micros;
 use std::time::Instant;
 
-/// Of each figure the median.
+/// Returns the median of each statistic.
 fn median(runs: &[Figures]) -> Figures {
     let middle = |figure: fn(&Figures) -> u64| {
         let mut all: Vec<u64> = runs.iter().map(figure).collect();
@@ -31,7 +31,7 @@ fn cells(figures: &Figures) -> [String; 5] {
 
 /// The suite and its documentation name the same tests.
 #[test]
-fn every_test_stands_in_the_docs() {
+fn docs_list_every_test() {
     let docs = include_str!("../../../../docs/dev/tests.md");
     let rows: Vec<&str> = docs.lines().filter(|line| line.starts_with("| 2")).collect();
     assert_eq!(rows.len(), ALL.len());
@@ -56,15 +56,15 @@ fn table() {
     for test in ALL {
         println!("{}", row(test));
     }
-    println!("\nThe whole suite, one seed each on both kinds of disk, in real time: {} ms.", suite_once());
+    println!("\nThe whole suite, one seed each on both kinds of disk, in real time: {} ms.", time_suite());
 }
 
-/// As the lab calls it, the part first.
+/// Returns the test's part and name, such as `2A ReElection`.
 fn title(test: &Test) -> String {
     format!("{} {}", test.part.label(), test.name)
 }
 
-/// Of each figure: with instant disks / with slow disks (the lab's).
+/// Formats a table row. Each cell reads `instant disks / slow disks (MIT's value)`.
 fn row(test: &Test) -> String {
     let [instant, slow] = Disk::ALL.map(|disk| {
         let runs: Vec<Figures> = seeds().into_iter().map(|seed| run(test, seed, disk).figures).collect();
@@ -72,17 +72,17 @@ fn row(test: &Test) -> String {
     });
     let lab = test.lab.map(|lab| cells(&lab));
     let cells: Vec<String> = (0..instant.len())
-        .map(|place| {
-            let lab = lab.as_ref().map_or("–", |cells| &cells[place]);
-            format!("{} / {} ({lab})", instant[place], slow[place])
+        .map(|column| {
+            let lab = lab.as_ref().map_or("–", |cells| &cells[column]);
+            format!("{} / {} ({lab})", instant[column], slow[column])
         })
         .collect();
     format!("| {} | {} | {} |", title(test), test.servers, cells.join(" | "))
 }
 
-/// The real milliseconds that the whole suite takes.
+/// Runs the whole suite once on each kind of disk, and returns the wall-clock time in milliseconds.
 #[expect(clippy::disallowed_methods, reason = "real time is what is measured")]
-fn suite_once() -> u128 {
+fn time_suite() -> u128 {
     let begin = Instant::now();
     for test in ALL {
         for disk in Disk::ALL {

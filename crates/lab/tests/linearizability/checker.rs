@@ -1,9 +1,9 @@
-//! The checker itself: histories that are linearizable, and some that are not.
+//! Tests the checker on handwritten histories.
 
 use super::{Operation, check};
 use raftglass_node::kv::Answer;
 
-/// `client: command` from one moment to another, with the answer as it is shown; none for a `?`.
+/// Builds an operation from text. An `answer` of `?` means that there was no response.
 fn operation(client: u64, command: &str, invoked: u64, answer: &str, at: u64) -> Operation {
     let answer = match answer {
         "?" => None,
@@ -16,29 +16,29 @@ fn operation(client: u64, command: &str, invoked: u64, answer: &str, at: u64) ->
 }
 
 #[track_caller]
-fn linearizable(history: &[(u64, &str, u64, &str, u64)]) {
-    if let Err(evidence) = check(&read(history)) {
+fn assert_linearizable(history: &[(u64, &str, u64, &str, u64)]) {
+    if let Err(evidence) = check(&parse_history(history)) {
         panic!("{evidence}");
     }
 }
 
-/// Checks that the first answer that cannot be is the one that comes at this moment.
+/// Asserts that the first response that no ordering explains is the one at `moment`.
 #[track_caller]
-fn wrong_at(moment: u64, history: &[(u64, &str, u64, &str, u64)]) {
-    let evidence = check(&read(history)).expect_err("nobody can have given these answers");
+fn assert_violation_at(moment: u64, history: &[(u64, &str, u64, &str, u64)]) {
+    let evidence = check(&parse_history(history)).expect_err("the history is not linearizable");
     assert_eq!((evidence.moment, evidence.undecided), (moment, false), "{evidence}");
 }
 
-fn read(history: &[(u64, &str, u64, &str, u64)]) -> Vec<Operation> {
+fn parse_history(history: &[(u64, &str, u64, &str, u64)]) -> Vec<Operation> {
     let rows = history.iter();
     rows.map(|(client, command, invoked, answer, at)| operation(*client, command, *invoked, answer, *at))
         .collect()
 }
 
 #[test]
-fn one_client_after_the_other_sees_what_was_done() {
-    linearizable(&[]);
-    linearizable(&[
+fn sequential_history_is_linearizable() {
+    assert_linearizable(&[]);
+    assert_linearizable(&[
         (1, "get x", 0, "not found", 1),
         (1, "set x 5", 2, "ok", 3),
         (2, "get x", 4, "5", 5),
@@ -52,19 +52,23 @@ fn one_client_after_the_other_sees_what_was_done() {
 #[test]
 fn concurrent_commands_may_have_come_in_either_order() {
     for seen in ["5", "6"] {
-        linearizable(&[
+        assert_linearizable(&[
             (1, "set x 5", 0, "ok", 10),
             (2, "set x 6", 0, "ok", 10),
             (3, "get x", 11, seen, 12),
             (1, "get x", 13, seen, 14),
         ]);
     }
-    linearizable(&[(1, "set x 5", 0, "ok", 10), (2, "get x", 3, "5", 5), (3, "get x", 4, "not found", 6)]);
+    assert_linearizable(&[
+        (1, "set x 5", 0, "ok", 10),
+        (2, "get x", 3, "5", 5),
+        (3, "get x", 4, "not found", 6),
+    ]);
 }
 
 #[test]
-fn a_stale_read_is_wrong() {
-    wrong_at(
+fn rejects_stale_read() {
+    assert_violation_at(
         7,
         &[
             (1, "set x 1", 0, "ok", 1),
@@ -79,43 +83,46 @@ fn a_stale_read_is_wrong() {
 #[test]
 fn two_readers_of_a_concurrent_write_must_agree_on_when_it_was() {
     let write = (1, "set x 5", 0, "ok", 100);
-    linearizable(&[write, (2, "get x", 1, "not found", 2), (3, "get x", 3, "5", 4)]);
-    wrong_at(4, &[write, (2, "get x", 1, "5", 2), (3, "get x", 3, "not found", 4)]);
+    assert_linearizable(&[write, (2, "get x", 1, "not found", 2), (3, "get x", 3, "5", 4)]);
+    assert_violation_at(4, &[write, (2, "get x", 1, "5", 2), (3, "get x", 3, "not found", 4)]);
 }
 
 #[test]
-fn an_incr_that_counts_twice_is_wrong() {
-    wrong_at(3, &[(1, "incr x", 0, "1", 1), (1, "incr x", 2, "3", 3)]);
-    wrong_at(3, &[(1, "incr x", 0, "1", 1), (2, "get x", 2, "2", 3)]);
-    // Nobody got the number between, but somebody asked for it.
-    linearizable(&[(1, "incr x", 0, "1", 1), (2, "incr x", 0, "?", 0), (1, "incr x", 2, "3", 3)]);
+fn rejects_increment_applied_twice() {
+    assert_violation_at(3, &[(1, "incr x", 0, "1", 1), (1, "incr x", 2, "3", 3)]);
+    assert_violation_at(3, &[(1, "incr x", 0, "1", 1), (2, "get x", 2, "2", 3)]);
+    // No client received 2, but a pending increment explains it.
+    assert_linearizable(&[(1, "incr x", 0, "1", 1), (2, "incr x", 0, "?", 0), (1, "incr x", 2, "3", 3)]);
 }
 
 #[test]
-fn a_lost_answer_leaves_both_open_for_ever() {
+fn unanswered_command_may_apply_once_or_never() {
     let lost = (1, "set x 5", 2, "?", 0);
-    linearizable(&[lost]);
-    linearizable(&[lost, (2, "get x", 10, "not found", 11)]);
-    linearizable(&[lost, (2, "get x", 10, "not found", 11), (2, "get x", 12, "5", 13)]);
-    // But not before it was asked, and not twice.
-    wrong_at(1, &[lost, (2, "get x", 0, "5", 1)]);
-    wrong_at(15, &[lost, (2, "get x", 10, "5", 11), (2, "set x 6", 12, "ok", 13), (2, "get x", 14, "5", 15)]);
+    assert_linearizable(&[lost]);
+    assert_linearizable(&[lost, (2, "get x", 10, "not found", 11)]);
+    assert_linearizable(&[lost, (2, "get x", 10, "not found", 11), (2, "get x", 12, "5", 13)]);
+    // It cannot take effect before its invocation, or twice.
+    assert_violation_at(1, &[lost, (2, "get x", 0, "5", 1)]);
+    assert_violation_at(
+        15,
+        &[lost, (2, "get x", 10, "5", 11), (2, "set x 6", 12, "ok", 13), (2, "get x", 14, "5", 15)],
+    );
 }
 
 #[test]
-fn a_lost_delete_or_exchange_may_explain_later_answers() {
+fn unanswered_del_or_cas_may_explain_later_responses() {
     let set = (1, "set x 5", 0, "ok", 1);
-    linearizable(&[set, (2, "del x", 2, "?", 0), (1, "get x", 3, "not found", 4)]);
-    linearizable(&[set, (2, "cas x 5 6", 2, "?", 0), (1, "get x", 3, "6", 4)]);
-    wrong_at(4, &[set, (2, "cas x 7 6", 2, "?", 0), (1, "get x", 3, "6", 4)]);
+    assert_linearizable(&[set, (2, "del x", 2, "?", 0), (1, "get x", 3, "not found", 4)]);
+    assert_linearizable(&[set, (2, "cas x 5 6", 2, "?", 0), (1, "get x", 3, "6", 4)]);
+    assert_violation_at(4, &[set, (2, "cas x 7 6", 2, "?", 0), (1, "get x", 3, "6", 4)]);
 }
 
 #[test]
-fn keys_know_nothing_of_each_other() {
-    linearizable(&[(1, "set x 5", 0, "ok", 1), (2, "get y", 2, "not found", 3)]);
+fn keys_are_independent() {
+    assert_linearizable(&[(1, "set x 5", 0, "ok", 1), (2, "get y", 2, "not found", 3)]);
     let two = [(1, "set x 5", 0, "ok", 1), (1, "set y 5", 2, "ok", 3), (2, "get y", 4, "not found", 5)];
-    wrong_at(5, &two);
-    let evidence = check(&read(&two)).unwrap_err().to_string();
+    assert_violation_at(5, &two);
+    let evidence = check(&parse_history(&two)).unwrap_err().to_string();
     assert!(
         evidence.contains("get y -> not found  <- this one") && !evidence.contains("set x"),
         "{evidence}"
@@ -123,8 +130,8 @@ fn keys_know_nothing_of_each_other() {
 }
 
 #[test]
-fn a_history_says_the_same_in_any_order() {
-    let mut history = read(&[
+fn result_is_independent_of_input_order() {
+    let mut history = parse_history(&[
         (1, "set x 1", 0, "ok", 1),
         (1, "set x 2", 2, "ok", 3),
         (3, "get x", 6, "1", 7),
@@ -137,7 +144,7 @@ fn a_history_says_the_same_in_any_order() {
     }
 }
 
-/// A thousand commands on one key, eight at a time, and a fortieth of them unanswered: more than a run gives.
+/// A thousand commands on one key, eight at a time, one in forty unanswered: more than any run produces.
 #[test]
 fn long_histories_of_one_key_are_decided() {
     let mut history = Vec::new();
@@ -151,12 +158,12 @@ fn long_histories_of_one_key_are_decided() {
     assert_eq!(check(&history).unwrap_err().moment, 8, "the number 1 is missing");
 }
 
-/// A server without a majority has taken two dozen commands, and answers all of them late. None of its answers makes sense
-/// before the open command is done that came first.
+/// A server without a majority has accepted 24 commands and answers all of them late. No response can be
+/// explained until the earlier pending command is linearized.
 #[test]
 fn many_commands_at_a_time_are_decided() {
     let mut history =
-        read(&[(1, "set x 60", 0, "ok", 1), (2, "incr x", 2, "?", 0), (3, "get x", 3, "61", 900)]);
+        parse_history(&[(1, "set x 60", 0, "ok", 1), (2, "incr x", 2, "?", 0), (3, "get x", 3, "61", 900)]);
     for number in 0..24 {
         let (command, answer) = match number % 4 {
             0 => (format!("set x {number}"), "ok".to_owned()),
@@ -166,6 +173,6 @@ fn many_commands_at_a_time_are_decided() {
         };
         history.push(operation(0, &command, 10 + number, &answer, 901 + number));
     }
-    history.extend(read(&[(1, "set x 702", 500, "ok", 600), (1, "del x", 700, "ok", 800)]));
+    history.extend(parse_history(&[(1, "set x 702", 500, "ok", 600), (1, "del x", 700, "ok", 800)]));
     check(&history).unwrap();
 }

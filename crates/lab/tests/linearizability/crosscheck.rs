@@ -1,14 +1,16 @@
-//! The checker beside stateright's: random small histories, right and wrong ones. Stateright's knows no short cuts and
-//! so takes about five times as long for each command more without an answer: six of them on one key are 0.6 s.
+//! Compares the checker with stateright's on small random histories, valid and invalid.
+//!
+//! Stateright does not prune, so each unanswered command makes it about five times slower: six on one key
+//! take 0.6 s.
 
-use super::register::done;
+use super::register::apply;
 use super::{Operation, check};
 use raftglass_node::kv::{Answer, Command, KvStore};
 use raftglass_raft::{Apply, Entry, Index, Term};
 use raftglass_sim::Generator;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
-/// One key of the store, for stateright.
+/// The sequential specification of one key, for stateright.
 #[derive(Clone)]
 struct OneKey(Option<String>);
 
@@ -17,21 +19,22 @@ impl SequentialSpec for OneKey {
     type Ret = Answer;
 
     fn invoke(&mut self, command: &Command) -> Answer {
-        let (answer, value) = done(&self.0, command);
+        let (answer, value) = apply(&self.0, command);
         self.0 = value;
         answer
     }
 }
 
-/// What stateright says of the history of one key: an operation is a thread of its own, so that one without an answer
-/// stays in flight.
+/// Returns whether stateright finds one key's history linearizable. Each operation is its own thread, so that
+/// an unanswered one stays in flight.
 fn stateright_finds_an_order(history: &[Operation]) -> bool {
-    let asked = history.iter().enumerate().map(|(thread, operation)| (operation.invoked, false, thread));
+    let invocations =
+        history.iter().enumerate().map(|(thread, operation)| (operation.invoked, false, thread));
     let answered = history
         .iter()
         .enumerate()
         .filter_map(|(thread, operation)| operation.answered.as_ref().map(|(at, _)| (*at, true, thread)));
-    let mut events: Vec<(u64, bool, usize)> = asked.chain(answered).collect();
+    let mut events: Vec<(u64, bool, usize)> = invocations.chain(answered).collect();
     events.sort_unstable();
     let mut tester = LinearizabilityTester::new(OneKey(None));
     for (_, is_answer, thread) in events {
@@ -44,9 +47,9 @@ fn stateright_finds_an_order(history: &[Operation]) -> bool {
     tester.is_consistent()
 }
 
-fn any_command(chance: &mut Generator) -> Command {
-    let value = chance.below(3);
-    let text = match chance.below(5) {
+fn random_command(rng: &mut Generator) -> Command {
+    let value = rng.below(3);
+    let text = match rng.below(5) {
         0 => format!("set x {value}"),
         1 | 2 => "get x".to_owned(),
         3 => "incr x".to_owned(),
@@ -56,15 +59,15 @@ fn any_command(chance: &mut Generator) -> Command {
     text.parse().unwrap()
 }
 
-/// Up to nine commands of which each is done at one moment of its own, as a store would; then some answers are lost,
-/// and now and then one is changed.
-fn any_history(chance: &mut Generator) -> Vec<Operation> {
+/// Generates a linearizable history of up to nine commands, then drops some responses and occasionally
+/// changes one.
+fn random_history(rng: &mut Generator) -> Vec<Operation> {
     let mut history: Vec<(u64, Operation)> = Vec::new();
-    for client in 0..1 + chance.below(9) {
-        let (invoked, before, after) = (chance.below(30), chance.below(8), chance.below(8));
+    for client in 0..1 + rng.below(9) {
+        let (invoked, before, after) = (rng.below(30), rng.below(8), rng.below(8));
         let operation = Operation {
             client,
-            command: any_command(chance),
+            command: random_command(rng),
             invoked,
             answered: Some((invoked + before + after, Answer::Ok)),
         };
@@ -73,15 +76,15 @@ fn any_history(chance: &mut Generator) -> Vec<Operation> {
     history.sort_by_key(|(done_at, _)| *done_at);
     let mut store = OneKey(None);
     for (_, operation) in &mut history {
-        let said = store.invoke(&operation.command);
-        operation.answered = operation.answered.take().map(|(at, _)| (at, said));
+        let answer = store.invoke(&operation.command);
+        operation.answered = operation.answered.take().map(|(at, _)| (at, answer));
     }
     let mut history: Vec<Operation> = history.into_iter().map(|(_, operation)| operation).collect();
     for operation in &mut history {
-        match chance.below(10) {
+        match rng.below(10) {
             0 | 1 => operation.answered = None,
             2 => {
-                let changed = OneKey(Some(chance.below(4).to_string())).invoke(&operation.command);
+                let changed = OneKey(Some(rng.below(4).to_string())).invoke(&operation.command);
                 operation.answered = operation.answered.take().map(|(at, _)| (at, changed));
             }
             _ => {}
@@ -91,11 +94,11 @@ fn any_history(chance: &mut Generator) -> Vec<Operation> {
 }
 
 #[test]
-fn stateright_says_the_same_of_random_histories() {
-    let mut chance = Generator::new(1, b"histories", 0);
+fn agrees_with_stateright_on_random_histories() {
+    let mut rng = Generator::new(1, b"histories", 0);
     let mut wrong = 0;
     for _ in 0..3000 {
-        let history = any_history(&mut chance);
+        let history = random_history(&mut rng);
         let verdict = check(&history);
         assert_eq!(verdict.is_ok(), stateright_finds_an_order(&history), "{history:#?}");
         if let Err(evidence) = verdict {
@@ -106,16 +109,16 @@ fn stateright_says_the_same_of_random_histories() {
     assert!((300..2700).contains(&wrong), "{wrong} of 3000 are wrong");
 }
 
-/// The checker has a model of its own of what a key does; it is what the service does.
+/// The checker's own model of a key must behave like the key-value service.
 #[test]
-fn the_model_of_a_key_is_what_the_service_does() {
-    let mut chance = Generator::new(2, b"commands", 0);
+fn register_model_matches_the_service() {
+    let mut rng = Generator::new(2, b"commands", 0);
     let (mut store, mut model) = (KvStore::default(), OneKey(None));
     let values = ["set x a", "set x 9223372036854775807", "cas x a b"];
     for index in 1..3000u64 {
-        let command = match chance.below(20) {
+        let command = match rng.below(20) {
             number @ 0..3 => values[usize::try_from(number).unwrap()].parse().unwrap(),
-            _ => any_command(&mut chance),
+            _ => random_command(&mut rng),
         };
         let entry = Entry::command(Term(1), command.to_string().as_bytes());
         let answer = store.apply(&Apply { index: Index(index), entry }).unwrap();

@@ -1,40 +1,40 @@
-//! The history of a world's clients, as it happens.
+//! Collects the client history of a simulated cluster while it runs.
 
 use raftglass_lab::linearizability::Operation;
 use raftglass_node::kv::{Answer, Command, RequestTag};
 use raftglass_raft::{EntryId, ServerId};
 use raftglass_sim::{ClientStep, HappeningKind, World};
 
-/// What clients asked for and what they were told: those that ask until they are answered, and those that propose once.
+/// The operations of all clients, both those that retry and those that propose once.
 #[derive(Default)]
 pub struct History {
-    /// In the order of asking; moments are the numbers of what happened.
+    /// Operations in invocation order. Times are event numbers.
     pub operations: Vec<Operation>,
-    /// Who waits for the answer to which operation.
-    waiting: Vec<(Waiting, usize)>,
-    seen: u64,
+    /// Unanswered requests, each with the index of its operation.
+    pending: Vec<(PendingKey, usize)>,
+    last_event: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Waiting {
+enum PendingKey {
     Client(RequestTag),
     Proposed(ServerId, EntryId),
 }
 
 impl History {
-    /// Takes in what has happened since the last time; to be called after each event and action.
+    /// Processes the events since the last call. Must be called after each event and action.
     pub fn watch(&mut self, world: &World) {
-        for happening in world.since(self.seen) {
-            self.seen = happening.number;
-            match &happening.what {
+        for event in world.since(self.last_event) {
+            self.last_event = event.number;
+            match &event.what {
                 HappeningKind::Client { tag, step } => self.step(*tag, step),
                 HappeningKind::Proposed { request, server, entry } => {
                     let newest = world.requests().iter().rfind(|kept| kept.id == *request).unwrap();
-                    self.begin(Waiting::Proposed(*server, *entry), 0, &newest.command);
+                    self.begin(PendingKey::Proposed(*server, *entry), 0, &newest.command);
                 }
                 HappeningKind::Applied { server, apply, answer: Some(answer) } => {
                     let entry = EntryId { term: apply.entry.term, index: apply.index };
-                    self.end(Waiting::Proposed(*server, entry), answer);
+                    self.end(PendingKey::Proposed(*server, entry), answer);
                 }
                 _ => {}
             }
@@ -43,23 +43,23 @@ impl History {
 
     fn step(&mut self, tag: RequestTag, step: &ClientStep) {
         match step {
-            ClientStep::Began { command } => self.begin(Waiting::Client(tag), tag.client.0, command),
-            ClientStep::Answered { answer } => self.end(Waiting::Client(tag), answer),
+            ClientStep::Began { command } => self.begin(PendingKey::Client(tag), tag.client.0, command),
+            ClientStep::Answered { answer } => self.end(PendingKey::Client(tag), answer),
             ClientStep::Asks { .. } | ClientStep::Taken { .. } | ClientStep::GaveUp { .. } => {}
         }
     }
 
-    fn begin(&mut self, waiting: Waiting, client: u64, command: &str) {
-        let command: Command = command.parse().expect("these clients ask for commands");
-        self.waiting.push((waiting, self.operations.len()));
-        self.operations.push(Operation { client, command, invoked: self.seen, answered: None });
+    fn begin(&mut self, key: PendingKey, client: u64, command: &str) {
+        let command: Command = command.parse().expect("clients send valid commands");
+        self.pending.push((key, self.operations.len()));
+        self.operations.push(Operation { client, command, invoked: self.last_event, answered: None });
     }
 
-    /// A server that restarts applies its log again: only the first time is an answer.
-    fn end(&mut self, waiting: Waiting, answer: &Answer) {
-        if let Some(place) = self.waiting.iter().position(|(other, _)| *other == waiting) {
-            let (_, number) = self.waiting.swap_remove(place);
-            self.operations[number].answered = Some((self.seen, answer.clone()));
+    /// Records a response. Only the first counts, because a restarted server applies its log again.
+    fn end(&mut self, key: PendingKey, answer: &Answer) {
+        if let Some(index) = self.pending.iter().position(|(other, _)| *other == key) {
+            let (_, number) = self.pending.swap_remove(index);
+            self.operations[number].answered = Some((self.last_event, answer.clone()));
         }
     }
 }

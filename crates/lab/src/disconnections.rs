@@ -1,6 +1,6 @@
-//! 2B: log replication, when servers are cut off and come back.
+//! Part 2B: scenarios for log replication while servers are disconnected and rejoin.
 
-use super::agreement::stands;
+use super::agreement::expect_index_in;
 use super::harness::{ELECTION_TIMEOUT, Lab};
 use super::verdict::{Failure, Verdict};
 use raftglass_raft::ServerId;
@@ -13,10 +13,10 @@ pub(super) async fn follower_failure(lab: Lab) -> Verdict {
     lab.sleep(ELECTION_TIMEOUT).await?;
     lab.one("103", 2, false).await?;
     let leader2 = lab.check_one_leader().await?;
-    lab.disconnect_all(&[1, 2].map(|places| lab.after(leader2, places)));
+    lab.disconnect_all(&[1, 2].map(|offset| lab.after(leader2, offset)));
     let index = lab.must_propose(leader2, "104")?;
-    stands(index, 4, 4)?;
-    nothing_is_committed_at_4(&lab).await
+    expect_index_in(index, 4, 4)?;
+    expect_index_4_uncommitted(&lab).await
 }
 
 pub(super) async fn leader_failure(lab: Lab) -> Verdict {
@@ -27,10 +27,10 @@ pub(super) async fn leader_failure(lab: Lab) -> Verdict {
     lab.one("103", 2, false).await?;
     lab.disconnect(lab.check_one_leader().await?);
     lab.propose_everywhere(|| "104".into());
-    nothing_is_committed_at_4(&lab).await
+    expect_index_4_uncommitted(&lab).await
 }
 
-async fn nothing_is_committed_at_4(lab: &Lab) -> Verdict {
+async fn expect_index_4_uncommitted(lab: &Lab) -> Verdict {
     lab.sleep(2 * ELECTION_TIMEOUT).await?;
     match lab.committed(4) {
         0 => Ok(()),
@@ -58,23 +58,23 @@ pub(super) async fn rejoin(lab: Lab) -> Verdict {
 
 pub(super) async fn backup(lab: Lab) -> Verdict {
     lab.one(&lab.command(), 5, true).await?;
-    // A leader with one follower piles up entries that cannot be committed.
+    // A leader with one follower accumulates entries that cannot be committed.
     let leader1 = lab.check_one_leader().await?;
-    let [s1, s2, s3, s4] = [1, 2, 3, 4].map(|places| lab.after(leader1, places));
+    let [s1, s2, s3, s4] = [1, 2, 3, 4].map(|offset| lab.after(leader1, offset));
     lab.disconnect_all(&[s2, s3, s4]);
-    pile_up(&lab, leader1);
+    propose_many(&lab, leader1);
     lab.sleep(ELECTION_TIMEOUT / 2).await?;
     lab.disconnect_all(&[leader1, s1]);
-    // The others commit many.
+    // The other three commit many entries.
     lab.connect_all(&[s2, s3, s4]);
     commit_many(&lab).await?;
-    // Another leader with one follower piles up too.
+    // A second leader with one follower accumulates uncommitted entries, too.
     let leader2 = lab.check_one_leader().await?;
     let other = if leader2 == s2 { lab.after(leader2, 1) } else { s2 };
     lab.disconnect(other);
-    pile_up(&lab, leader2);
+    propose_many(&lab, leader2);
     lab.sleep(ELECTION_TIMEOUT / 2).await?;
-    // Then the first two come back, with the one that has only what is committed.
+    // Reconnect the first two, and the server that has only committed entries.
     lab.disconnect_all(&lab.servers());
     lab.connect_all(&[leader1, s1, other]);
     commit_many(&lab).await?;
@@ -83,7 +83,7 @@ pub(super) async fn backup(lab: Lab) -> Verdict {
     Ok(())
 }
 
-fn pile_up(lab: &Lab, leader: ServerId) {
+fn propose_many(lab: &Lab, leader: ServerId) {
     for _ in 0..50 {
         lab.propose(leader, &lab.command());
     }

@@ -1,4 +1,4 @@
-//! This project's own servers in the lab: hosts of `node::Node`, so that what the lab tests is what a service runs.
+//! Implements `Servers` with `node::Node`, so that the lab tests the same code that a service runs.
 
 use super::setup::{ELECTION_TIMEOUT, HEARTBEAT, Options};
 use raftglass_lab::{Actions, Applied, Call, Event, Servers, Setup, Verdict};
@@ -11,15 +11,15 @@ use std::collections::{BTreeMap, VecDeque};
 use std::mem;
 use std::time::Duration;
 
-/// The numbers with which servers are woken: a timer may fire, or a disk has finished the write that it was at.
+/// Timer IDs: `TIMER` polls the node's timers, and `WRITTEN` completes the oldest disk write.
 const TIMER: u64 = 0;
 const WRITTEN: u64 = 1;
 
-pub struct Core {
+pub struct NodeServers {
     seed: u64,
     options: Options,
-    /// How long writes take, and which of them a crash leaves.
-    chance: Generator,
+    /// Draws the duration of writes, and how many of them survive a crash.
+    rng: Generator,
     servers: Vec<Server>,
 }
 
@@ -29,15 +29,15 @@ type Node = node::Node<Host, Log, ()>;
 struct Server {
     node: Option<Node>,
     disk: Durable,
-    /// How often it was started or stopped.
+    /// Incremented at each start and each stop.
     incarnation: u64,
-    /// When a timer is looked at next.
-    looks: Option<Micros>,
-    /// How many entries it has applied since it was started.
+    /// Time of the next scheduled `TIMER` wake-up.
+    next_wake: Option<Micros>,
+    /// Number of entries applied since the last start.
     applied: usize,
 }
 
-/// What a server was given to apply.
+/// A service that collects the applied entries.
 #[derive(Default)]
 struct Log(Vec<Apply>);
 
@@ -51,19 +51,19 @@ impl Service for Log {
 
 struct Host {
     now: Duration,
-    chance: Generator,
-    /// Not durable yet; the disk is at the first.
+    rng: Generator,
+    /// Writes that are not durable yet. The first is in progress.
     writes: VecDeque<Write>,
-    /// Whether the disk says at once that all is durable.
-    lies: bool,
-    /// Who has asked, and when.
+    /// Whether the disk reports writes as durable before they are.
+    lying_disk: bool,
+    /// Received requests, by sender and arrival time.
     calls: BTreeMap<(ServerId, Duration), Call>,
-    /// Messages, and for a reply the call that it answers.
+    /// Outgoing messages; a reply comes with the call that it answers.
     sent: Vec<(Message, Option<Call>)>,
 }
 
 impl Host {
-    /// The last call of a server up to then.
+    /// Returns the latest call from `caller` that arrived no later than `until`.
     fn call(&self, caller: ServerId, until: Duration) -> Option<Call> {
         self.calls.range((caller, Duration::ZERO)..=(caller, until)).next_back().map(|(_, call)| call.clone())
     }
@@ -77,8 +77,8 @@ impl Transport for Host {
         self.sent.push((message, call));
     }
 
-    fn reply(&mut self, reply: Message, request: &Message, came: Duration) {
-        let call = self.call(request.from, came);
+    fn reply(&mut self, reply: Message, request: &Message, received_at: Duration) {
+        let call = self.call(request.from, received_at);
         self.sent.push((reply, call));
     }
 }
@@ -86,7 +86,7 @@ impl Transport for Host {
 impl Disk for Host {
     fn write(&mut self, write: &Write) -> Result<Written, StorageError> {
         self.writes.push_back(write.clone());
-        Ok(if self.lies { Written::Now } else { Written::Later })
+        Ok(if self.lying_disk { Written::Now } else { Written::Later })
     }
 }
 
@@ -97,33 +97,33 @@ impl node::Clock for Host {
 
     fn timeout(&mut self, timer: Timer) -> Duration {
         Duration::from_micros(match timer {
-            Timer::Election => self.chance.within(ELECTION_TIMEOUT).0,
+            Timer::Election => self.rng.within(ELECTION_TIMEOUT).0,
             Timer::Heartbeat => HEARTBEAT.0,
         })
     }
 }
 
-impl Core {
-    pub fn new(setup: Setup, options: Options) -> Core {
-        Core {
+impl NodeServers {
+    pub fn new(setup: Setup, options: Options) -> NodeServers {
+        NodeServers {
             seed: setup.seed,
             options,
-            chance: Generator::new(setup.seed, b"cluster", 0),
+            rng: Generator::new(setup.seed, b"cluster", 0),
             servers: (0..setup.servers).map(|_| Server::default()).collect(),
         }
     }
 
-    /// Makes a server from its disk.
+    /// Starts a node from the server's disk.
     fn start(&mut self, id: ServerId, now: Micros) {
         let members = ServerSet::up_to(self.servers.len() as u8);
         let server = &mut self.servers[id.position()];
         server.incarnation += 1;
-        (server.looks, server.applied) = (None, 0);
+        (server.next_wake, server.applied) = (None, 0);
         let host = Host {
             now: Duration::from_micros(now.0),
-            chance: Generator::new(self.seed, b"timers", server.incarnation << 8 | u64::from(id.number())),
+            rng: Generator::new(self.seed, b"timers", server.incarnation << 8 | u64::from(id.number())),
             writes: VecDeque::new(),
-            lies: self.options.lying_disks,
+            lying_disk: self.options.lying_disks,
             calls: BTreeMap::new(),
             sent: Vec::new(),
         };
@@ -134,10 +134,10 @@ impl Core {
         server.node = Some(node);
     }
 
-    /// The disk has finished the write that it was at.
-    fn written(&mut self, id: ServerId, actions: &mut Actions) {
+    /// Completes the oldest pending write and starts the next.
+    fn complete_write(&mut self, id: ServerId, actions: &mut Actions) {
         let server = &mut self.servers[id.position()];
-        let node = server.node.as_mut().expect("it runs");
+        let node = server.node.as_mut().expect("the server is running");
         if let Some(write) = node.host().writes.pop_front() {
             server.disk.complete(&write);
         }
@@ -146,28 +146,28 @@ impl Core {
             node.written(server.disk.clone());
         }
         if more {
-            actions.wake.push((self.chance.within(self.options.disk), WRITTEN));
+            actions.wake.push((self.rng.within(self.options.disk), WRITTEN));
         }
     }
 }
 
-impl Servers for Core {
+impl Servers for NodeServers {
     fn handle(&mut self, id: ServerId, now: Micros, event: Event<'_>, actions: &mut Actions) -> Verdict {
         match event {
             Event::Start => self.start(id, now),
-            Event::Timer(WRITTEN) => self.written(id, actions),
+            Event::Timer(WRITTEN) => self.complete_write(id, actions),
             _ => {}
         }
         let server = &mut self.servers[id.position()];
-        let node = server.node.as_mut().expect("it runs");
+        let node = server.node.as_mut().expect("the server is running");
         node.host().now = Duration::from_micros(now.0);
         let was_idle = node.host().writes.is_empty();
-        let message = |bytes| Packet::Raft(wire::decode(bytes).expect("what another server has encoded"));
+        let message = |bytes| Packet::Raft(wire::decode(bytes).expect("peers send valid messages"));
         match event {
             Event::Start | Event::Timer(_) => {}
             Event::Request(call) => {
-                let came = node.host().now;
-                node.host().calls.insert((call.from(), came), call.clone());
+                let received_at = node.host().now;
+                node.host().calls.insert((call.from(), received_at), call.clone());
                 node.receive(message(call.message()));
             }
             Event::Reply(_, reply) => node.receive(message(reply)),
@@ -189,39 +189,39 @@ impl Servers for Core {
         };
         actions.applied.extend(node.service().0[server.applied..].iter().map(applied));
         server.applied = node.service().0.len();
-        let begins = was_idle && !node.host().writes.is_empty();
+        let write_started = was_idle && !node.host().writes.is_empty();
         for (message, call) in mem::take(&mut node.host().sent) {
             match call {
                 Some(call) => actions.replies.push((call, wire::encode(&message))),
                 None => actions.requests.push((message.to, wire::encode(&message))),
             }
         }
-        // The timers are looked at when the next one fires.
+        // Schedule a wake-up for the node's next timer.
         if let Some(sleep) = node.sleep_duration().map(|sleep| Micros(sleep.as_micros() as u64))
-            && server.looks.is_none_or(|looks| looks <= now || looks > now.plus(sleep))
+            && server.next_wake.is_none_or(|next_wake| next_wake <= now || next_wake > now.plus(sleep))
         {
-            server.looks = Some(now.plus(sleep));
+            server.next_wake = Some(now.plus(sleep));
             actions.wake.push((sleep, TIMER));
         }
-        if begins {
-            actions.wake.push((self.chance.within(self.options.disk), WRITTEN));
+        if write_started {
+            actions.wake.push((self.rng.within(self.options.disk), WRITTEN));
         }
         Ok(())
     }
 
-    /// Of what its disk had not finished, some may have come to be durable, in order.
+    /// Stops a server. A random prefix of its pending writes becomes durable.
     fn stop(&mut self, id: ServerId) {
         let server = &mut self.servers[id.position()];
-        let mut node = server.node.take().expect("it runs");
+        let mut node = server.node.take().expect("the server is running");
         server.incarnation += 1;
         let writes = mem::take(&mut node.host().writes);
-        let done = self.chance.below(writes.len() as u64 + 1);
+        let done = self.rng.below(writes.len() as u64 + 1);
         writes.iter().take(done as usize).for_each(|write| server.disk.complete(write));
     }
 
     fn has(&self, id: ServerId, index: Index, command: &[u8]) -> bool {
         let node = self.servers[id.position()].node.as_ref();
         let entry = node.and_then(|node| node.raft().log().get(index));
-        entry.is_some_and(|entry| matches!(&entry.payload, Payload::Command(mine) if **mine == *command))
+        entry.is_some_and(|entry| matches!(&entry.payload, Payload::Command(stored) if **stored == *command))
     }
 }
