@@ -66,7 +66,7 @@ pub(super) fn mistakes(errors: &[ScriptError]) -> JsValue {
     };
     let error = error("ScriptError", &message);
     let list = Array::new();
-    for mistake in errors.iter().take(Script::MOST_MISTAKES) {
+    for mistake in errors.iter().take(Script::MAX_REPORTED_ERRORS) {
         let object: JsValue = Object::new().into();
         describe(&object, mistake);
         set(&object, "message", mistake.to_string());
@@ -76,7 +76,7 @@ pub(super) fn mistakes(errors: &[ScriptError]) -> JsValue {
         describe(&error, first);
     }
     set(&error, "mistakes", list);
-    set(&error, "more", count(errors.len().saturating_sub(Script::MOST_MISTAKES)));
+    set(&error, "more", count(errors.len().saturating_sub(Script::MAX_REPORTED_ERRORS)));
     error
 }
 

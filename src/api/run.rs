@@ -89,7 +89,7 @@ impl Run {
                 }
             }
         }
-        self.runner.go_on_with(&script);
+        self.runner.continue_with(&script);
         self.lines = script.lines;
         Ok(())
     }
@@ -116,7 +116,7 @@ impl Run {
     /// What is left of the lines will not be done.
     pub fn drop_lines(&mut self) {
         self.lines.clear();
-        self.runner.go_on_with(&Script::default());
+        self.runner.continue_with(&Script::default());
         // It looks at what has happened, and has nothing to do.
         let _ = self.runner.next(&self.world);
     }

@@ -1,7 +1,7 @@
 //! The search for a run that breaks, as plain data.
 
 use raftglass_embed::view::millis;
-use raftglass_script::search::{Answer, Breach, Goal, Order, Question, Sample, SearchProgress, csv};
+use raftglass_script::search::{Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest, csv};
 use raftglass_sim::{Setup, SetupError};
 use raftglass_text::rules;
 use serde::Serialize;
@@ -29,7 +29,7 @@ pub struct FoundView {
 /// # Errors
 /// [`SetupError`] when no world can be made from the setup.
 pub fn search(setup: Setup, runs: u64) -> Result<SearchView, SetupError> {
-    let mut work = Order::whole(Goal::Breach(setup), runs).begin()?;
+    let mut work = SearchRequest::whole(Goal::Breach(setup), runs).begin()?;
     loop {
         match work.advance() {
             Some(SearchProgress::Found(runs, script)) => {
@@ -76,7 +76,7 @@ pub struct AnswerView {
 /// # Errors
 /// [`SetupError`] when no world can be made from the setup.
 pub fn ask(question: &Question, runs: u64) -> Result<AnswersView, SetupError> {
-    let samples = Order::whole(Goal::Answers(question.clone()), runs).ask_all()?;
+    let samples = SearchRequest::whole(Goal::Answers(question.clone()), runs).ask_all()?;
     let view = |answer| {
         let same = || samples.iter().filter(move |sample| sample.answer == answer);
         AnswerView {

@@ -3,7 +3,7 @@
 use super::host::Host;
 use super::outcome::Outcome;
 use raftglass_script::script::{Line, Script, ScriptError};
-use raftglass_script::search::{self, Answer, Breach, Goal, Order, Question, Sample, SearchProgress};
+use raftglass_script::search::{self, Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest};
 use raftglass_sim::SetupError;
 use raftglass_text::{self as text, rules as words};
 use std::sync::mpsc;
@@ -12,7 +12,7 @@ use std::thread;
 /// What to search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Search {
-    order: Box<Order>,
+    order: Box<SearchRequest>,
     /// Whether the answers are wanted as a table.
     csv: bool,
 }
@@ -48,10 +48,10 @@ impl Search {
         let script = Script::parse(&format!("raftglass {}", settings.join(" ")));
         let setup = script.map(|script| script.setup()).map_err(|errors| mistakes(&errors))?;
         let order = match question {
-            None => Order::whole(Goal::Breach(setup), runs.unwrap_or(search::Search::USUAL)),
+            None => SearchRequest::whole(Goal::Breach(setup), runs.unwrap_or(search::Search::DEFAULT_RUNS)),
             Some(question) => {
                 let question = Question::parse(question, setup).map_err(|errors| mistakes(&errors))?;
-                Order::whole(Goal::Answers(question), runs.unwrap_or(Question::USUAL))
+                SearchRequest::whole(Goal::Answers(question), runs.unwrap_or(Question::DEFAULT_RUNS))
             }
         };
         Ok(Search { order: Box::new(order), csv })
@@ -78,7 +78,7 @@ impl Search {
     }
 }
 
-fn find(order: Order, host: &mut dyn Host) -> Result<Outcome, SetupError> {
+fn find(order: SearchRequest, host: &mut dyn Host) -> Result<Outcome, SetupError> {
     let mut outcome = Outcome::Passed;
     order.begin()?.finish(|news| match news {
         SearchProgress::Searched(runs) => host.progress(&words::searched(runs)),
@@ -100,9 +100,9 @@ fn find(order: Order, host: &mut dyn Host) -> Result<Outcome, SetupError> {
 }
 
 /// Asks on all processors; a program without threads has one.
-fn ask_all(order: &Order, host: &mut dyn Host) -> Result<Vec<Sample>, SetupError> {
+fn ask_all(order: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, SetupError> {
     let of = thread::available_parallelism().map_or(1, |processors| processors.get() as u64);
-    let share = |number| Order { share: (number, of), ..order.clone() }.begin();
+    let share = |number| SearchRequest { share: (number, of), ..order.clone() }.begin();
     let shares = (0..of).map(share).collect::<Result<Vec<_>, _>>()?;
     let mut samples = Vec::new();
     let mut hear = |news| {

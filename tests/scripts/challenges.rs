@@ -1,7 +1,7 @@
 //! The challenges of `www/challenges`: each is solved by its solution and by nothing less, in every language.
 
 use super::lessons::{assert_files, assert_lives, translated};
-use raftglass::script::{Attempt, Challenge, Fate, Hindrance, Line, Runner, Script};
+use raftglass::script::{Attempt, Blocker, Challenge, ClientOutcome, Line, Runner, Script};
 use raftglass::sim::{Action, Micros, Placed, Record, World};
 use raftglass::text::challenges::{CHALLENGES, ChallengeCard};
 
@@ -34,7 +34,7 @@ fn every_challenge_has_a_task_and_three_hints_and_is_solved_by_its_solution() {
             let begun = beginning(&challenge).record().actions().len();
             // Each of its actions is needed.
             assert_eq!(judgement.actions, world.record().actions().len() - begun, "{}", card.name);
-            assert_eq!(challenge.best_known(), Ok(judgement.actions));
+            assert_eq!(challenge.solution_length(), Ok(judgement.actions));
         }
     }
 }
@@ -162,15 +162,15 @@ fn attempt(name: &str, play: impl FnOnce(&mut World)) -> (Challenge, World, Atte
 fn do_all(world: &mut World, lines: &str) {
     let script = Script::parse(lines).expect("lines");
     let mut runner = Runner::joining(world);
-    runner.go_on_with(&script);
+    runner.continue_with(&script);
     while runner.advance(world).expect("possible") {}
 }
 
 #[test]
 fn who_comes_too_late_is_told_why_and_finds_the_way_back() {
     let (challenge, world, attempt) = attempt("unknown-outcome", |world| do_all(world, "wait 100ms"));
-    let (hindrance, before) = attempt.hindered().expect("the client has its reply");
-    assert_eq!(*hindrance, Hindrance::Settled(Fate::Answered("ok".to_owned())));
+    let (hindrance, before) = attempt.blocker().expect("the client has its reply");
+    assert_eq!(*hindrance, Blocker::Settled(ClientOutcome::Answered("ok".to_owned())));
     // From there it can still be done.
     let mut back = World::new(world.record().setup().clone()).expect("a cluster");
     assert!(world.record().advance_world(&mut back, *before, u64::MAX).expect("a place"));
@@ -179,16 +179,16 @@ fn who_comes_too_late_is_told_why_and_finds_the_way_back() {
     assert!(judgement.solved.is_some(), "{judgement:?}");
 
     let sent = attempt_says("two-replies", "propose S1 \"set x 5\"\nwait 100ms");
-    assert!(matches!(sent, Some(Hindrance::TooMany { sent: 4, most: 2, .. })), "{sent:?}");
+    assert!(matches!(sent, Some(Blocker::TooMany { sent: 4, most: 2, .. })), "{sent:?}");
     let later = attempt_says("lonely-candidate", "timeout S5\nwait 60ms");
-    assert!(matches!(later, Some(Hindrance::LaterTerm { .. })), "{later:?}");
+    assert!(matches!(later, Some(Blocker::LaterTerm { .. })), "{later:?}");
     let voted = attempt_says("split-vote", "elect S1\nwait 60ms");
-    assert!(matches!(voted, Some(Hindrance::VoteSpent { .. })), "{voted:?}");
+    assert!(matches!(voted, Some(Blocker::VoteSpent { .. })), "{voted:?}");
 }
 
-fn attempt_says(name: &str, lines: &str) -> Option<Hindrance> {
+fn attempt_says(name: &str, lines: &str) -> Option<Blocker> {
     let (_, _, attempt) = attempt(name, |world| do_all(world, lines));
-    attempt.hindered().map(|(hindrance, _)| hindrance.clone())
+    attempt.blocker().map(|(hindrance, _)| hindrance.clone())
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn a_command_that_reads_is_not_the_read_that_a_goal_asks_for() {
     let said = attempt_says("lost-read", "propose S1 \"get x\"\nwait 5ms");
     let key = "x".to_owned();
     let server = raftglass::raft::ServerId::new(1).expect("S1");
-    assert_eq!(said, Some(Hindrance::ReadThroughLog { server, key }));
+    assert_eq!(said, Some(Blocker::ReadThroughLog { server, key }));
     assert_eq!(attempt_says("lost-read", "propose S1 \"set x 6\"\nwait 5ms"), None);
 }
 
@@ -207,7 +207,7 @@ fn nothing_stands_in_the_way_of_a_solution() {
         let world = raftglass::script::run(&challenge.script).expect("a solution");
         let mut attempt = challenge.attempt().expect("it begins");
         while !attempt.follow(world.record(), world.events(), 1).expect("a run") {
-            assert_eq!(attempt.hindered(), None, "{}", card.name);
+            assert_eq!(attempt.blocker(), None, "{}", card.name);
         }
     }
 }

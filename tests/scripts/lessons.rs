@@ -2,7 +2,7 @@
 
 use super::golden::parse;
 use raftglass::raft::{Role, ServerId};
-use raftglass::script::{Line, Performance, PerformanceState, Script};
+use raftglass::script::{Line, PlayerState, Script, ScriptPlayer};
 use raftglass::sim::{Action, Micros, Outcome, Place, Server, World};
 use raftglass::text::lessons::{LESSONS, Lesson};
 use std::collections::BTreeSet;
@@ -49,7 +49,7 @@ pub fn assert_files(folder: &str, names: impl Iterator<Item = &'static str>) {
 /// Plays a script as its reader does, and says how many answers were right at each question.
 fn right_answers(name: &str, script: &Script) -> Vec<usize> {
     let mut world = script.world().expect("a world");
-    let mut performance = Performance::new(script);
+    let mut performance = ScriptPlayer::new(script);
     let (mut right, mut judged) = (Vec::new(), None);
     while !performance.is_over() {
         performance.watch(Micros(u64::MAX), &mut world);
@@ -59,9 +59,9 @@ fn right_answers(name: &str, script: &Script) -> Vec<usize> {
             judged = first;
             right.push(answers.iter().filter(|answer| answer.right).count());
         }
-        performance.go_on();
+        performance.resume();
     }
-    if let PerformanceState::Failed(failure) = performance.standing() {
+    if let PlayerState::Failed(failure) = performance.state() {
         panic!("{name}: {failure}");
     }
     right
@@ -152,11 +152,11 @@ fn the_cluster_lives_wherever_a_lesson_is_left() {
     for lesson in LESSONS {
         let [script, _] = scripts(lesson);
         let mut world = script.world().expect("a world");
-        let mut performance = Performance::new(&script);
+        let mut performance = ScriptPlayer::new(&script);
         while !performance.is_over() {
             performance.watch(Micros(u64::MAX), &mut world);
             assert_lives(&format!("{} at line {}", lesson.name, performance.line()), world.clone());
-            performance.go_on();
+            performance.resume();
         }
     }
 }
@@ -166,12 +166,12 @@ fn the_run_of_a_lesson_is_recognized_by_what_was_done_in_it() {
     for lesson in LESSONS {
         let [script, _] = scripts(lesson);
         let world = raftglass::script::run(&script).expect("a run");
-        let made = LESSONS.iter().filter(|other| scripts(other)[0].led_to(usize::MAX, world.record()));
+        let made = LESSONS.iter().filter(|other| scripts(other)[0].is_prefix_of(usize::MAX, world.record()));
         assert_eq!(made.map(|other| other.name).collect::<Vec<_>>(), [lesson.name]);
     }
     let own =
         "raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s\nelect S1\nwait 30ms\ncrash S1";
     let own = raftglass::script::run(&Script::parse(own).expect("a script")).expect("a run");
     let [one_entry, _] = translated("lessons", "one-entry");
-    assert_eq!([1, 2, 9].map(|step| one_entry.led_to(step, own.record())), [true, false, false]);
+    assert_eq!([1, 2, 9].map(|step| one_entry.is_prefix_of(step, own.record())), [true, false, false]);
 }

@@ -9,7 +9,7 @@ use super::scene::Scene;
 use super::shuffle::shuffle;
 use super::story::{Forgotten, Happens, Story};
 use raftglass_raft::{Backtracking, CheckPrevLog, Options, Rules, ServerId, ServerSet, UpToDate};
-use raftglass_script::script::{self, Being, Condition, Fact, Line, Script, ServerSelector, Step};
+use raftglass_script::script::{self, Condition, Fact, Line, Script, ServerSelector, ServerStatus, Step};
 use raftglass_sim::{Generator, Invariant, Violation};
 
 /// A rule that is changed, or that the paper leaves open.
@@ -298,7 +298,7 @@ fn question(name: Name, story: Story, asked: impl FnOnce(Option<Violation>) -> P
         (Some(invariant), _) => Condition::Violated(invariant, None),
         // Smaller rules than those of Figure 3 are violated there.
         (None, Some(last)) if is_spared(name) => {
-            Condition::Servers(ServerSelector::One(last), Fact::Is(Being::Leader))
+            Condition::Servers(ServerSelector::One(last), Fact::Is(ServerStatus::Leader))
         }
         _ => Condition::InvariantsHold,
     };

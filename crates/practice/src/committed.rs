@@ -8,7 +8,8 @@ use super::scenario::{Scenario, act, expect, one, stands, step, tries, wait};
 use super::scene::Scene;
 use raftglass_raft::{EntryId, Index, Role, ServerId, ServerSet, Term};
 use raftglass_script::script::{
-    Comparison, Condition, Fact, Line, LogEntry, Number, Operator, ServerSelector, Step, USUAL_WAIT, Wait,
+    Comparison, Condition, DEFAULT_WAIT_TIMEOUT, Fact, Line, LogEntry, Number, Operator, ServerSelector,
+    Step, Wait,
 };
 use raftglass_sim::{Action, Generator, Micros};
 
@@ -136,7 +137,7 @@ fn commits_next(scenario: &Scenario, leader: ServerId, index: Index) -> Vec<Line
     lines.push(act(Action::Propose { server: leader, command: scenario.next_command() }));
     let reaches = Comparison { operator: Operator::AtLeast, number: index.0 };
     let condition = Condition::Servers(ServerSelector::One(leader), Fact::Number(Number::Commit, reaches));
-    lines.push(step(Step::Wait(Wait::Until { condition, within: USUAL_WAIT })));
+    lines.push(step(Step::Wait(Wait::Until { condition, within: DEFAULT_WAIT_TIMEOUT })));
     lines
 }
 
@@ -248,7 +249,7 @@ pub(super) fn loses(scenario: &Scenario, leader: ServerId, entry: EntryId) -> Op
         next.lines.extend(tries(candidate, election.tries));
         next.lines.push(act(Action::Propose { server: candidate, command: scenario.next_command() }));
         let condition = has(ServerSelector::None, command.clone());
-        next.lines.push(step(Step::Wait(Wait::Until { condition, within: USUAL_WAIT })));
+        next.lines.push(step(Step::Wait(Wait::Until { condition, within: DEFAULT_WAIT_TIMEOUT })));
         is_gone.then_some((candidate, next.lines))
     })
 }

@@ -7,7 +7,9 @@ use super::scenario::{Scenario, act, expect, one, step, tries, wait};
 use super::scene::Scene;
 use super::story::{Happens, Story};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
-use raftglass_script::script::{Being, Comparison, Condition, Fact, LogEntry, Number, ServerSelector, Step};
+use raftglass_script::script::{
+    Comparison, Condition, Fact, LogEntry, Number, ServerSelector, ServerStatus, Step,
+};
 use raftglass_sim::{Action, Generator, Micros};
 
 /// What a story asks.
@@ -213,7 +215,7 @@ fn next_leader(name: Name, rng: &mut Generator) -> Option<Question> {
     }
     next.lines.extend(tries(first, election.tries));
     next.lines.extend([
-        expect(first, Fact::Is(Being::Leader)),
+        expect(first, Fact::Is(ServerStatus::Leader)),
         expect(first, Fact::Number(Number::Term, Comparison::exactly(term.0))),
     ]);
     let only = |server: ServerId| [server].into_iter().collect::<ServerSet>();

@@ -11,8 +11,8 @@ use raftglass_raft::{
     AppendReply, Backtracking, Body, Index, Kind, Message, Options, Raft, Role, ServerId, Term,
 };
 use raftglass_script::script::{
-    Comparison, Condition, Event, Fact, Line, LogEntry, MessageName, MessageVerb, Number, Pattern,
-    PeerNumber, ServerSelector, Step, USUAL_WAIT, Wait,
+    Comparison, Condition, DEFAULT_WAIT_TIMEOUT, Event, Fact, Line, LogEntry, MessageName, MessageVerb,
+    Number, Pattern, PeerNumber, ServerSelector, Step, Wait,
 };
 use raftglass_sim::{Action, Generator};
 
@@ -366,7 +366,7 @@ fn refusals(name: Name, rng: &mut Generator) -> Option<Question> {
         // Messages are counted from here on.
         step(Step::Mark("nextIndex".to_owned())),
         act(Action::Timeout { server: leader }),
-        step(Step::Wait(Wait::Until { condition, within: USUAL_WAIT })),
+        step(Step::Wait(Wait::Until { condition, within: DEFAULT_WAIT_TIMEOUT })),
         step(Step::Expect(Condition::Messages(requests, Comparison::exactly(right + 1)))),
     ];
     scene.servers.retain(|server| server.id == leader || server.id == follower);
@@ -431,7 +431,7 @@ fn pattern(kind: Kind, from: ServerId, to: ServerId) -> Pattern {
 }
 
 fn until(event: Event) -> Line {
-    step(Step::Wait(Wait::For { event, within: USUAL_WAIT }))
+    step(Step::Wait(Wait::For { event, within: DEFAULT_WAIT_TIMEOUT }))
 }
 
 fn sent(kind: Kind, from: ServerId, to: ServerId) -> Line {

@@ -3,7 +3,7 @@
 use super::cluster::{Cluster, Election};
 use super::scene::{Scene, ServerInScene, header, letters};
 use raftglass_raft::{Durable, EntryId, Options, Raft, Rules, ServerId, ServerSet, Term};
-use raftglass_script::script::{Being, Condition, Fact, Line, ServerSelector, Step, Wait};
+use raftglass_script::script::{Condition, Fact, Line, ServerSelector, ServerStatus, Step, Wait};
 use raftglass_sim::{Action, Generator, Micros, Setup};
 
 /// A cluster that is driven step by step, and the script lines that do the same to a simulated one.
@@ -47,7 +47,7 @@ pub(super) fn one(of: ServerSet, rng: &mut Generator) -> Option<ServerId> {
 
 /// A server's timer runs out as often as it takes, and then it leads or not.
 pub(super) fn stands(candidate: ServerId, election: Election) -> Vec<Line> {
-    let being = if election.won { Being::Leader } else { Being::Candidate };
+    let being = if election.won { ServerStatus::Leader } else { ServerStatus::Candidate };
     tries(candidate, election.tries).chain([expect(candidate, Fact::Is(being))]).collect()
 }
 

@@ -7,7 +7,9 @@ use super::scenario::{act, expect, one, step, wait};
 use super::scene::Scene;
 use super::shuffle::shuffle;
 use raftglass_raft::{Options, Raft, Role, ServerId, ServerSet, Term};
-use raftglass_script::script::{self, Being, Condition, Fact, Header, Line, Script, ServerSelector, Step};
+use raftglass_script::script::{
+    self, Condition, Fact, Header, Line, Script, ServerSelector, ServerStatus, Step,
+};
 use raftglass_sim::{Action, Generator, Micros, Setup, Span, World};
 
 /// An election, in milliseconds from the crash of the leader.
@@ -111,10 +113,10 @@ pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
             (Misconception::FirstVoteIsEnough, *replies.first()?),
         ];
         let mistakes = beliefs.map(|(why, at)| (why, Answer::Number(at))).to_vec();
-        let leads = Fact::Is(Being::Leader);
+        let leads = Fact::Is(ServerStatus::Leader);
         let shows = vec![
             wait(Micros::from_millis(at - 1)),
-            expect(winner, Fact::Is(Being::Candidate)),
+            expect(winner, Fact::Is(ServerStatus::Candidate)),
             wait(Micros::from_millis(2)),
             expect(winner, leads),
         ];
@@ -141,8 +143,8 @@ pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
         (Misconception::VotesAlwaysSplit, place(None)),
     ];
     let ends = match winner {
-        Some(winner) => expect(winner, Fact::Is(Being::Leader)),
-        None => step(Step::Expect(Condition::Servers(ServerSelector::None, Fact::Is(Being::Leader)))),
+        Some(winner) => expect(winner, Fact::Is(ServerStatus::Leader)),
+        None => step(Step::Expect(Condition::Servers(ServerSelector::None, Fact::Is(ServerStatus::Leader)))),
     };
     let option = |claim: &Option<ServerId>| Choice {
         claim: claim.map_or(Claim::Nobody, Claim::Server),

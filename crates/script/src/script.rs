@@ -1,6 +1,7 @@
-//! The one language: runs as text, one command a line.
+//! The script language: a text format for runs, with one command per line.
 //!
-//! A record is one line for the setup, then one for each action with its place:
+//! A record is printed as one line for the setup, followed by one line for each action with its position in
+//! the run:
 //!
 //! ```text
 //! raftglass engine=1 seed=7 servers=5 noop=on …
@@ -9,45 +10,46 @@
 //! @500000 #121 disk S3 set "state" "…"
 //! ```
 //!
-//! `@` is the virtual time in microseconds, `#` the number of events before the action. What is printed can be
-//! parsed again and gives the same; what cannot be parsed is answered with the column, what is there and what would
-//! fit.
+//! `@` is the virtual time in microseconds, `#` the number of events before the action. Printing and parsing
+//! round-trip. A parse error has the column, the text that was found and the input that was expected.
 //!
 //! | line | action |
 //! |---|---|
 //! | `propose S1 "COMMAND"` | a client sends a command |
-//! | `ask c1 "COMMAND"` | a client is given a command, and asks until it is answered |
-//! | `timeout S1` | its timer fires |
-//! | `crash S1`, `restart S1`, `reload S1`, `reload-all` | servers stop and are made anew |
-//! | `drop m17` | a message is taken off the network |
-//! | `disconnect S1`, `connect S1` | a server is cut off, and connected again |
-//! | `cut S1 S2`, `heal S1 S2` | what S1 sends to S2 is lost, and gets through again |
-//! | `slow S1 S2 20..50ms` | what S1 sends to S2 takes so much longer; `0..0ms` for no longer |
-//! | `partition S1 S2 \| S3 S4 S5` | only servers of one group hear each other; those not named are one more group |
-//! | `heal-all` | no link is cut or slow, no server cut off |
-//! | `duplicate m17`, `hold m17`, `release m17` | a message on its way is doubled, stays where it is, goes on |
-//! | `pause S1`, `resume S1` | a server does nothing for a while, and all waits for it |
-//! | `freeze S1`, `thaw S1`, `timer S1 150ms` | its timers stand still, run again, the one that matters runs out then |
-//! | `transfer S1 S2` | the leader S1 hands its leadership over to S2 |
+//! | `ask c1 "COMMAND"` | a client sends a command, and retries until it gets a reply |
+//! | `timeout S1` | the server's timer fires |
+//! | `crash S1`, `restart S1`, `reload S1`, `reload-all` | stops a server; restarts it from its disk; does both; does both for all servers |
+//! | `drop m17` | drops a message in flight |
+//! | `disconnect S1`, `connect S1` | disconnects a server from the network; reconnects it |
+//! | `cut S1 S2`, `heal S1 S2` | cuts the link from S1 to S2; restores it |
+//! | `slow S1 S2 20..50ms` | adds latency to the link from S1 to S2; `0..0ms` removes it |
+//! | `partition S1 S2 \| S3 S4 S5` | partitions the network into groups; unlisted servers form one more group |
+//! | `heal-all` | restores all cut or slow links, and reconnects all servers |
+//! | `duplicate m17`, `hold m17`, `release m17` | duplicates, holds or releases a message in flight |
+//! | `pause S1`, `resume S1` | suspends a server with its timers, messages and writes; resumes it |
+//! | `freeze S1`, `thaw S1`, `timer S1 150ms` | stops a server's timers; continues them; sets the time left on its active timer |
+//! | `transfer S1 S2` | the leader S1 transfers its leadership to S2 |
 //! | `read S1 "KEY"` | a client reads a key from the leader S1 without an entry in the log |
-//! | `dial latency 5..15ms`, and so `election-timeout`, `heartbeat`, `disk`, `loss`, `duplication` | a dial is turned |
-//! | `disk S1 set "CELL" "TEXT"`, `disk S1 remove "CELL"` | a cell of its disk is as it was found |
-//! | `disk S1 wipe`, `disk S1 repair`, `disk S1 fill`, `disk S1 free` | its disk is emptied, mended, filled, freed |
-//! | `disk S1 fail`, `disk S1 slow 1..5ms` | its disk fails once, takes so much longer |
-//! | `disk S1 fake-fsync`, `disk S1 real-fsync` | its next crash loses the writes that the disk reports as saved from here on; it does not |
+//! | `dial latency 5..15ms`, also `election-timeout`, `heartbeat`, `disk`, `loss`, `duplication` | changes a setting during the run |
+//! | `disk S1 set "CELL" "TEXT"`, `disk S1 remove "CELL"` | sets or removes a key on the disk |
+//! | `disk S1 wipe`, `disk S1 repair`, `disk S1 fill`, `disk S1 free` | erases the disk; repairs it; makes it full; frees space on it |
+//! | `disk S1 fail`, `disk S1 slow 1..5ms` | makes the disk fail once; adds latency to its writes |
+//! | `disk S1 fake-fsync`, `disk S1 real-fsync` | the disk reports writes as durable, but loses them in the next crash; ends that |
 //!
-//! A setup names what is chosen; what is left out is as on the page. These are named only where they differ:
+//! Settings that a setup omits have the page's defaults. The following are printed only if they differ from
+//! the default:
 //!
-//! | in a setup | is |
+//! | setting | meaning |
 //! |---|---|
 //! | `pre-vote=on`, `check-quorum=on`, `max-uncommitted=100` | an [option](raftglass_raft::Options) |
-//! | `clients=3`, `commands-per-second=10`, `client-patience=400ms`, `client-attempts=20`, `duplicate-table=off` | how [clients](raftglass_sim::ClientSettings) ask |
-//! | `adopt-higher-term=off`, and so `ignore-old-replies`, `persist-vote`, `persist-entries`, `rearm-only-as-stated`, `randomize-timeout`, `reply-false-at-once`, `truncate-only-on-conflict`, `commit-to-last-new-entry`, `match-index-from-sent`, `commit-only-current-term` | a [rule](raftglass_raft::Rules) of the paper that is off |
-//! | `up-to-date=length-only`, `up-to-date=unchecked` | §5.4.1 done wrong, or not at all |
-//! | `check-prev-log=except-heartbeats`, `check-prev-log=never` | step 2 of AppendEntries for some, or for none |
+//! | `clients=3`, `commands-per-second=10`, `client-patience=400ms`, `client-attempts=20`, `duplicate-table=off` | [client settings](raftglass_sim::ClientSettings) |
+//! | `adopt-higher-term=off`, also `ignore-old-replies`, `persist-vote`, `persist-entries`, `rearm-only-as-stated`, `randomize-timeout`, `reply-false-at-once`, `truncate-only-on-conflict`, `commit-to-last-new-entry`, `match-index-from-sent`, `commit-only-current-term` | disables a [rule](raftglass_raft::Rules) of the paper |
+//! | `up-to-date=length-only`, `up-to-date=unchecked` | weakens or skips the check of §5.4.1 |
+//! | `check-prev-log=except-heartbeats`, `check-prev-log=never` | skips step 2 of AppendEntries for heartbeats, or always |
 //!
-//! A [`Script`] is what people write: the same actions without a place, with conditions to wait for and to expect.
-//! [`run`] runs one, a [`Runner`] says step by step what it wants, a [`Performance`] lets somebody look. `docs/script.md` has the whole language.
+//! A [`Script`] is the handwritten form: actions need no position, and lines can wait for conditions or
+//! assert them. [`run`] runs a script to its end, a [`Runner`] executes it step by step, and a
+//! [`ScriptPlayer`] plays it interactively. `docs/script.md` describes the whole language.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_script::script; }
@@ -80,64 +82,65 @@
 //! ```
 
 mod action;
-mod cause;
+mod answers;
+mod blocker;
 mod challenge;
+mod client_command;
 mod client_results;
-mod command;
 mod comparison;
 mod complete;
 mod condition;
+mod condition_eval;
 mod condition_text;
+mod corrections;
+mod durations;
 mod entries;
-mod error;
 mod failure;
+mod failure_cause;
 mod goals;
-mod guess;
-mod hindrance;
-mod judge;
-mod led;
+mod lenient;
+mod lesson_prefix;
+mod line_error;
 mod lines;
-mod meant;
 mod message;
-mod nearest;
-mod notation;
+mod parse_log;
 mod pasted;
-mod performance;
+mod player;
 mod quiz;
 mod quote;
 mod reader;
-mod reader_notes;
 mod record;
 mod runner;
+mod setting_value;
 mod setup;
-mod spelling;
 mod stage;
 mod step;
-mod times;
+mod suggestions;
 mod trace;
-mod value;
+mod trace_format;
 
 #[doc(hidden)]
 pub use action::Verb;
 pub use action::{parse_line, print_action, print_line};
-pub use cause::Cause;
+pub use answers::{JudgedAnswer, Obstacle};
+pub use blocker::Blocker;
 pub use challenge::{Attempt, Challenge, Goal, Judgement};
-pub use client_results::{Asker, Fate};
-pub use command::command;
+pub use client_command::command;
+pub use client_results::{Asker, ClientOutcome};
 pub use comparison::{Comparison, Operator};
-pub use complete::{Offer, Sort, Surroundings, complete};
-pub use condition::{Being, Condition, Fact, Number, PeerNumber, ServerSelector};
+pub use complete::{CompletionContext, Offer, OfferKind, complete};
+pub use condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
+pub use durations::time;
 pub use entries::{DiskState, LogEntry};
-pub use error::{Expected, FoundText, LineError};
 pub use failure::{Failure, WhyFailed};
-pub use guess::{JudgedAnswer, Obstacle};
-pub use hindrance::Hindrance;
+pub use failure_cause::Cause;
+pub use lenient::unitless;
+pub use line_error::{Expected, FoundText, LineError};
 pub use lines::{Header, Line, Script};
-pub use meant::unitless;
 pub use message::{MessageName, Pattern};
 #[doc(hidden)]
-pub use pasted::as_written;
-pub use performance::{Performance, PerformanceState};
+pub use pasted::strip_paste_artifacts;
+pub use player::{PlayerState, ScriptPlayer};
 pub use quiz::QuizQuestion;
 #[doc(hidden)]
 pub use reader::is_fence;
@@ -145,14 +148,19 @@ pub use record::{ScriptError, parse, print};
 pub use runner::{NextStep, Runner, run};
 pub use setup::{parse_setup, print_setup};
 pub use stage::Stage;
-pub use step::{Event, MessageVerb, Step, USUAL_WAIT, Wait};
-pub use times::time;
+pub use step::{DEFAULT_WAIT_TIMEOUT, Event, MessageVerb, Step, Wait};
 pub use trace::trace;
 
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{
-    FoundText as Found, JudgedAnswer as Judged, NextStep as Next, PerformanceState as Standing,
+    Blocker as Hindrance, ClientOutcome as Fate, CompletionContext as Surroundings,
+    DEFAULT_WAIT_TIMEOUT as USUAL_WAIT, OfferKind as Sort, PlayerState as PerformanceState,
+    ScriptPlayer as Performance, ServerStatus as Being,
+};
+#[doc(hidden)]
+pub use self::{
+    FoundText as Found, JudgedAnswer as Judged, NextStep as Next, PlayerState as Standing,
     QuizQuestion as Asked, ServerSelector as Who,
 };
 #[doc(hidden)]

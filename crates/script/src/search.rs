@@ -1,8 +1,10 @@
-//! The search for a run that breaks: seeds are run with faults that Raft promises to survive, until one of them breaks
-//! what Raft promises. That run is then made as short as it can be.
+//! Randomized search for runs that violate a safety property or fail to elect a leader.
 //!
-//! With a [rule](raftglass_raft::Rules) off this shows what the rule is for; with all of them on it finds nothing. The same
-//! setup and first seed find the same run, natively and in a browser.
+//! Each seed is run with faults that Raft tolerates. A failing run is then shrunk as far as possible.
+//!
+//! With a [rule](raftglass_raft::Rules) disabled, the result shows why the rule is needed; with all rules
+//! enabled, the search finds nothing. The search is deterministic: the same setup and first seed find the
+//! same run, natively and in a browser.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_raft as raft; pub use raftglass_script::script; pub use raftglass_script::search; pub use raftglass_sim as sim; }
@@ -14,7 +16,7 @@
 //! setup.rules = Rules { persist_vote_before_answer: false, ..Rules::default() };
 //! let mut search = Search::new(setup)?;
 //! let found = loop {
-//!     // One run at a time: whoever searches can tell how far it is, and stop.
+//!     // One run at a time, so that the caller can report progress or cancel.
 //!     if let Some(found) = search.advance() {
 //!         break found;
 //!     }
@@ -24,22 +26,22 @@
 //! # Ok::<(), raftglass::sim::SetupError>(())
 //! ```
 //!
-//! | to read | look into |
+//! | topic | file |
 //! |---|---|
-//! | what a seed chooses, and what counts as broken | `trouble.rs`, `breach.rs` |
-//! | a question to many runs | `survey.rs` |
-//! | a search that somebody does for somebody else | `order.rs` |
-//! | a run that is tried, and ever smaller ones that break in the same way | `trial.rs`, `shrink.rs` |
+//! | fault injection, and the definition of a failure | `fault_injection.rs`, `breach.rs` |
+//! | running one script with many seeds | `survey.rs` |
+//! | requests to search workers, and their progress reports | `request.rs` |
+//! | replaying and shrinking a failing run | `trial.rs`, `shrink.rs` |
 
 mod breach;
-mod order;
+mod fault_injection;
+mod request;
 mod shrink;
 mod survey;
 mod trial;
-mod trouble;
 
 pub use breach::Breach;
-pub use order::{Goal, Order, SearchProgress, Work};
+pub use request::{Goal, SearchProgress, SearchRequest, SearchTask};
 pub use shrink::Shrinker;
 pub use survey::{Answer, Question, Sample, csv};
 pub use trial::Trial;
@@ -47,56 +49,60 @@ pub use trial::Trial;
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{BrokenRun as Found, SearchProgress as News};
+#[doc(hidden)]
+pub use self::{SearchRequest as Order, SearchTask as Work};
 
-use crate::script::{Condition, Line, Script, Step, USUAL_WAIT, Wait};
+use crate::script::{Condition, DEFAULT_WAIT_TIMEOUT, Line, Script, Step, Wait};
 use raftglass_sim::{Place, Record, Setup, SetupError};
 
-/// A search in progress.
+/// An incremental search over seeds for a short run that violates a safety property or fails to elect a
+/// leader.
 #[derive(Clone, Debug)]
 pub struct Search {
     setup: Setup,
-    /// The next seed, and how far it is to the one after it.
-    next: u64,
+    /// The next seed to run. Seeds advance by `stride`.
+    next_seed: u64,
     stride: u64,
     runs: u64,
     shrinking: Option<(Breach, Shrinker)>,
-    /// The shortest run so far, and how much of what may be shortened was.
+    /// The shortest failing run so far.
     shortest: Option<BrokenRun>,
-    found: u64,
-    /// After how many seeds nobody looks for a shorter run any more.
-    enough: u64,
+    /// Part of `MAX_SHRUNK_RUNS` that has been used. A leaderless run counts several times.
+    shrink_budget_used: u64,
+    /// Number of seeds after which the search stops looking for a shorter run.
+    run_limit: u64,
 }
 
-/// A run that breaks, as short as the search could make it.
+/// A failing run found by a [`Search`], after shrinking.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct BrokenRun {
-    /// What it breaks.
+    /// The property that the run violates.
     pub breach: Breach,
-    /// The run.
+    /// The setup and actions that reproduce the failure.
     pub record: Record,
-    /// Where it breaks.
+    /// Position in the run at which the failure occurs.
     pub end: Place,
 }
 
 impl BrokenRun {
-    /// How long it takes to read: few actions are better than an early end.
+    /// Returns the sort key for choosing the shortest run: the number of actions, then the end position.
     #[must_use]
     pub fn length(&self) -> (usize, Place) {
         (self.record.actions().len(), self.end)
     }
 
-    /// The run as a script, which expects what breaks.
+    /// Returns a script that replays the run and expects the failure.
     #[must_use]
     pub fn script(&self) -> Script {
         let mut script = Script::of(&self.record);
         let steps = match self.breach {
             Breach::Violated(invariant) => {
                 let condition = Condition::Violated(invariant, None);
-                let until = Wait::Until { condition: condition.clone(), within: USUAL_WAIT };
+                let until = Wait::Until { condition: condition.clone(), within: DEFAULT_WAIT_TIMEOUT };
                 [Step::Wait(until), Step::Expect(condition)]
             }
             Breach::NoLeader => {
-                [Step::Wait(Wait::Time(Breach::PATIENCE)), Step::Expect(Condition::Leader(false))]
+                [Step::Wait(Wait::Time(Breach::LEADERLESS_TIMEOUT)), Step::Expect(Condition::Leader(false))]
             }
         };
         script.lines.extend(steps.map(|step| Line::Step { place: None, step }));
@@ -105,70 +111,72 @@ impl BrokenRun {
 }
 
 impl Search {
-    /// How many runs are enough to find something for every rule: some seconds' worth.
-    pub const USUAL: u64 = 20_000;
+    /// Default number of seeds to try. It is enough to find a failure for any disabled rule, and takes a few
+    /// seconds.
+    pub const DEFAULT_RUNS: u64 = 20_000;
 
-    /// So many runs are shortened at most: one of them is short.
-    const MOST_FOUND: u64 = 16;
+    /// Maximum number of failing runs to shrink, which is enough for one of them to be short.
+    const MAX_SHRUNK_RUNS: u64 = 16;
 
-    /// The same of runs without a leader: it takes longer to see that nobody comes.
-    const MOST_LEADERLESS: u64 = 3;
+    /// Maximum number of leaderless runs to shrink. The limit is lower because each check takes longer.
+    const MAX_SHRUNK_LEADERLESS_RUNS: u64 = 3;
 
-    /// So many seeds are searched for a shorter run, however soon the first one was found.
-    const MORE: u64 = 100;
+    /// Minimum number of additional seeds to search for a shorter run after the first failure.
+    const MIN_EXTRA_SEEDS: u64 = 100;
 
-    /// Begins a search among the runs of clusters like this one, from its seed on.
+    /// Creates a search over clusters with this setup, starting at its seed.
     ///
     /// # Errors
-    /// [`SetupError`] when no world can be made from the setup.
+    /// Returns a [`SetupError`] if the setup is invalid.
     pub fn new(setup: Setup) -> Result<Search, SetupError> {
         setup.check()?;
-        let next = setup.seed;
+        let next_seed = setup.seed;
         Ok(Search {
             setup,
-            next,
+            next_seed,
             stride: 1,
             runs: 0,
             shrinking: None,
             shortest: None,
-            found: 0,
-            enough: u64::MAX,
+            shrink_budget_used: 0,
+            run_limit: u64::MAX,
         })
     }
 
-    /// The share of one of several searches that go on side by side: this one takes every `of`th seed, from the
-    /// `number`th on, which is 0 for the first.
+    /// Restricts the search to one of `of` parallel shards: every `of`th seed, starting at the zero-based
+    /// offset `number`.
     #[must_use]
     pub fn share(mut self, number: u64, of: u64) -> Search {
-        self.next = wrapped(self.setup.seed.saturating_add(number));
+        self.next_seed = wrap_seed(self.setup.seed.saturating_add(number));
         self.stride = of.max(1);
         self
     }
 
-    /// How many seeds have been run.
+    /// Returns the number of seeds that have been run.
     #[must_use]
     pub fn runs(&self) -> u64 {
         self.runs
     }
 
-    /// Whether a run that breaks was found. The search then goes on for a while, to find a shorter one.
+    /// Returns whether a failing run has been found. The search then continues for a while to find a shorter
+    /// one.
     #[must_use]
     pub fn has_found(&self) -> bool {
         self.shortest.is_some() || self.shrinking.is_some()
     }
 
-    /// Tries one run, which takes milliseconds: the next seed, or a shorter form of the run that was found. Gives the
-    /// shortest run that breaks once the search is over.
+    /// Runs one trial, which takes milliseconds: the next seed, or one shrinking step. Returns the shortest
+    /// failing run once the search has finished, and `None` until then.
     pub fn advance(&mut self) -> Option<BrokenRun> {
         if let Some((breach, mut shrinker)) = self.shrinking.take() {
-            if shrinker.advance(|trial| trial.breaks_like(breach)) {
+            if shrinker.advance(|trial| trial.reproduce(breach)) {
                 self.shrinking = Some((breach, shrinker));
             } else {
-                self.keep(found(breach, shrinker.smallest()));
+                self.record_failure(to_broken_run(breach, shrinker.smallest()));
             }
             return None;
         }
-        if self.runs >= self.enough || self.found >= Search::MOST_FOUND {
+        if self.runs >= self.run_limit || self.shrink_budget_used >= Search::MAX_SHRUNK_RUNS {
             return self.shortest.clone();
         }
         self.try_seed();
@@ -176,38 +184,46 @@ impl Search {
     }
 
     fn try_seed(&mut self) {
-        let setup = Setup { seed: self.next, ..self.setup.clone() };
-        self.next = wrapped(self.next.saturating_add(self.stride));
+        let setup = Setup { seed: self.next_seed, ..self.setup.clone() };
+        self.next_seed = wrap_seed(self.next_seed.saturating_add(self.stride));
         self.runs += 1;
         self.shrinking =
-            trouble::run(setup).map(|(breach, trial)| (breach, Shrinker::new(trial).keeping_times()));
+            fault_injection::run(setup).map(|(breach, trial)| (breach, Shrinker::new(trial).keeping_times()));
     }
 
-    fn keep(&mut self, found: BrokenRun) {
+    fn record_failure(&mut self, found: BrokenRun) {
         let leaderless = found.breach == Breach::NoLeader;
-        self.found += if leaderless { Search::MOST_FOUND.div_ceil(Search::MOST_LEADERLESS) } else { 1 };
-        // Nothing is shorter than a run in which nothing is done.
+        self.shrink_budget_used +=
+            if leaderless { Search::MAX_SHRUNK_RUNS.div_ceil(Search::MAX_SHRUNK_LEADERLESS_RUNS) } else { 1 };
+        // A run without actions cannot be improved on.
         let is_shortest = found.record.actions().is_empty();
-        self.enough = if is_shortest { 0 } else { self.enough.min(2 * self.runs + Search::MORE) };
+        self.run_limit =
+            if is_shortest { 0 } else { self.run_limit.min(2 * self.runs + Search::MIN_EXTRA_SEEDS) };
         if self.shortest.as_ref().is_none_or(|shortest| found.length() < shortest.length()) {
             self.shortest = Some(found);
         }
     }
 }
 
-/// Behind the last seed comes the first.
-fn wrapped(seed: u64) -> u64 {
+/// Wraps `seed` into the valid range.
+fn wrap_seed(seed: u64) -> u64 {
     seed % Setup::SEED_LIMIT
 }
 
-/// The run of a trial that was shortened, up to where it breaks.
-fn found(breach: Breach, smallest: &Trial) -> BrokenRun {
+/// Builds the result for a shrunk trial, replaying it to find the position of the failure.
+fn to_broken_run(breach: Breach, smallest: &Trial) -> BrokenRun {
     let record = Record::new(smallest.setup.clone(), smallest.actions.clone());
     let world = smallest.world(|_| true).map(|mut world| {
         if breach == Breach::NoLeader {
-            world.advance_to(world.now().plus(Breach::PATIENCE));
+            world.advance_to(world.now().plus(Breach::LEADERLESS_TIMEOUT));
         }
         world
     });
     BrokenRun { breach, record, end: world.as_ref().map(Place::of).unwrap_or_default() }
+}
+
+// Names from earlier releases.
+impl Search {
+    #[doc(hidden)]
+    pub const USUAL: u64 = Self::DEFAULT_RUNS;
 }

@@ -1,8 +1,8 @@
-//! The integration tests of this crate, in one program, which links faster than many.
+//! The integration tests of this crate, combined into one binary to reduce link time.
 
 #![cfg(not(target_arch = "wasm32"))]
 
-mod any;
-mod script;
+mod parsing;
 mod scripts;
 mod search;
+mod strategies;

@@ -1,5 +1,5 @@
-//! Whole scripts: the language, its documentation, and runs.
+//! Tests of whole scripts: syntax, documented examples and execution.
 
-mod documented;
-mod language;
-mod runs;
+mod doc_examples;
+mod execution;
+mod syntax;

@@ -1,8 +1,9 @@
-//! The search finds what each rule of the paper is for, and nothing where all of them are on.
+//! Tests that the search finds a failure for each disabled rule and none with all rules enabled, and tests of
+//! surveys.
 
 use raftglass_raft::{CheckPrevLog, Rules, UpToDate};
 use raftglass_script::script::Expected;
-use raftglass_script::search::{Answer, Breach, BrokenRun, Goal, Order, Question, Sample, Search};
+use raftglass_script::search::{Answer, Breach, BrokenRun, Goal, Question, Sample, Search, SearchRequest};
 use raftglass_sim::{Setup, Span};
 
 const ON: fn() -> Rules = Rules::default;
@@ -11,76 +12,80 @@ fn setup(rules: Rules) -> Setup {
     Setup { rules, ..Setup::new(1, 3) }
 }
 
-/// The run that is found among the first seeds.
-fn find(rules: Rules, most: u64) -> BrokenRun {
+/// Returns the failing run that the search finds, and panics if there is none within `max_seeds` seeds.
+fn find(rules: Rules, max_seeds: u64) -> BrokenRun {
     let mut search = Search::new(setup(rules)).expect("a cluster");
     loop {
         if let Some(found) = search.advance() {
             println!("{:?}: {} actions, {} seeds", found.breach, found.record.actions().len(), search.runs());
             return found;
         }
-        assert!(search.has_found() || search.runs() <= most, "nothing in {most} seeds with {rules:?}");
+        assert!(
+            search.has_found() || search.runs() <= max_seeds,
+            "nothing in {max_seeds} seeds with {rules:?}"
+        );
     }
 }
 
-/// A run that breaks one of the properties of Figure 3, which is there again when its record is replayed.
+/// Asserts that the search finds a short run that violates a property of Figure 3, and that its record
+/// reproduces the violation.
 #[track_caller]
-fn breaks(rules: Rules, most: u64) {
-    let found = find(rules, most);
+fn assert_finds_violation(rules: Rules, max_seeds: u64) {
+    let found = find(rules, max_seeds);
     let Breach::Violated(invariant) = found.breach else { panic!("{:?}", found.breach) };
     let world = found.record.replay(found.end).expect("it replays");
     assert!(world.violations().iter().any(|violation| violation.invariant == invariant));
     assert!(found.record.actions().len() <= 25, "{} actions", found.record.actions().len());
 }
 
-/// A run in which nobody leads, though nothing is in the way.
+/// Asserts that the search finds a run in which a healthy cluster elects no leader.
 #[track_caller]
-fn stays_without_leader(rules: Rules, most: u64) {
-    let found = find(rules, most);
+fn assert_finds_leaderless_run(rules: Rules, max_seeds: u64) {
+    let found = find(rules, max_seeds);
     assert_eq!(found.breach, Breach::NoLeader);
-    assert!(found.end.at >= Breach::PATIENCE);
+    assert!(found.end.at >= Breach::LEADERLESS_TIMEOUT);
 }
 
 #[test]
-fn votes_and_terms() {
-    breaks(Rules { ignore_old_replies: false, ..ON() }, 5_000);
-    breaks(Rules { persist_vote_before_answer: false, ..ON() }, 5_000);
-    breaks(Rules { up_to_date: UpToDate::Unchecked, ..ON() }, 500);
-    breaks(Rules { up_to_date: UpToDate::LengthOnly, ..ON() }, 5_000);
+fn finds_violations_without_election_rules() {
+    assert_finds_violation(Rules { ignore_old_replies: false, ..ON() }, 5_000);
+    assert_finds_violation(Rules { persist_vote_before_answer: false, ..ON() }, 5_000);
+    assert_finds_violation(Rules { up_to_date: UpToDate::Unchecked, ..ON() }, 500);
+    assert_finds_violation(Rules { up_to_date: UpToDate::LengthOnly, ..ON() }, 5_000);
 }
 
 #[test]
-fn logs() {
-    breaks(Rules { persist_entries_before_ack: false, ..ON() }, 20_000);
-    breaks(Rules { check_prev_log: CheckPrevLog::Never, ..ON() }, 500);
-    breaks(Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..ON() }, 5_000);
-    breaks(Rules { reply_false_at_once: false, ..ON() }, 500);
-    breaks(Rules { truncate_only_on_conflict: false, ..ON() }, 20_000);
+fn finds_violations_without_log_rules() {
+    assert_finds_violation(Rules { persist_entries_before_ack: false, ..ON() }, 20_000);
+    assert_finds_violation(Rules { check_prev_log: CheckPrevLog::Never, ..ON() }, 500);
+    assert_finds_violation(Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..ON() }, 5_000);
+    assert_finds_violation(Rules { reply_false_at_once: false, ..ON() }, 500);
+    assert_finds_violation(Rules { truncate_only_on_conflict: false, ..ON() }, 20_000);
 }
 
 #[test]
-fn commitment() {
-    breaks(Rules { commit_to_last_new_entry: false, ..ON() }, 5_000);
-    breaks(Rules { match_index_from_what_was_sent: false, ..ON() }, 5_000);
-    breaks(Rules { commit_only_current_term: false, ..ON() }, 20_000);
+fn finds_violations_without_commit_rules() {
+    assert_finds_violation(Rules { commit_to_last_new_entry: false, ..ON() }, 5_000);
+    assert_finds_violation(Rules { match_index_from_what_was_sent: false, ..ON() }, 5_000);
+    assert_finds_violation(Rules { commit_only_current_term: false, ..ON() }, 20_000);
 }
 
 #[test]
-fn leaders_come() {
-    stays_without_leader(Rules { adopt_higher_term: false, ..ON() }, 500);
-    stays_without_leader(Rules { randomize_election_timeout: false, ..ON() }, 500);
-    stays_without_leader(Rules { rearm_only_as_stated: false, ..ON() }, 20_000);
+fn finds_leaderless_runs_without_liveness_rules() {
+    assert_finds_leaderless_run(Rules { adopt_higher_term: false, ..ON() }, 500);
+    assert_finds_leaderless_run(Rules { randomize_election_timeout: false, ..ON() }, 500);
+    assert_finds_leaderless_run(Rules { rearm_only_as_stated: false, ..ON() }, 20_000);
 }
 
 #[test]
-fn only_those_rules_stay_off_that_a_run_needs_to_break() {
+fn shrinking_reenables_irrelevant_rules() {
     let off = Rules { check_prev_log: CheckPrevLog::Never, ..ON() };
     let found = find(Rules { up_to_date: UpToDate::LengthOnly, ..off }, 500);
     assert_eq!(found.record.setup().rules, off);
 }
 
 #[test]
-fn nothing_breaks_with_all_rules_on() {
+fn finds_nothing_with_all_rules_enabled() {
     for servers in [3, 5] {
         let mut search = Search::new(Setup::new(1, servers)).expect("a cluster");
         while search.runs() < 3_000 {
@@ -91,7 +96,7 @@ fn nothing_breaks_with_all_rules_on() {
 }
 
 #[test]
-fn two_searches_share_the_seeds_of_one() {
+fn shards_partition_seeds_deterministically() {
     let rules = Rules { check_prev_log: CheckPrevLog::Never, ..ON() };
     let run = |number| {
         let mut search = Search::new(setup(rules)).expect("a cluster").share(number, 2);
@@ -102,12 +107,12 @@ fn two_searches_share_the_seeds_of_one() {
     assert_eq!(run(0), run(0), "the same search finds the same run");
 }
 
-/// What runs of five servers with these election timeouts say.
+/// Surveys `runs` five-server clusters with this election timeout range, in milliseconds.
 fn ask(question: &str, (min, max): (u64, u64), runs: u64) -> Vec<Sample> {
     let mut setup = Setup::new(1, 5);
     setup.dials.election_timeout = Span::millis(min, max);
     let question = Question::parse(question, setup).expect("a question");
-    Order::whole(Goal::Answers(question), runs).ask_all().expect("a cluster")
+    SearchRequest::whole(Goal::Answers(question), runs).ask_all().expect("a cluster")
 }
 
 fn count(samples: &[Sample], answer: Answer) -> usize {
@@ -115,7 +120,7 @@ fn count(samples: &[Sample], answer: Answer) -> usize {
 }
 
 #[test]
-fn split_votes_are_rare_with_timeouts_that_differ() {
+fn wide_timeout_range_reduces_split_votes() {
     let split = |timeouts| {
         let samples = ask("wait until leader; expect any term >= 2", timeouts, 300);
         assert_eq!(count(&samples, Answer::Yes) + count(&samples, Answer::No), 300);
@@ -126,7 +131,7 @@ fn split_votes_are_rare_with_timeouts_that_differ() {
 }
 
 #[test]
-fn a_run_that_was_asked_says_the_same_as_its_script() {
+fn survey_answer_matches_script_result() {
     let text = "elect S1; propose S1 \"set x 5;6\"; crash S1; wait until leader within 300ms";
     let question = Question::parse(text, Setup::new(1, 5)).expect("a question");
     let samples = ask(text, (150, 300), 40);
@@ -141,7 +146,7 @@ fn a_run_that_was_asked_says_the_same_as_its_script() {
 }
 
 #[test]
-fn the_settings_of_a_question_count_and_its_mistakes_are_told() {
+fn question_overrides_setup_and_reports_errors() {
     let parse = |text| Question::parse(text, Setup::new(1, 5));
     assert_eq!(parse("raftglass servers=3 seed=9; wait 1s").expect("a question").setup, Setup::new(9, 3));
     assert_eq!(parse("wait 1s; expect x").expect_err("a mistake")[0].line, 2);
@@ -151,7 +156,7 @@ fn the_settings_of_a_question_count_and_its_mistakes_are_told() {
 }
 
 #[test]
-fn the_examples_have_both_answers_with_some_timeouts() {
+fn example_questions_yield_both_answers() {
     for question in Question::EXAMPLES {
         let samples: Vec<Sample> = [(150, 155), (150, 300), (50, 3000)]
             .into_iter()
@@ -163,10 +168,10 @@ fn the_examples_have_both_answers_with_some_timeouts() {
 }
 
 #[test]
-fn shares_ask_the_same_runs_as_one() {
+fn sharded_survey_matches_unsharded() {
     let question = Question::parse("wait until leader", Setup::new(7, 3)).expect("a question");
-    let whole = Order::whole(Goal::Answers(question), 10);
-    let share = |number| Order { share: (number, 3), ..whole.clone() }.ask_all().expect("a cluster");
+    let whole = SearchRequest::whole(Goal::Answers(question), 10);
+    let share = |number| SearchRequest { share: (number, 3), ..whole.clone() }.ask_all().expect("a cluster");
     let mut samples: Vec<Sample> = (0..3).flat_map(share).collect();
     samples.sort_unstable();
     assert_eq!(samples, whole.ask_all().expect("a cluster"));

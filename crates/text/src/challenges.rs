@@ -3,7 +3,7 @@
 use super::lessons::{ENDING, Part, name_in, names_of, translated};
 use super::{Label, votes};
 use raftglass_raft::{Kind, ServerId, VoteRefusal};
-use raftglass_script::script::{Fate, Hindrance, Judgement, Pattern, print_action};
+use raftglass_script::script::{Blocker, ClientOutcome, Judgement, Pattern, print_action};
 use raftglass_sim::{Action, Micros};
 
 /// A challenge in the list. Its script is `www/challenges/NAME.raft`, in Chinese `www/challenges/zh/NAME.raft`.
@@ -135,33 +135,35 @@ pub fn forbidden(action: &Action) -> String {
 pub const GO_BACK: Label = label!("Go back to just before");
 
 /// Why the next goal can no longer be reached.
-pub fn hindrance(hindrance: &Hindrance) -> String {
+pub fn hindrance(hindrance: &Blocker) -> String {
     match hindrance {
-        Hindrance::LaterTerm { server, term } => t!(
+        Blocker::LaterTerm { server, term } => t!(
             "{server} is already in term {term}. A server's term never goes down while its disk is intact.",
             server,
             term
         ),
-        &Hindrance::VoteSpent { server, candidate: voted_for, term } => {
+        &Blocker::VoteSpent { server, candidate: voted_for, term } => {
             let reason =
                 votes::refusal_reason(server, voted_for, VoteRefusal::AlreadyVoted { voted_for, term });
             t!("{server} has no vote left: {reason}.", server, reason)
         }
-        Hindrance::TooMany { messages, most: 0, .. } => {
+        Blocker::TooMany { messages, most: 0, .. } => {
             t!("A server has sent {messages}, which this goal does not allow.", messages = kind(messages))
         }
-        Hindrance::TooMany { messages, sent, most } => t!(
+        Blocker::TooMany { messages, sent, most } => t!(
             "{messages}: {sent} were sent, but this goal allows only {most}.",
             messages = kind(messages),
             sent,
             most
         ),
-        Hindrance::Settled(Fate::Answered(_)) => t!("The client already has its reply.").to_owned(),
-        Hindrance::Settled(Fate::Lost) => t!("The command is lost: it will never be executed.").to_owned(),
-        Hindrance::Settled(Fate::Waits | Fate::Unknown) => {
+        Blocker::Settled(ClientOutcome::Answered(_)) => t!("The client already has its reply.").to_owned(),
+        Blocker::Settled(ClientOutcome::Lost) => {
+            t!("The command is lost: it will never be executed.").to_owned()
+        }
+        Blocker::Settled(ClientOutcome::Waits | ClientOutcome::Unknown) => {
             t!("The client has given up: it will not get a reply.").to_owned()
         }
-        Hindrance::ReadThroughLog { server, key } => t!(
+        Blocker::ReadThroughLog { server, key } => t!(
             "get {key} is a command in the log. This goal needs a read without an entry: read {key} from {server}.",
             key,
             server

@@ -259,18 +259,18 @@ pub const PALETTE_KEYS: [(&str, Label); 4] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftglass_script::script::{Sort, Surroundings, complete};
+    use raftglass_script::script::{CompletionContext, OfferKind, complete};
     use raftglass_sim::{Setup, World};
 
-    fn sorts(line: &str) -> Vec<Sort> {
-        let around = Surroundings::of(&World::new(Setup::new(1, 3)).expect("a world"));
+    fn sorts(line: &str) -> Vec<OfferKind> {
+        let around = CompletionContext::of(&World::new(Setup::new(1, 3)).expect("a world"));
         complete(line, line.len(), &around).into_iter().map(|offer| offer.sort).collect()
     }
 
     #[test]
     fn all_that_a_line_begins_with_is_explained() {
         for sort in sorts("") {
-            let Sort::Command(word) = sort else { panic!("{sort:?}") };
+            let OfferKind::Command(word) = sort else { panic!("{sort:?}") };
             assert!(!command_explained(word).is_empty(), "{word}");
         }
     }
@@ -278,7 +278,7 @@ mod tests {
     #[test]
     fn settings_that_are_no_rules_are_explained() {
         let explained = sorts("raftglass ").into_iter().filter(|sort| {
-            let Sort::Setting(name) = sort else { panic!("{sort:?}") };
+            let OfferKind::Setting(name) = sort else { panic!("{sort:?}") };
             setting_explained(name) != RULE.say()
         });
         assert_eq!(explained.count(), 22);

@@ -9,8 +9,8 @@ use super::violations::invariant_name;
 use super::votes::{log_comparison, refusal};
 use raftglass_raft::{Decision, Kind, ServerId, ServerSet};
 use raftglass_script::script::{
-    Being, Condition, Fact, Fate, JudgedAnswer, LogEntry, Number, Obstacle, Pattern, PeerNumber,
-    ServerSelector,
+    ClientOutcome, Condition, Fact, JudgedAnswer, LogEntry, Number, Obstacle, Pattern, PeerNumber,
+    ServerSelector, ServerStatus,
 };
 use raftglass_sim::HappeningKind;
 
@@ -164,35 +164,37 @@ fn server_fact(set: ServerSet, fact: &Fact, answer: &JudgedAnswer) -> String {
     }
 }
 
-fn role(set: ServerSet, being: Being, obstacle: Option<Obstacle>) -> String {
+fn role(set: ServerSet, being: ServerStatus, obstacle: Option<Obstacle>) -> String {
     let servers = server_list(set);
     let left = match obstacle {
         Some(Obstacle::TimerLeft(left)) => Some(milliseconds(left.0)),
         Some(Obstacle::TooFewCopies { .. }) | None => None,
     };
     match (being, left, set.len()) {
-        (Being::Follower, Some(left), 1) => {
+        (ServerStatus::Follower, Some(left), 1) => {
             t!("{servers} is a follower: its election timer still has {left} left.", servers, left)
         }
-        (Being::Follower, Some(left), _) => {
+        (ServerStatus::Follower, Some(left), _) => {
             t!(
                 "{servers} are followers: the next of their election timers runs out in {left}.",
                 servers,
                 left
             )
         }
-        (Being::Follower, None, 1) => t!("{servers} is a follower.", servers),
-        (Being::Follower, None, _) => t!("{servers} are followers.", servers),
-        (Being::Candidate, _, 1) => t!("{servers} is a candidate: it has no majority of the votes.", servers),
-        (Being::Candidate, _, _) => {
+        (ServerStatus::Follower, None, 1) => t!("{servers} is a follower.", servers),
+        (ServerStatus::Follower, None, _) => t!("{servers} are followers.", servers),
+        (ServerStatus::Candidate, _, 1) => {
+            t!("{servers} is a candidate: it has no majority of the votes.", servers)
+        }
+        (ServerStatus::Candidate, _, _) => {
             t!("{servers} are candidates: none of them has a majority of the votes.", servers)
         }
-        (Being::Leader, _, 1) => t!("{servers} is a leader.", servers),
-        (Being::Leader, _, _) => t!("{servers} are leaders, of different terms.", servers),
-        (Being::Running, _, 1) => t!("{servers} is running.", servers),
-        (Being::Running, _, _) => t!("{servers} are running.", servers),
-        (Being::Stopped, _, 1) => t!("{servers} is not running.", servers),
-        (Being::Stopped, _, _) => t!("{servers} are not running.", servers),
+        (ServerStatus::Leader, _, 1) => t!("{servers} is a leader.", servers),
+        (ServerStatus::Leader, _, _) => t!("{servers} are leaders, of different terms.", servers),
+        (ServerStatus::Running, _, 1) => t!("{servers} is running.", servers),
+        (ServerStatus::Running, _, _) => t!("{servers} are running.", servers),
+        (ServerStatus::Stopped, _, 1) => t!("{servers} is not running.", servers),
+        (ServerStatus::Stopped, _, _) => t!("{servers} are not running.", servers),
     }
 }
 
@@ -267,12 +269,12 @@ fn messages(pattern: &Pattern, count: u64) -> String {
 }
 
 /// The outcome of the last request, as its client knows it.
-fn client_outcome(fate: &Fate) -> String {
+fn client_outcome(fate: &ClientOutcome) -> String {
     match fate {
-        Fate::Waits => t!("The client has no reply yet.").to_owned(),
-        Fate::Answered(reply) => t!("The client got this reply: {reply}.", reply),
-        Fate::Lost => t!("The request was lost, and the client gets no reply.").to_owned(),
-        Fate::Unknown => {
+        ClientOutcome::Waits => t!("The client has no reply yet.").to_owned(),
+        ClientOutcome::Answered(reply) => t!("The client got this reply: {reply}.", reply),
+        ClientOutcome::Lost => t!("The request was lost, and the client gets no reply.").to_owned(),
+        ClientOutcome::Unknown => {
             t!("The client got no reply, and cannot know whether its command was executed.").to_owned()
         }
     }

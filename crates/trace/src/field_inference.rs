@@ -177,8 +177,8 @@ fn hides_entries(table: &Table, args: &[Option<usize>]) -> bool {
 /// `MAX_VIOLATION_PERCENT`. Failing that, suggestive names alone are accepted within
 /// `MAX_VIOLATION_PERCENT_NAMED`.
 ///
-/// `may_be` restricts the columns for a role. `violations` counts the calls that contradict an assignment, or
-/// returns `None` if it is impossible. If `has_sender` is set, the sender's role needs no column.
+/// `includes` restricts the columns for a role. `violations` counts the calls that contradict an assignment,
+/// or returns `None` if it is impossible. If `has_sender` is set, the sender's role needs no column.
 fn assign_roles(
     table: &Table,
     roles: &[Role],

@@ -10,7 +10,7 @@ use crate::page::message::timeline::TimelineMsg;
 use crate::page::timeline::soon;
 use crate::page::widgets::buttons::Button;
 use raftglass_raft::ServerId;
-use raftglass_script::script::{Attempt, Hindrance, Judgement};
+use raftglass_script::script::{Attempt, Blocker, Judgement};
 use raftglass_sim::{Action, Micros, ReplayEnd, World};
 use raftglass_text::actions::{self, ActionText};
 use raftglass_text::challenges::{self as words, ChallengeCard};
@@ -39,7 +39,7 @@ pub struct ChallengeView {
     /// Whether any action or event has happened since the start.
     begun: bool,
     /// What keeps the run from the next goal, and the last place before that.
-    hindered: Option<(Hindrance, ReplayEnd)>,
+    hindered: Option<(Blocker, ReplayEnd)>,
     quiet: Option<QuietTime>,
 }
 
@@ -79,7 +79,7 @@ fn reaches_majority(leader: ServerId, run: &World) -> bool {
 impl ChallengeTask {
     /// `None` for a challenge whose script fails before its start or its end.
     pub fn new(posed: Rc<PosedChallenge>) -> Option<Box<ChallengeTask>> {
-        let (attempt, best) = (posed.challenge.attempt().ok()?, posed.challenge.best_known().ok()?);
+        let (attempt, best) = (posed.challenge.attempt().ok()?, posed.challenge.solution_length().ok()?);
         let view = ChallengeView {
             posed,
             judgement: Judgement::default(),
@@ -133,7 +133,7 @@ impl ChallengeTask {
             }
         }
         view.begun = self.attempt.has_begun();
-        view.hindered = self.attempt.hindered().cloned();
+        view.hindered = self.attempt.blocker().cloned();
         let waits = view.begun && view.judgement.solved.is_none() && view.hindered.is_none();
         view.quiet = if waits { QuietTime::of(run) } else { None };
         true
@@ -198,7 +198,7 @@ impl ChallengeView {
             Button { name: text.name(server).into(), ..Button::new(text.label, Msg::Act(action)) }.view(on)
         };
         match (&self.hindered, self.quiet) {
-            (Some((Hindrance::ReadThroughLog { server, key }, _)), _) => {
+            (Some((Blocker::ReadThroughLog { server, key }, _)), _) => {
                 button(actions::READ, *server, Action::Read { server: *server, key: key.clone() })
             }
             (Some((_, before)), _) => {

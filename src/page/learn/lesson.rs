@@ -4,7 +4,7 @@ use super::lesson_card::{StepContent, StepView, Verdict};
 use super::{Player, Score};
 use crate::page::message::script_start::{Task, resume_point};
 use crate::page::message::timeline::TimelineMsg;
-use raftglass_script::script::{Line, Performance, PerformanceState, Step};
+use raftglass_script::script::{Line, PlayerState, ScriptPlayer, Step};
 use raftglass_sim::{ReplayEnd, World};
 use raftglass_text::challenges::ChallengeCard;
 use raftglass_text::{lessons, scripts as words};
@@ -52,22 +52,20 @@ pub struct Conversation {
 
 impl Conversation {
     /// An empty one that ignores the answers that the run has already judged.
-    pub fn starting_at(performance: &Performance) -> Conversation {
+    pub fn starting_at(performance: &ScriptPlayer) -> Conversation {
         let judged = performance.judged().first().map(|answer| answer.line);
         Conversation { judged, ..Conversation::default() }
     }
 
     /// Takes over the note or question at which the script has paused.
-    pub fn follow(&mut self, performance: &Performance) {
-        let standing = performance.standing();
-        if *standing != PerformanceState::Going {
+    pub fn follow(&mut self, performance: &ScriptPlayer) {
+        let standing = performance.state();
+        if *standing != PlayerState::Going {
             self.judge(performance);
         }
         match standing {
-            PerformanceState::Asks { question, answers } => {
-                self.unanswered = Some((*question, answers.clone()))
-            }
-            PerformanceState::Speaks(range) => {
+            PlayerState::Asks { question, answers } => self.unanswered = Some((*question, answers.clone())),
+            PlayerState::Speaks(range) => {
                 (self.unanswered, self.paragraph) = (None, prose(performance.lines(), range))
             }
             _ => {}
@@ -75,7 +73,7 @@ impl Conversation {
     }
 
     /// Sets the verdict on a guess, once the run has shown which answers are right.
-    fn judge(&mut self, performance: &Performance) {
+    fn judge(&mut self, performance: &ScriptPlayer) {
         let (judged, lines) = (performance.judged(), performance.lines());
         let first = judged.first().map(|answer| answer.line);
         if first.is_none() || mem::replace(&mut self.judged, first) == first {
@@ -98,8 +96,8 @@ impl Conversation {
     }
 
     /// Clears the verdict when the reader continues from a note or question.
-    pub fn go_on(&mut self, standing: &PerformanceState) {
-        if matches!(standing, PerformanceState::Speaks(_) | PerformanceState::Asks { .. }) {
+    pub fn go_on(&mut self, standing: &PlayerState) {
+        if matches!(standing, PlayerState::Speaks(_) | PlayerState::Asks { .. }) {
             self.verdict = None;
         }
     }
@@ -143,16 +141,16 @@ impl Player {
     /// Chooses the answer on this line; `true` if the script was waiting for it.
     pub fn answer(&mut self, line: usize) -> bool {
         let chosen = self.conversation.choose(self.performance.lines(), line);
-        let waits = chosen && matches!(self.performance.standing(), PerformanceState::Asks { .. });
+        let waits = chosen && matches!(self.performance.state(), PlayerState::Asks { .. });
         if waits {
-            self.performance.go_on();
+            self.performance.resume();
         }
         waits
     }
 
     /// Repeats the reader's stored answer, while a lesson is fast-forwarded to its bookmark.
     pub fn repeat_answer(&mut self) {
-        let PerformanceState::Asks { question, .. } = self.performance.standing() else { return };
+        let PlayerState::Asks { question, .. } = self.performance.state() else { return };
         let answers = resume_point(&self.start).map(|(_, answers)| answers);
         let lines = self.performance.lines();
         let number = question_lines(lines).position(|line| line == question + 1);
@@ -208,11 +206,11 @@ impl Player {
     pub fn step_view(&self) -> Option<StepView> {
         let Conversation { unanswered, paragraph, guess, verdict, closed, .. } = &self.conversation;
         let (lines, is_lesson) = (self.performance.lines(), self.is_lesson());
-        let content = match self.performance.standing() {
+        let content = match self.performance.state() {
             _ if self.stopped => StepContent::Stopped,
-            PerformanceState::Speaks(range) => StepContent::Note(prose(lines, range)),
-            PerformanceState::Failed(failure) => StepContent::Failed(failure.clone()),
-            PerformanceState::Done if is_lesson => {
+            PlayerState::Speaks(range) => StepContent::Note(prose(lines, range)),
+            PlayerState::Failed(failure) => StepContent::Failed(failure.clone()),
+            PlayerState::Done if is_lesson => {
                 let last = lines.last().is_some_and(|line| matches!(line, Line::Prose(_)));
                 StepContent::End(if last { paragraph.clone() } else { String::new() })
             }

@@ -176,8 +176,9 @@ fn syntax_errors(mistakes: &[ScriptError]) -> Problems {
         place: Some((mistake.line, mistake.error.column)),
         sentence: format!("{}: {}", words::mistake_at(mistake), words::mistake(mistake)),
     };
-    let total = (mistakes.len() > Script::MOST_MISTAKES).then(|| problem(words::mistakes(mistakes.len())));
-    mistakes.iter().take(Script::MOST_MISTAKES).map(located).chain(total).collect()
+    let total =
+        (mistakes.len() > Script::MAX_REPORTED_ERRORS).then(|| problem(words::mistakes(mistakes.len())));
+    mistakes.iter().take(Script::MAX_REPORTED_ERRORS).map(located).chain(total).collect()
 }
 
 /// The list of lessons or challenges, if the URL names one that does not exist.

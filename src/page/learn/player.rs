@@ -10,7 +10,7 @@ use crate::page::message::script_start::{
 use raftglass_embed::SCRIPT_END;
 use raftglass_run::Pace;
 use raftglass_run::share::standing_at;
-use raftglass_script::script::{Line, Performance, PerformanceState, Script};
+use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::{BranchId, Invariant, Micros, Place};
 use raftglass_text::lessons::Lesson;
 use raftglass_view::kit::bookmark::Bookmark;
@@ -30,7 +30,7 @@ const STEPS: u64 = 200;
 const LEAP: Micros = Micros::from_millis(1_000);
 
 pub struct Player {
-    pub performance: Performance,
+    pub performance: ScriptPlayer,
     pub start: ScriptStart,
     pace: Pace,
     /// The rest of [`DWELL`] for the next line.
@@ -55,7 +55,7 @@ pub struct PlayerView {
     pub lines: Arc<[Line]>,
     /// The current line, from 0.
     pub line: usize,
-    pub standing: PerformanceState,
+    pub standing: PlayerState,
     /// How many expectations were met, and how many there are.
     pub met: (usize, usize),
     pub left: bool,
@@ -69,12 +69,12 @@ pub struct PlayerView {
 
 impl PlayerView {
     pub fn is_over(&self) -> bool {
-        self.left || matches!(self.standing, PerformanceState::Failed(_) | PerformanceState::Done)
+        self.left || matches!(self.standing, PlayerState::Failed(_) | PlayerState::Done)
     }
 }
 
 impl Player {
-    fn new(performance: Performance, start: ScriptStart) -> Player {
+    fn new(performance: ScriptPlayer, start: ScriptStart) -> Player {
         Player {
             performance,
             before_start: start.at > Micros::ZERO,
@@ -95,7 +95,7 @@ impl Player {
         let mut start = ordered.clone();
         // An embed has only one run, so there is none to go back to.
         start.before.take_if(|before| session.run() == Some(before));
-        Player::new(Performance::new(&start.script), start)
+        Player::new(ScriptPlayer::new(&start.script), start)
     }
 
     /// A player for the script of a shared run, at the line that the run has reached.
@@ -179,19 +179,19 @@ impl Player {
 
     /// Whether the script has reached its end without a failure.
     pub fn is_done(&self) -> bool {
-        *self.performance.standing() == PerformanceState::Done
+        *self.performance.state() == PlayerState::Done
     }
 
     /// Whether the script is not advancing: at a note, a question, a violation, or its end.
     pub fn waits(&self) -> bool {
-        *self.performance.standing() != PerformanceState::Going
+        *self.performance.state() != PlayerState::Going
     }
 
     pub fn view(&self, now: Micros) -> PlayerView {
         PlayerView {
             lines: self.performance.lines().clone(),
             line: self.performance.line(),
-            standing: self.performance.standing().clone(),
+            standing: self.performance.state().clone(),
             met: self.performance.expectations(),
             left: self.stopped,
             before: self.start.before.is_some(),
@@ -237,8 +237,8 @@ impl Player {
 
     /// Continues after a note, a question or a violation.
     pub fn go_on(&mut self) {
-        self.conversation.go_on(self.performance.standing());
-        self.performance.go_on();
+        self.conversation.go_on(self.performance.state());
+        self.performance.resume();
     }
 
     /// Records the run's position, and what the script says there.
@@ -263,8 +263,8 @@ impl Player {
         if tolerates {
             // A lesson explains its violations itself. The frame's last event may cause one, which the script sees in the next frame.
             run.session.condone();
-            if *self.performance.standing() == PerformanceState::Broken {
-                self.performance.go_on();
+            if *self.performance.state() == PlayerState::Broken {
+                self.performance.resume();
             }
         }
         self.skip_last_pause(run.session);
@@ -279,13 +279,12 @@ impl Player {
     /// Fast-forwards to the start time, past all notes and questions.
     fn fast_forward(&mut self, run: &mut RunState) {
         let ScriptStart { at, until, plays, .. } = self.start;
-        let is_at =
-            |play: &Performance, line| play.line() >= line && *play.standing() == PerformanceState::Going;
-        let is_there = |play: &Performance| play.is_over() || until.is_some_and(|line| is_at(play, line));
+        let is_at = |play: &ScriptPlayer, line| play.line() >= line && *play.state() == PlayerState::Going;
+        let is_there = |play: &ScriptPlayer| play.is_over() || until.is_some_and(|line| is_at(play, line));
         let end = clock() + SLICE;
         let session = &mut *run.session;
         while session.now() < at && !is_there(&self.performance) && clock() < end {
-            self.performance.go_on();
+            self.performance.resume();
             self.performance.watch(at.min(session.now().plus(LEAP)), session);
             session.flush();
         }
@@ -365,10 +364,10 @@ impl Player {
     fn skip_last_pause(&mut self, session: &mut PageSession) {
         let lines = self.performance.lines().len();
         if self.is_lesson()
-            && matches!(self.performance.standing(), PerformanceState::Speaks(range) if range.end == lines)
+            && matches!(self.performance.state(), PlayerState::Speaks(range) if range.end == lines)
         {
             self.conversation.follow(&self.performance);
-            self.performance.go_on();
+            self.performance.resume();
             self.performance.watch(session.now(), session);
         }
     }

@@ -8,7 +8,7 @@ use crate::page::message::learning::TaskMsg;
 use crate::page::message::script_start::PosedQuestion;
 use crate::page::timeline::soon;
 use raftglass_practice::{Answer, Answers, Question, Series, Weak};
-use raftglass_script::script::{Performance, PerformanceState};
+use raftglass_script::script::{PlayerState, ScriptPlayer};
 use raftglass_view::kit::keys::Command;
 use raftglass_view::learn::progress::TaskNote;
 use std::rc::Rc;
@@ -64,11 +64,11 @@ impl QuestionTask {
     }
 
     /// Follows the progress of the run; `broken` if a violated safety property has stopped it.
-    pub fn refresh(&mut self, run: Option<&Performance>, broken: bool) {
-        let line = run.map(Performance::line);
+    pub fn refresh(&mut self, run: Option<&ScriptPlayer>, broken: bool) {
+        let line = run.map(ScriptPlayer::line);
         self.view.step =
             line.and_then(|line| self.steps.partition_point(|begins| *begins <= line).checked_sub(1));
-        self.view.over = broken || run.is_none_or(|run| *run.standing() != PerformanceState::Going);
+        self.view.over = broken || run.is_none_or(|run| *run.state() != PlayerState::Going);
     }
 
     fn focus_newest(&self, focus: &mut CardFocus) {

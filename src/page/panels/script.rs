@@ -15,7 +15,7 @@ use crate::page::widgets::buttons::Button;
 use crate::page::widgets::part::on_click;
 use editor::Editor;
 use listing::{Listing, Source};
-use raftglass_script::script::{PerformanceState, Script};
+use raftglass_script::script::{PlayerState, Script};
 use raftglass_sim::{Actions, Micros, Setup, World};
 use raftglass_text::{Label, language, scripts as words};
 use std::rc::Rc;
@@ -131,9 +131,9 @@ fn record_view(panel: &ScriptPanel, on: &Callback<Msg>) -> Html {
 
 fn player_view(played: &PlayerView, on: &Callback<Msg>) -> Html {
     let PlayerView { lines, line, standing, met, .. } = played;
-    let (over, failed) = (played.is_over(), matches!(standing, PerformanceState::Failed(_)));
-    let current = (*standing != PerformanceState::Done).then_some(*line);
-    let done = if *standing == PerformanceState::Done { lines.len() } else { *line };
+    let (over, failed) = (played.is_over(), matches!(standing, PlayerState::Failed(_)));
+    let current = (*standing != PlayerState::Done).then_some(*line);
+    let done = if *standing == PlayerState::Done { lines.len() } else { *line };
     // A lesson's later lines would give away the answer.
     let shown = if played.is_lesson && !over { lines.len().min(line + 1) } else { lines.len() };
     html! {
@@ -168,10 +168,10 @@ fn with_tooltip(label: Label, tooltip: Label, msg: Msg) -> Button {
 /// The script's result, unless the card above the cluster shows it.
 fn result_card(played: &PlayerView) -> Html {
     match played.standing {
-        PerformanceState::Broken if !played.left => {
+        PlayerState::Broken if !played.left => {
             html! { <p class="card bad">{ words::SCRIPT_BROKEN }</p> }
         }
-        PerformanceState::Done => {
+        PlayerState::Done => {
             html! { <p class="card good">{ words::script_done(played.met, played.end) }</p> }
         }
         _ => Html::default(),

@@ -11,7 +11,7 @@ use crate::page::message::{Dialog, Msg};
 use crate::page::timeline::Timeline;
 use commands::PageCommand;
 use performing::{LineState, RunningLines};
-use raftglass_script::script::{Line, Script, Surroundings};
+use raftglass_script::script::{CompletionContext, Line, Script};
 use raftglass_text::{palette as text, scripts as words};
 use raftglass_view::shell::palette::{CommandName, Palette};
 use std::rc::Rc;
@@ -21,7 +21,7 @@ use yew::{AttrValue, Callback, Html, html};
 #[derive(Default)]
 pub struct PaletteTool {
     /// The servers and messages that completion offers; `None` while the palette is closed.
-    around: Option<Rc<Surroundings>>,
+    around: Option<Rc<CompletionContext>>,
     commands: Rc<[PageCommand]>,
     initial_line: AttrValue,
     result: LineResult,
@@ -50,13 +50,13 @@ impl PaletteTool {
         if !open {
             self.initial_line = AttrValue::default();
         }
-        self.around = open.then(|| Rc::new(Surroundings::of(run.session.world())));
+        self.around = open.then(|| Rc::new(CompletionContext::of(run.session.world())));
         self.result = LineResult { number: self.result.number, ..LineResult::default() };
     }
 
     /// Runs a text from the command line, or opens the palette with its matches; `false` if it has none.
     pub fn find(&mut self, run: &mut RunState, timeline: &mut Timeline, line: &str) -> bool {
-        let around = Surroundings::of(run.session.world());
+        let around = CompletionContext::of(run.session.world());
         let mut palette = Palette::new(&names(&commands::all(run.playback.playing)), Vec::new(), &around);
         palette.typed(line.to_owned(), line.len(), &around);
         if palette.is_whole() {
@@ -137,7 +137,7 @@ impl PaletteTool {
 
     pub fn refresh(&mut self, run: &RunState) {
         if let Some(known) = &mut self.around {
-            *known = Rc::new(Surroundings::of(run.session.world()));
+            *known = Rc::new(CompletionContext::of(run.session.world()));
         }
     }
 

@@ -5,7 +5,7 @@
 use super::link::script_in_fragment;
 use super::notes::NOTE;
 use raftglass_input as typed;
-use raftglass_script::script::{self, Line, Performance, PerformanceState, Script};
+use raftglass_script::script::{self, Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::{Place, World};
 use std::fmt::Write as _;
 
@@ -43,7 +43,7 @@ pub fn with_script(mut text: String, script: Option<&Script>) -> String {
 pub fn script_in_file(bytes: &[u8]) -> Option<Script> {
     let saved = typed::decode(bytes).ok()?;
     script_in(&saved)
-        .or_else(|| script_in(&script::as_written(&saved)))
+        .or_else(|| script_in(&script::strip_paste_artifacts(&saved)))
         .or_else(|| script_in_fragment(&saved))
 }
 
@@ -58,24 +58,23 @@ pub(super) fn script_in(text: &str) -> Option<Script> {
 /// The script as it stands where it has brought this world: at what it says there, or at its end. `None` if the world has
 /// gone on in another way, or too far.
 #[must_use]
-pub fn standing_at(script: &Script, world: &World) -> Option<Performance> {
+pub fn standing_at(script: &Script, world: &World) -> Option<ScriptPlayer> {
     if world.events() > MOST_EVENTS {
         return None;
     }
     let (end, done) = (Place::of(world), world.record().actions().len());
     let mut own = script.world().ok()?;
-    let mut performance = Performance::new(script);
+    let mut performance = ScriptPlayer::new(script);
     let mut there = None;
     loop {
         let before = (Place::of(&own), performance.line());
-        performance.go_on();
+        performance.resume();
         performance.watch(end.at, &mut own);
-        if *performance.standing() == PerformanceState::Done {
+        if *performance.state() == PlayerState::Done {
             own.advance_to(end.at);
         }
         let actions = own.record().actions().len();
-        let speaks =
-            matches!(performance.standing(), PerformanceState::Speaks(_) | PerformanceState::Asks { .. });
+        let speaks = matches!(performance.state(), PlayerState::Speaks(_) | PlayerState::Asks { .. });
         if actions == done && Place::of(&own) == end && own.digest() == world.digest() {
             there = Some(performance.clone());
             if speaks {
@@ -143,12 +142,12 @@ wait 20ms
     fn a_script_stands_again_where_it_was_left() {
         let script = lesson();
         let mut world = script.world().expect("a world");
-        let mut performance = Performance::new(&script);
+        let mut performance = ScriptPlayer::new(&script);
         let mut said = 0;
         while !performance.is_over() {
-            performance.go_on();
+            performance.resume();
             performance.watch(Micros(u64::MAX), &mut world);
-            let (PerformanceState::Speaks(_) | PerformanceState::Asks { .. }) = performance.standing() else {
+            let (PlayerState::Speaks(_) | PlayerState::Asks { .. }) = performance.state() else {
                 continue;
             };
             said += 1;
@@ -162,7 +161,7 @@ wait 20ms
         assert_eq!(said, 4);
         world.advance_to(world.now().plus(Micros::from_millis(50)));
         let over = standing_at(&script, &world).expect("it has gone on after its end");
-        assert_eq!(over.standing(), &PerformanceState::Done);
+        assert_eq!(over.state(), &PlayerState::Done);
         let mut other = script.world().expect("a world");
         other.advance_to(world.now());
         assert!(standing_at(&script, &other).is_none(), "it has nothing to do with this one");

@@ -43,7 +43,7 @@ pub fn from_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
     if saved.starts_with("{\\rtf") {
         return Err(ShareError::NotText);
     }
-    let written = script::as_written(&saved);
+    let written = script::strip_paste_artifacts(&saved);
     let text = written.as_ref();
     if text
         .chars()
@@ -112,7 +112,7 @@ pub fn is_foreign(bytes: &[u8]) -> bool {
     else {
         return false;
     };
-    let written = script::as_written(&saved);
+    let written = script::strip_paste_artifacts(&saved);
     let text = written.as_ref();
     if is_run(text) || from_text(text).is_some() {
         return false;

@@ -3,7 +3,7 @@
 use super::desk::Desk;
 use raftglass_run::travel::Boarding;
 use raftglass_run::{Session, WhyMemory};
-use raftglass_script::script::{Performance, PerformanceState, Script, Stage};
+use raftglass_script::script::{PlayerState, Script, ScriptPlayer, Stage};
 use raftglass_sim::{Micros, ReplayEnd};
 
 /// Voters do not look at logs. S3 hears nothing until an entry is committed; then it stands for election.
@@ -19,9 +19,9 @@ timeout S3
 ";
 
 fn prepare(stage: &mut impl Stage, script: &Script) {
-    let mut performance = Performance::new(script);
+    let mut performance = ScriptPlayer::new(script);
     while performance.run(100, stage) {}
-    assert_eq!(*performance.standing(), PerformanceState::Done);
+    assert_eq!(*performance.state(), PlayerState::Done);
 }
 
 fn prepared() -> Session<Desk> {

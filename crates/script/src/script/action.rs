@@ -1,17 +1,17 @@
-//! Actions as lines: one table, from which they are printed and parsed.
+//! Printing and parsing of actions, both generated from one table.
 
-use super::error::{Expected, LineError};
-use super::meant;
+use super::lenient;
+use super::line_error::{Expected, LineError};
 use super::quote;
 use super::reader::Reader;
-use super::value::Value;
+use super::setting_value::Value;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, DialValue, MessageId, Micros, Place, Placed, Span};
 use std::mem;
 
-/// Makes the lists of verbs, the printer and the parser from a row for each action: its verb, and its arguments in their order.
-/// An action without a row does not compile.
+/// Generates the verb lists, the printer and the parser from one row per action: its verb and its arguments
+/// in order. An action without a row is a compile error.
 macro_rules! action_lines {
     (
         $($verb:literal => $action:ident { $($argument:ident),* },)+
@@ -19,10 +19,11 @@ macro_rules! action_lines {
             $($disk_verb:literal $(| $alias:literal)? => $disk_action:ident { $($disk_argument:ident),* },)+
         }
     ) => {
-        /// The words with which an action begins.
+        /// The first words of all action lines.
         pub(super) const ACTION_WORDS: &[&str] = &[$($verb,)+ "disk"];
 
-        /// The verb of an action, without its arguments: a `match` on it has to name a new one.
+        /// The kind of an action without its arguments, so that a `match` on verbs is checked for
+        /// exhaustiveness.
         #[derive(Clone, Copy)]
         #[doc(hidden)]
         pub enum Verb {
@@ -41,10 +42,10 @@ macro_rules! action_lines {
             }
         }
 
-        /// The words after `disk S1`.
+        /// The verbs that can follow `disk S1`.
         const DISK_VERBS: &[&str] = &["set", "remove", $($disk_verb),+];
 
-        /// An action as a line has it, without its place.
+        /// Formats an action as a script line, without a position.
         #[must_use]
         pub fn print_action(action: &Action) -> String {
             match action {
@@ -111,25 +112,25 @@ action_lines! {
         "fill" => FillDisk {},
         "free" => FreeDisk {},
         "fail" => FailDisk {},
-        // The first release has written `lie` and `sync`.
+        // `lie` and `sync` are the spellings of the first release.
         "fake-fsync" | "lie" => Lie {},
         "real-fsync" | "sync" => Sync {},
         "slow" => SlowDisk { extra },
     }
 }
 
-/// An action and its place as one line, without its end.
+/// Formats an action and its position as a record line, without a line terminator.
 #[must_use]
 pub fn print_line(placed: &Placed) -> String {
     format!("{} {}", placed.place(), print_action(&placed.action))
 }
 
-/// The action and the place that a line names.
+/// Parses a record line: a position followed by an action.
 ///
 /// # Errors
-/// [`LineError`]: the first place where it is no such line.
+/// Returns a [`LineError`] for the first syntax error in the line.
 pub fn parse_line(line: &str) -> Result<Placed, LineError> {
-    meant::read(line, |reader| {
+    lenient::parse(line, |reader| {
         let Place { at, events: after } = read_place(reader)?;
         let action = parse_action(reader)?;
         reader.end()?;
@@ -150,7 +151,7 @@ fn disk_line(server: ServerId, verb: &str, arguments: &[&dyn Argument]) -> Strin
     line(&format!("disk {server} {verb}"), arguments)
 }
 
-/// A type that stands after the verb of an action.
+/// An action argument that can be printed and parsed.
 trait Argument {
     fn print(&self) -> String;
 
@@ -159,7 +160,7 @@ trait Argument {
         Self: Sized;
 }
 
-/// For each type of argument, the functions that print and parse it.
+/// Implements `Argument` for each type from its print and parse functions.
 macro_rules! arguments {
     ($($type:ty: $print:path, $parse:expr;)+) => {
         $(impl Argument for $type {
@@ -201,14 +202,14 @@ fn print_groups(groups: &[ServerSet]) -> String {
     groups.iter().map(group).collect::<Vec<_>>().join(" | ")
 }
 
-/// Servers, with `|` between groups.
+/// Parses groups of servers separated by `|`.
 fn parse_groups(reader: &mut Reader<'_>) -> Result<Vec<ServerSet>, LineError> {
     let mut groups = Vec::new();
     let mut group = ServerSet::EMPTY;
     loop {
         group.insert(reader.server()?);
-        reader.would_take(Expected::Server);
-        reader.would_take(Expected::Word("|"));
+        reader.note_expected(Expected::Server);
+        reader.note_expected(Expected::Word("|"));
         let ends = reader.at_end();
         if ends || reader.take("|") {
             groups.push(mem::take(&mut group));
@@ -247,7 +248,7 @@ fn parse_dial(reader: &mut Reader<'_>) -> Result<DialValue, LineError> {
     })
 }
 
-/// `@412345 #96`
+/// Parses a position in a run, such as `@412345 #96`.
 pub(super) fn read_place(reader: &mut Reader<'_>) -> Result<Place, LineError> {
     Ok(Place { at: Micros(reader.number("@", u64::MAX)?), events: reader.number("#", u64::MAX)? })
 }

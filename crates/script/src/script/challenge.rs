@@ -1,38 +1,39 @@
-//! Challenges: a script with goals, and what it says of a run.
+//! Challenges (scripts with goals) and the evaluation of a user's run against them.
 
 use super::action::print_action;
+use super::blocker::Blocker;
 use super::failure::Failure;
-use super::hindrance::Hindrance;
 use super::lines::{Line, Script};
 use super::runner::{Runner, run};
 use raftglass_sim::{Action, Place, Record, ReplayEnd, ReplayError, World};
 use std::mem::discriminant;
 
-/// A script with goals. The lines before the first goal lead to where somebody takes over; those after it are a solution.
+/// A script with goals that a user has to reach. The lines before the first goal set up the starting state;
+/// the lines after it are a reference solution.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Challenge {
-    /// What is to be done, in words.
+    /// Task description: the notes before the first goal, joined by spaces.
     pub task: String,
-    /// What is to be reached, in this order.
+    /// The goals, in the order in which they must be reached.
     pub goals: Vec<Goal>,
-    /// The actions that are not allowed, by the first word of their line.
+    /// Forbidden actions, identified by the first word of their script line.
     pub forbidden: Vec<&'static str>,
-    /// What helps, the smallest help first.
+    /// Hints, from least to most revealing.
     pub hints: Vec<String>,
-    /// All of it; run as it is, it shows the solution.
+    /// The complete script. Running it plays the reference solution.
     pub script: Script,
 }
 
-/// Something to be reached.
+/// A condition that a run must reach to solve a challenge, with its description.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Goal {
-    /// In words.
+    /// Description shown to the user.
     pub text: String,
     line: Line,
 }
 
 impl Challenge {
-    /// The challenge that a script is; `None` if it has no goal.
+    /// Extracts the challenge from a script. Returns `None` if the script has no goal.
     #[must_use]
     pub fn of(script: &Script) -> Option<Challenge> {
         let mut challenge = Challenge {
@@ -58,40 +59,42 @@ impl Challenge {
         (!challenge.goals.is_empty()).then_some(challenge)
     }
 
-    /// What leads to where somebody takes over, without a word.
+    /// Returns the script that sets up the starting state: the lines before the first goal, without notes.
     #[must_use]
     pub fn start(&self) -> Script {
         let before = self.script.lines.iter().take_while(|line| !matches!(line, Line::Goal { .. }));
         Script { lines: before.filter(|line| !matches!(line, Line::Prose(_))).cloned().collect() }
     }
 
-    /// An attempt that has not begun.
+    /// Creates a new attempt at the challenge's starting state.
     ///
     /// # Errors
-    /// [`Failure`] where the challenge does not come to its own beginning.
+    /// Returns a [`Failure`] if the lines before the first goal fail.
     pub fn attempt(&self) -> Result<Attempt, Failure> {
         let start = self.start();
         let (mut world, mut runner) = (start.world()?, Runner::new(&start));
         while runner.advance(&mut world)? {}
-        runner.go_on_with(&Script { lines: self.goals.iter().map(|goal| goal.line.clone()).collect() });
-        // The goals are read, and not reached yet.
+        runner.continue_with(&Script { lines: self.goals.iter().map(|goal| goal.line.clone()).collect() });
+        // Registers the goals. The failure that reports them as unreached is expected.
         runner.next(&world).ok();
-        let begin = Moment { world, runner };
+        let start_state = Checkpoint { world, runner };
         Ok(Attempt {
-            now: begin.clone(),
-            begin,
+            current: start_state.clone(),
+            start_state,
             forbidden: self.forbidden.clone(),
-            goals: self.goals.len(),
+            goal_count: self.goals.len(),
             judgement: Judgement::default(),
-            hindered: None,
+            blocker: None,
         })
     }
 
-    /// What this challenge says of a run up to so many events.
+    /// Evaluates the first `events` events of a recorded run against this challenge.
+    ///
+    /// If the challenge's own starting script fails, the result has
+    /// [`begins_otherwise`](Judgement::begins_otherwise) set.
     ///
     /// # Errors
-    /// [`ReplayError`] for a record that no run can have made. A challenge that does not come to its own beginning judges
-    /// every run as one that [begins otherwise](Judgement::begins_otherwise).
+    /// Returns a [`ReplayError`] if the record cannot be replayed.
     pub fn judge(&self, record: &Record, events: u64) -> Result<Judgement, ReplayError> {
         let Ok(mut attempt) = self.attempt() else {
             return Ok(Judgement { begins_otherwise: true, ..Judgement::default() });
@@ -100,79 +103,82 @@ impl Challenge {
         Ok(attempt.judgement)
     }
 
-    /// How many actions its own solution needs.
+    /// Returns the number of actions in the reference solution.
     ///
     /// # Errors
-    /// [`Failure`] where the solution does not reach the goals.
-    pub fn best_known(&self) -> Result<usize, Failure> {
+    /// Returns a [`Failure`] if the solution fails or does not reach the goals.
+    pub fn solution_length(&self) -> Result<usize, Failure> {
         let world = run(&self.script)?;
         let judgement = self.judge(world.record(), world.events());
         Ok(judgement.map_or(0, |judgement| judgement.actions))
     }
 }
 
-/// What a challenge says of a run.
+/// The result of evaluating a run against a challenge.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Judgement {
-    /// How many goals have been reached.
+    /// Number of goals reached.
     pub reached: usize,
-    /// How many actions that took, or how many there were until now.
+    /// Number of actions since the starting state, up to the last goal if the challenge is solved.
     pub actions: usize,
-    /// When the last goal was reached, if it was.
+    /// Position in the run at which the last goal was reached, or `None` if the challenge is unsolved.
     pub solved: Option<Place>,
-    /// An action that is not allowed; what comes after it does not count.
+    /// The first forbidden action in the run, if any. Evaluation stops there.
     pub forbidden: Option<Action>,
-    /// Whether this is a run that does not begin as the challenge does, or has not come so far.
+    /// Whether the run diverges before the challenge's starting state, or has not reached that state yet.
     pub begins_otherwise: bool,
 }
 
-/// A run that is judged while it goes on, also when it goes on from its past in another way.
+/// Incremental evaluation of a run against a challenge. Starts over if the run is rewound or switches to
+/// another branch.
 #[derive(Clone, Debug)]
 pub struct Attempt {
-    begin: Moment,
-    now: Moment,
+    start_state: Checkpoint,
+    current: Checkpoint,
     forbidden: Vec<&'static str>,
-    /// How many there are.
-    goals: usize,
+    /// Total number of goals.
+    goal_count: usize,
     judgement: Judgement,
-    hindered: Option<(Hindrance, ReplayEnd)>,
+    blocker: Option<(Blocker, ReplayEnd)>,
 }
 
 #[derive(Clone, Debug)]
-struct Moment {
+struct Checkpoint {
     world: World,
     runner: Runner,
 }
 
 impl Attempt {
-    /// What the challenge says of the run as far as it was followed.
+    /// Returns the result for the part of the run that has been evaluated so far.
     #[must_use]
     pub fn judgement(&self) -> &Judgement {
         &self.judgement
     }
 
-    /// What keeps the run from the next goal, and the last place before that.
+    /// Returns the blocker of the next goal, if any, and the last position in the run before it appeared.
     #[must_use]
-    pub fn hindered(&self) -> Option<&(Hindrance, ReplayEnd)> {
-        self.hindered.as_ref()
+    pub fn blocker(&self) -> Option<&(Blocker, ReplayEnd)> {
+        self.blocker.as_ref()
     }
 
-    /// Whether something was done, or has happened, since the beginning.
+    /// Returns whether any action or event has occurred since the starting state.
     #[must_use]
     pub fn has_begun(&self) -> bool {
-        let steps = |moment: &Moment| (moment.world.events(), moment.world.record().actions().len());
-        steps(&self.now) != steps(&self.begin)
+        let steps = |moment: &Checkpoint| (moment.world.events(), moment.world.record().actions().len());
+        steps(&self.current) != steps(&self.start_state)
     }
 
-    /// Looks at a run up to so many events, at most at this many of them now; `true` when it has seen all.
+    /// Continues evaluating `record` up to its first `events` events, replaying at most `max_events` events
+    /// and actions in this call. Returns `true` if the evaluation is complete.
     ///
     /// # Errors
-    /// [`ReplayError`] for a record that no run can have made.
+    /// Returns a [`ReplayError`] if the record cannot be replayed.
     pub fn follow(&mut self, record: &Record, events: u64, max_events: u64) -> Result<bool, ReplayError> {
-        if !self.now.leads_to(record, events) {
-            (self.now, self.judgement, self.hindered) = (self.begin.clone(), Judgement::default(), None);
+        if !self.current.is_prefix_of(record, events) {
+            (self.current, self.judgement, self.blocker) =
+                (self.start_state.clone(), Judgement::default(), None);
         }
-        self.judgement.begins_otherwise = !self.now.leads_to(record, events);
+        self.judgement.begins_otherwise = !self.current.is_prefix_of(record, events);
         self.judgement.forbidden = None;
         if self.judgement.begins_otherwise {
             return Ok(true);
@@ -181,11 +187,11 @@ impl Attempt {
             if self.judgement.solved.is_some() {
                 return Ok(true);
             }
-            let (here, done) = (self.now.world.events(), self.now.world.record().actions().len());
+            let (here, done) = (self.current.world.events(), self.current.world.record().actions().len());
             let next = record.actions().get(done);
             let until = match next {
                 Some(next) if next.after == here => {
-                    if self.forbidden.iter().any(|word| is_begun_by(&next.action, word)) {
+                    if self.forbidden.iter().any(|word| has_verb(&next.action, word)) {
                         self.judgement.forbidden = Some(next.action.clone());
                         return Ok(true);
                     }
@@ -194,35 +200,36 @@ impl Attempt {
                 _ if here >= events => return Ok(true),
                 _ => ReplayEnd::Steps { events: here + 1, actions: done },
             };
-            record.advance_world(&mut self.now.world, until, u64::MAX)?;
-            let world = &self.now.world;
+            record.advance_world(&mut self.current.world, until, u64::MAX)?;
+            let world = &self.current.world;
             if (world.events(), world.record().actions().len()) == (here, done) {
-                // Nothing happens any more.
+                // No more events are scheduled.
                 return Ok(true);
             }
-            self.see(ReplayEnd::Steps { events: here, actions: done });
+            self.update(ReplayEnd::Steps { events: here, actions: done });
         }
         Ok(false)
     }
 
-    /// Looks at what has come after this place.
-    fn see(&mut self, last: ReplayEnd) {
-        let world = &self.now.world;
-        let before = self.begin.world.record().actions().len();
-        self.judgement.reached = self.now.runner.reached(world);
+    /// Updates the judgement and the blocker after one replay step. `previous` is the position before that
+    /// step.
+    fn update(&mut self, previous: ReplayEnd) {
+        let world = &self.current.world;
+        let before = self.start_state.world.record().actions().len();
+        self.judgement.reached = self.current.runner.goals_reached(world);
         self.judgement.actions = world.record().actions().len() - before;
-        self.judgement.solved = (self.judgement.reached == self.goals).then(|| Place::of(world));
-        let hindrance = self.now.runner.hindrance(world, &self.forbidden);
-        self.hindered = hindrance.map(|hindrance| match &self.hindered {
-            Some((known, since)) if discriminant(known) == discriminant(&hindrance) => (hindrance, *since),
-            _ => (hindrance, last),
+        self.judgement.solved = (self.judgement.reached == self.goal_count).then(|| Place::of(world));
+        let blocker = self.current.runner.blocker(world, &self.forbidden);
+        self.blocker = blocker.map(|blocker| match &self.blocker {
+            Some((known, since)) if discriminant(known) == discriminant(&blocker) => (blocker, *since),
+            _ => (blocker, previous),
         });
     }
 }
 
-impl Moment {
-    /// Whether a run up to so many events comes past this moment.
-    fn leads_to(&self, record: &Record, events: u64) -> bool {
+impl Checkpoint {
+    /// Returns whether the first `events` events of `record` pass through this state.
+    fn is_prefix_of(&self, record: &Record, events: u64) -> bool {
         let own = self.world.record();
         let done = own.actions().len();
         let same = own.actions().first_difference(record.actions()).is_none_or(|first| first >= done);
@@ -233,7 +240,22 @@ impl Moment {
     }
 }
 
-/// Whether the line of an action begins with this word.
-fn is_begun_by(action: &Action, word: &str) -> bool {
-    print_action(action).split(' ').next() == Some(word)
+/// Returns whether the script line of `action` starts with `verb`.
+fn has_verb(action: &Action, verb: &str) -> bool {
+    print_action(action).split(' ').next() == Some(verb)
+}
+
+// Names from earlier releases.
+impl Challenge {
+    #[doc(hidden)]
+    pub fn best_known(&self) -> Result<usize, Failure> {
+        self.solution_length()
+    }
+}
+
+impl Attempt {
+    #[doc(hidden)]
+    pub fn hindered(&self) -> Option<&(Blocker, ReplayEnd)> {
+        self.blocker()
+    }
 }

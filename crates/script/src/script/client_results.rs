@@ -1,40 +1,40 @@
-//! What clients have come to know: `c1 answered 2`, `read lost`.
+//! Conditions on the outcome of client requests, such as `c1 answered 2` and `read lost`.
 
-use super::error::{Expected, LineError};
+use super::line_error::{Expected, LineError};
 use super::quote;
 use super::reader::Reader;
 use raftglass_node::kv::ClientId;
 use raftglass_sim::{ClientStep, ReadResult, RequestOutcome, World};
 use std::fmt;
 
-/// Who asked; what counts is what was asked for last.
+/// The source of a client request in a condition. The condition applies to that source's most recent request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Asker {
-    /// `c1`: this client, with `ask`.
+    /// `c1`: a retrying client, driven by the `ask` action.
     Client(ClientId),
-    /// `read`: with `read`.
+    /// `read`: the most recent `read` action.
     Read,
-    /// `request`: with `propose`.
+    /// `request`: the most recent `propose` action.
     Request,
 }
 
-/// What has become of what was asked for.
+/// The outcome of a client request, as known to the client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Fate {
-    /// `waits`: there is no answer yet.
+pub enum ClientOutcome {
+    /// `waits`: no reply has arrived yet.
     Waits,
-    /// `answered ok`: there is, and this is it; what a read finds, `"not found"` if there is no such key.
+    /// `answered ok`: the reply. For a read this is the value, or `"not found"` if the key does not exist.
     Answered(String),
-    /// `lost`: it will never be done.
+    /// `lost`: the request will never be executed.
     Lost,
-    /// `unknown`: it may have been done, or not; there will be no answer.
+    /// `unknown`: no reply will arrive, and the request may or may not have been executed.
     Unknown,
 }
 
-const FATES: &[&str] = &["waits", "answered", "lost", "unknown"];
+const OUTCOME_WORDS: &[&str] = &["waits", "answered", "lost", "unknown"];
 
 impl Asker {
-    /// The first word has been seen, and not been taken.
+    /// Parses `read`, `request` or a client ID such as `c1`.
     pub(super) fn read(reader: &mut Reader<'_>) -> Result<Asker, LineError> {
         if reader.take("read") {
             return Ok(Asker::Read);
@@ -45,45 +45,46 @@ impl Asker {
         reader.number("c", u64::MAX).map(|number| Asker::Client(ClientId(number)))
     }
 
-    /// What has become of the last read or request of this world; of a client's command its steps tell.
-    pub(super) fn found(self, world: &World) -> Option<Fate> {
+    /// Returns the outcome of the most recent read or proposal. Returns `None` for retrying clients, whose
+    /// outcomes are tracked in `RunStats`.
+    pub(super) fn last_outcome(self, world: &World) -> Option<ClientOutcome> {
         match self {
             Asker::Client(_) => None,
             Asker::Read => world.reads().back().map(|read| match &read.result {
-                ReadResult::Pending => Fate::Waits,
-                ReadResult::Answered { value: Some(value), .. } => Fate::Answered(value.clone()),
-                ReadResult::Answered { value: None, .. } => Fate::Answered("not found".to_owned()),
-                ReadResult::Lost { .. } => Fate::Lost,
+                ReadResult::Pending => ClientOutcome::Waits,
+                ReadResult::Answered { value: Some(value), .. } => ClientOutcome::Answered(value.clone()),
+                ReadResult::Answered { value: None, .. } => ClientOutcome::Answered("not found".to_owned()),
+                ReadResult::Lost { .. } => ClientOutcome::Lost,
             }),
             Asker::Request => world.requests().last().map(|request| match &request.outcome {
-                RequestOutcome::Pending => Fate::Waits,
-                RequestOutcome::Answered { answer, .. } => Fate::Answered(answer.to_string()),
-                RequestOutcome::Lost { .. } => Fate::Lost,
-                RequestOutcome::Maybe { .. } => Fate::Unknown,
+                RequestOutcome::Pending => ClientOutcome::Waits,
+                RequestOutcome::Answered { answer, .. } => ClientOutcome::Answered(answer.to_string()),
+                RequestOutcome::Lost { .. } => ClientOutcome::Lost,
+                RequestOutcome::Maybe { .. } => ClientOutcome::Unknown,
             }),
         }
     }
 }
 
-impl Fate {
-    /// What a client's step makes of its command; `None` if it goes on as before.
-    pub(super) fn after(step: &ClientStep) -> Option<Fate> {
+impl ClientOutcome {
+    /// Returns the outcome of a client's command after `step`, or `None` if the step does not change it.
+    pub(super) fn from_step(step: &ClientStep) -> Option<ClientOutcome> {
         match step {
-            ClientStep::Began { .. } => Some(Fate::Waits),
-            ClientStep::Answered { answer } => Some(Fate::Answered(answer.to_string())),
-            ClientStep::GaveUp { .. } => Some(Fate::Unknown),
+            ClientStep::Began { .. } => Some(ClientOutcome::Waits),
+            ClientStep::Answered { answer } => Some(ClientOutcome::Answered(answer.to_string())),
+            ClientStep::GaveUp { .. } => Some(ClientOutcome::Unknown),
             ClientStep::Asks { .. } | ClientStep::Taken { .. } => None,
         }
     }
 
-    pub(super) fn read(reader: &mut Reader<'_>) -> Result<Fate, LineError> {
+    pub(super) fn read(reader: &mut Reader<'_>) -> Result<ClientOutcome, LineError> {
         let word = reader.word();
         match word.text {
-            "waits" => Ok(Fate::Waits),
-            "answered" => reader.text().map(Fate::Answered),
-            "lost" => Ok(Fate::Lost),
-            "unknown" => Ok(Fate::Unknown),
-            _ => Err(reader.error(word, Expected::OneOf(FATES))),
+            "waits" => Ok(ClientOutcome::Waits),
+            "answered" => reader.text().map(ClientOutcome::Answered),
+            "lost" => Ok(ClientOutcome::Lost),
+            "unknown" => Ok(ClientOutcome::Unknown),
+            _ => Err(reader.error(word, Expected::OneOf(OUTCOME_WORDS))),
         }
     }
 }
@@ -98,13 +99,13 @@ impl fmt::Display for Asker {
     }
 }
 
-impl fmt::Display for Fate {
+impl fmt::Display for ClientOutcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Fate::Waits => f.write_str("waits"),
-            Fate::Answered(answer) => write!(f, "answered {}", quote::Text(answer)),
-            Fate::Lost => f.write_str("lost"),
-            Fate::Unknown => f.write_str("unknown"),
+            ClientOutcome::Waits => f.write_str("waits"),
+            ClientOutcome::Answered(answer) => write!(f, "answered {}", quote::Text(answer)),
+            ClientOutcome::Lost => f.write_str("lost"),
+            ClientOutcome::Unknown => f.write_str("unknown"),
         }
     }
 }

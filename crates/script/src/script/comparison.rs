@@ -1,22 +1,22 @@
-//! Comparing a number: `= 3`, `>= 3`.
+//! Numeric comparisons in conditions, such as `= 3` and `>= 3`.
 
-use super::error::{Expected, LineError};
+use super::line_error::{Expected, LineError};
 use super::reader::Reader;
 use std::fmt;
 
-/// What a number has to be.
+/// A comparison against a constant, such as `>= 3`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Comparison {
-    /// How it compares.
+    /// The comparison operator.
     pub operator: Operator,
-    /// With what.
+    /// The right-hand operand.
     pub number: u64,
 }
 
-/// How two numbers compare.
+/// A comparison operator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Operator {
-    /// `=`, which may be left out.
+    /// `=`, which may be omitted.
     Equal,
     /// `!=`
     Unequal,
@@ -40,27 +40,27 @@ const OPERATORS: [(Operator, &str); 6] = [
 ];
 
 impl Comparison {
-    /// Exactly this number.
+    /// Creates the comparison `= number`.
     #[must_use]
     pub fn exactly(number: u64) -> Comparison {
         Comparison { operator: Operator::Equal, number }
     }
 
-    /// Whether a number is so.
+    /// Returns whether `actual` satisfies the comparison.
     #[must_use]
-    pub fn holds(self, found: u64) -> bool {
+    pub fn holds(self, actual: u64) -> bool {
         match self.operator {
-            Operator::Equal => found == self.number,
-            Operator::Unequal => found != self.number,
-            Operator::Less => found < self.number,
-            Operator::AtMost => found <= self.number,
-            Operator::More => found > self.number,
-            Operator::AtLeast => found >= self.number,
+            Operator::Equal => actual == self.number,
+            Operator::Unequal => actual != self.number,
+            Operator::Less => actual < self.number,
+            Operator::AtMost => actual <= self.number,
+            Operator::More => actual > self.number,
+            Operator::AtLeast => actual >= self.number,
         }
     }
 
-    /// The greatest number that is so, if there is one.
-    pub(super) fn most(self) -> Option<u64> {
+    /// Returns the inclusive upper bound of the comparison, or `None` if it is unbounded or unsatisfiable.
+    pub(super) fn upper_bound(self) -> Option<u64> {
         match self.operator {
             Operator::Equal | Operator::AtMost => Some(self.number),
             Operator::Less => self.number.checked_sub(1),
@@ -84,7 +84,7 @@ impl Comparison {
 }
 
 impl fmt::Display for Comparison {
-    /// `=` is left out.
+    /// Omits the operator `=`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let named = OPERATORS.iter().find(|(operator, _)| *operator == self.operator);
         match named {

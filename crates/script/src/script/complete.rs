@@ -1,75 +1,77 @@
-//! What fits next in a line that is being written.
+//! Autocompletion of script lines.
 //!
-//! The line is read by the parser itself, with somebody who listens to what it looks for at the place where the last
-//! word begins: what is offered there cannot be anything else than what the parser would take.
+//! Completion runs the real parser on the line and records the input that it expects where the last word
+//! starts, so completions always agree with the grammar.
 
+mod context;
 mod examples;
-mod surroundings;
 
-pub use surroundings::Surroundings;
+pub use context::CompletionContext;
 
-use super::error::Expected;
+use super::line_error::Expected;
 use super::lines::Line;
+use super::parse_log::ParseLog;
 use super::reader::Reader;
-use super::reader_notes::ReaderNotes;
-use super::setup::{FIRST, value_of};
+use super::setup::{SETUP_KEYWORD, value_of};
 use super::step::{MessageVerb, Step};
 use examples::Examples;
 use raftglass_raft::ServerId;
 use std::ops::Range;
 
-/// Something that fits.
+/// A completion candidate for a partially typed script line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Offer {
-    /// In the place of which bytes of the line it goes.
+    /// Byte range of the line that the completion replaces.
     pub place: Range<usize>,
-    /// What to put there.
+    /// The replacement text.
     pub text: String,
-    /// What sort of thing it is.
-    pub sort: Sort,
+    /// The category of the completion.
+    pub sort: OfferKind,
 }
 
 impl Offer {
-    /// What stands between it and what comes next: a space, but for a name whose value is right behind it.
+    /// Returns the separator to insert after the completion: a space, or nothing after `name=`.
     #[must_use]
     pub fn space(&self) -> &'static str {
-        if has_its_value_behind(&self.text) { "" } else { " " }
+        if ends_with_setting_name(&self.text) { "" } else { " " }
     }
 }
 
-/// Whether a line ends with the name of something and `=`. The comparison `>=` is a word by itself.
-fn has_its_value_behind(line: &str) -> bool {
+/// Returns whether `line` ends with `name=`, as opposed to an operator such as `>=`.
+fn ends_with_setting_name(line: &str) -> bool {
     line.strip_suffix('=').is_some_and(|name| name.ends_with(|last: char| last.is_ascii_alphanumeric()))
 }
 
-/// What sort of thing fits.
+/// The category of a completion candidate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Sort {
-    /// A word with which a line begins.
+pub enum OfferKind {
+    /// A command: the first word of a line.
     Command(&'static str),
-    /// A word of the language.
+    /// A keyword in any later position.
     Word(&'static str),
-    /// The name of a setting, up to its value.
+    /// The name of a setting, completed as `name=`.
     Setting(&'static str),
-    /// A server.
+    /// A server ID.
     Server(ServerId),
-    /// A message that is on its way, by its whole name.
+    /// The full name of a message in flight.
     Message,
-    /// A value: one of many that would fit.
+    /// An example value, such as a number or a duration.
     Value,
 }
 
-/// What fits at the cursor of a line: a place in it in bytes, at the border of a character. What stands after the
-/// cursor counts for nothing. The best comes first; what has been begun already has to begin alike, in either case.
+/// Returns the completions at the byte offset `cursor` of `line`, best first.
+///
+/// Text after the cursor is ignored, and the partially typed word is matched as a case-insensitive prefix.
+/// The result is empty if `cursor` is not on a character boundary.
 #[must_use]
-pub fn complete(line: &str, cursor: usize, around: &Surroundings) -> Vec<Offer> {
+pub fn complete(line: &str, cursor: usize, context: &CompletionContext) -> Vec<Offer> {
     let Some(line) = line.get(..cursor) else { return Vec::new() };
-    let start = last_word(line);
-    let (before, begun) = line.split_at(start);
-    let offers = Offers { before, begun, around };
-    let mut found = offers.messages();
-    for expected in wanted(before) {
-        for offer in offers.fitting(expected) {
+    let start = last_word_start(line);
+    let (before, prefix) = line.split_at(start);
+    let completer = Completer { before, prefix, context };
+    let mut found = completer.messages();
+    for expected in expected_at_end(before) {
+        for offer in completer.offers_for(expected) {
             if !found.iter().any(|known: &Offer| known.text == offer.text) {
                 found.push(offer);
             }
@@ -78,97 +80,107 @@ pub fn complete(line: &str, cursor: usize, around: &Surroundings) -> Vec<Offer> 
     found
 }
 
-/// Where the last word of a line begins: at its end after a space, or after what has a value right behind it.
-fn last_word(line: &str) -> usize {
-    let apart = line.is_empty() || line.ends_with([' ', ':']) || has_its_value_behind(line);
-    listen(line).last_word(|at| at < line.len() || (apart && at == line.len()))
+/// Returns the byte offset of the word being completed, which is the end of the line after a space, a colon
+/// or `name=`.
+fn last_word_start(line: &str) -> usize {
+    let at_word_start = line.is_empty() || line.ends_with([' ', ':']) || ends_with_setting_name(line);
+    parse_with_log(line).last_word_start(|at| at < line.len() || (at_word_start && at == line.len()))
 }
 
-/// What would fit at the end of a line.
-fn wanted(line: &str) -> Vec<Expected> {
-    listen(line).wanted_at(line.len())
+/// Returns the input that the parser accepts at the end of `line`.
+fn expected_at_end(line: &str) -> Vec<Expected> {
+    parse_with_log(line).expected_at(line.len())
 }
 
-fn listen(line: &str) -> ReaderNotes {
-    let heard = ReaderNotes::default();
-    let mut reader = Reader::heard_by(line, &heard);
-    // What is wrong with it is heard.
+fn parse_with_log(line: &str) -> ParseLog {
+    let log = ParseLog::default();
+    let mut reader = Reader::with_log(line, &log);
+    // Parse errors are ignored: the log records the expected input.
     if reader.at_end() {
         Step::read(&mut reader).ok();
-        Reader::heard_by(line, &heard).would_take(Expected::Word(FIRST));
+        Reader::with_log(line, &log).note_expected(Expected::Word(SETUP_KEYWORD));
     } else {
         Line::read(&mut reader).ok();
     }
-    heard
+    log
 }
 
-/// What is offered at a place.
-struct Offers<'a> {
+/// Generates the completions for one position in a line.
+struct Completer<'a> {
     before: &'a str,
-    /// What has been begun there.
-    begun: &'a str,
-    around: &'a Surroundings,
+    /// The partially typed word.
+    prefix: &'a str,
+    context: &'a CompletionContext,
 }
 
-impl Offers<'_> {
-    fn fitting(&self, expected: Expected) -> Vec<Offer> {
+impl Completer<'_> {
+    fn offers_for(&self, expected: Expected) -> Vec<Offer> {
         match expected {
             Expected::OneOf(words) => words.iter().flat_map(|word| self.word(word)).collect(),
             Expected::Word(word) => self.word(word),
             Expected::Server => self.servers(),
-            other => self.values(self.examples().of(other)),
+            other => self.values(self.examples().for_expected(other)),
         }
     }
 
     fn examples(&self) -> Examples<'_> {
-        Examples { before: self.before, begun: self.begun, around: self.around }
+        Examples { before: self.before, prefix: self.prefix, context: self.context }
     }
 
     fn word(&self, word: &'static str) -> Vec<Offer> {
-        let is_setting = self.before.trim_start().starts_with(FIRST) && self.before.ends_with(' ');
+        let is_setting = self.before.trim_start().starts_with(SETUP_KEYWORD) && self.before.ends_with(' ');
         match word {
             "S1" => self.servers(),
-            "c1" => self.values(self.examples().of(Expected::Number { before: "c", min: 1, max: u64::MAX })),
-            name if is_setting && value_of(name, &self.around.setup).is_some() => {
+            "c1" => self.values(self.examples().for_expected(Expected::Number {
+                before: "c",
+                min: 1,
+                max: u64::MAX,
+            })),
+            name if is_setting && value_of(name, &self.context.setup).is_some() => {
                 let text = format!("{name}=");
-                let stands = self.before.contains(&format!(" {text}"));
-                if stands { Vec::new() } else { self.offer(text, Sort::Setting(name)).into_iter().collect() }
+                let already_set = self.before.contains(&format!(" {text}"));
+                if already_set {
+                    Vec::new()
+                } else {
+                    self.offer(text, OfferKind::Setting(name)).into_iter().collect()
+                }
             }
             word => {
                 let first = self.before.trim_start().is_empty();
-                let sort = if first { Sort::Command(word) } else { Sort::Word(word) };
+                let sort = if first { OfferKind::Command(word) } else { OfferKind::Word(word) };
                 self.offer(word.to_owned(), sort).into_iter().collect()
             }
         }
     }
 
     fn servers(&self) -> Vec<Offer> {
-        let servers = (1..=self.around.setup.servers).filter_map(ServerId::new);
-        servers.filter_map(|server| self.offer(server.to_string(), Sort::Server(server))).collect()
+        let servers = (1..=self.context.setup.servers).filter_map(ServerId::new);
+        servers.filter_map(|server| self.offer(server.to_string(), OfferKind::Server(server))).collect()
     }
 
     fn values(&self, values: Vec<String>) -> Vec<Offer> {
-        values.into_iter().filter_map(|value| self.offer(value, Sort::Value)).collect()
+        values.into_iter().filter_map(|value| self.offer(value, OfferKind::Value)).collect()
     }
 
-    /// The messages on their way, where one has to be named: the whole name goes in the place of what has been begun.
+    /// Completes the name of a message in flight after a verb such as `drop`. A completion replaces all text
+    /// after the verb.
     fn messages(&self) -> Vec<Offer> {
-        let (line, words) = (format!("{}{}", self.before, self.begun), self.before.trim_start());
+        let (line, words) = (format!("{}{}", self.before, self.prefix), self.before.trim_start());
         let verb = MessageVerb::names().find(|verb| words.starts_with(&format!("{verb} ")));
         let Some(verb) = verb else { return Vec::new() };
         let start = line.len() - line.trim_start().len() + verb.len() + 1;
-        let begun = line[start..].to_lowercase();
-        let names = self.around.messages.iter().filter(|name| name.to_lowercase().starts_with(&begun));
+        let prefix = line[start..].to_lowercase();
+        let names = self.context.messages.iter().filter(|name| name.to_lowercase().starts_with(&prefix));
         let offer =
-            |name: &String| Offer { place: start..line.len(), text: name.clone(), sort: Sort::Message };
+            |name: &String| Offer { place: start..line.len(), text: name.clone(), sort: OfferKind::Message };
         names.map(offer).collect()
     }
 
-    /// Offers a text if what has been begun begins alike.
-    fn offer(&self, text: String, sort: Sort) -> Option<Offer> {
-        let begins = text.to_lowercase().starts_with(&self.begun.to_lowercase());
+    /// Creates a completion if `text` starts with the typed prefix, ignoring case.
+    fn offer(&self, text: String, sort: OfferKind) -> Option<Offer> {
+        let is_match = text.to_lowercase().starts_with(&self.prefix.to_lowercase());
         let start = self.before.len();
-        begins.then(|| Offer { place: start..start + self.begun.len(), text, sort })
+        is_match.then(|| Offer { place: start..start + self.prefix.len(), text, sort })
     }
 }
 

@@ -1,91 +1,94 @@
-//! What can be true of a world: what a script waits for, and what it expects.
+//! Types for the conditions of `wait until`, `expect`, `goal` and `answer` lines.
 
-use super::client_results::{Asker, Fate};
+use super::client_results::{Asker, ClientOutcome};
 use super::comparison::Comparison;
 use super::entries::LogEntry;
 use super::message::Pattern;
 use raftglass_raft::ServerId;
 use raftglass_sim::Invariant;
 
-/// Something that is true of a world or not.
+/// A predicate on the state of a simulated cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Condition {
-    /// `S1 leader`, `all commit >= 3`: so many servers are like that.
+    /// `S1 leader`, `all commit >= 3`: the selected servers satisfy the fact.
     Servers(ServerSelector, Fact),
-    /// `leader`, `no leader`: a running server leads, in the newest term that a running server knows.
+    /// `leader`, `no leader`: whether a running server is the leader in the highest term of any running
+    /// server.
     Leader(bool),
-    /// `messages RequestVote S1 any <= 4`: so many of them were sent since the last `mark`.
+    /// `messages RequestVote S1 any <= 4`: compares the number of matching messages sent since the last
+    /// `mark`.
     Messages(Pattern, Comparison),
-    /// `c1 answered 2`, `read waits`: this has become of what was asked for last.
-    Asked(Asker, Fate),
-    /// `invariants hold`: nothing that Raft promises has been broken.
+    /// `c1 answered 2`, `read waits`: the most recent client request has this outcome.
+    Asked(Asker, ClientOutcome),
+    /// `invariants hold`: no invariant has been violated.
     InvariantsHold,
-    /// `violated ElectionSafety S1`: this has been broken, by this server if one is named.
+    /// `violated ElectionSafety S1`: the invariant has been violated, by the given server if there is one.
     Violated(Invariant, Option<ServerId>),
-    /// `S1 leader and S5 leader`: all of these at the same moment, two at least.
+    /// `S1 leader and S5 leader`: two or more conditions hold at the same time.
     And(Vec<Condition>),
 }
 
-/// Of whom something has to be true.
+/// Selects the servers that must satisfy a [`Fact`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ServerSelector {
-    /// This one.
+    /// The given server.
     One(ServerId),
     /// Every server.
     All,
-    /// Every server that runs, one at least.
+    /// Every running server, of which there must be at least one.
     Running,
     /// More than half of all servers.
     Majority,
-    /// One at least.
+    /// At least one server.
     Any,
-    /// Not one.
+    /// No server.
     None,
 }
 
-/// What can be true of a server. Of one that is stopped counts what its disk holds; what only memory holds is never
-/// true of it.
+/// A predicate on the state of one server.
+///
+/// For a stopped server, persistent state is read from its disk, and predicates on volatile state are false.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Fact {
-    /// `leader`: it is.
-    Is(Being),
-    /// `commit >= 3`: a number of its state.
+    /// `leader`, `stopped`: the server has this role or status.
+    Is(ServerStatus),
+    /// `commit >= 3`: compares a numeric state variable.
     Number(Number, Comparison),
-    /// `vote S2`, `vote none`: votedFor.
+    /// `vote S2`, `vote none`: votedFor has this value.
     Vote(Option<ServerId>),
-    /// `follows S2`, `follows none`: the leader that it knows in its term.
+    /// `follows S2`, `follows none`: the leader that the server knows for its current term.
     Follows(Option<ServerId>),
-    /// `log 1:a 2:"set x 5" 2:noop`, `log empty`: exactly these entries, from index 1 on.
+    /// `log 1:a 2:"set x 5" 2:noop`, `log empty`: the log consists of exactly these entries.
     Log(Vec<LogEntry>),
-    /// `has 2:b`: this entry, wherever in its log.
+    /// `has 2:b`: the log contains this entry at any index.
     Has(LogEntry),
-    /// `key x 5`, `key x none`: what its key-value store holds.
+    /// `key x 5`, `key x none`: a key has this value in the server's key-value store.
     Key {
-        /// Which key.
+        /// The key to look up.
         key: String,
-        /// Its value; `None` for none.
+        /// The expected value, or `None` if the key must be absent.
         value: Option<String>,
     },
-    /// `match S2 = 3`, `next S2 = 4`: what a leader keeps of a follower.
+    /// `match S2 = 3`, `next S2 = 4`: compares the leader's matchIndex or nextIndex for a follower.
     Peer(PeerNumber, ServerId, Comparison),
 }
 
-/// What a server can be.
+/// A server's Raft role, or whether it is running, as tested by a condition.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Being {
-    /// It follows (§5.1).
+pub enum ServerStatus {
+    /// The server is a follower (§5.1).
     Follower,
-    /// It asks for votes.
+    /// The server is a candidate.
     Candidate,
-    /// It leads.
+    /// The server is a leader.
     Leader,
-    /// It runs, whatever its role.
+    /// The server is running, in any role.
     Running,
-    /// It does not run.
+    /// The server is stopped.
     Stopped,
 }
 
-/// A number of a server's state (Figure 2).
+/// A numeric state variable of a server (Figure 2).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Number {
     /// currentTerm.
@@ -100,7 +103,7 @@ pub enum Number {
     Durable,
 }
 
-/// A number that a leader keeps of a follower (Figure 2, Volatile state on leaders).
+/// An index that a leader maintains for each follower (Figure 2, Volatile state on leaders).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum PeerNumber {
     /// matchIndex\[\].

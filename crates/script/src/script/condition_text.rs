@@ -1,10 +1,10 @@
-//! Conditions as text.
+//! Parsing and printing of conditions.
 
-use super::client_results::{Asker, Fate};
+use super::client_results::{Asker, ClientOutcome};
 use super::comparison::Comparison;
-use super::condition::{Being, Condition, Fact, Number, PeerNumber, ServerSelector};
+use super::condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
 use super::entries::{Entries, read_entries, read_entry};
-use super::error::{Expected, LineError};
+use super::line_error::{Expected, LineError};
 use super::message::Pattern;
 use super::quote;
 use super::reader::{Reader, Word};
@@ -12,11 +12,11 @@ use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Invariant;
 use std::fmt;
 
-/// Between conditions that are true at the same moment.
+/// The keyword that joins conditions.
 const AND: &str = "and";
 
-/// What a condition can begin with; a server as well.
-const FIRST: &[&str] = &[
+/// The words that can start a condition. `S1` and `c1` stand for any server and any client.
+const CONDITION_WORDS: &[&str] = &[
     "S1",
     "all",
     "running",
@@ -33,8 +33,8 @@ const FIRST: &[&str] = &[
     "violated",
 ];
 
-/// What can be said of a server.
-const FACTS: &[&str] = &[
+/// The words that can start a fact about a server.
+const FACT_WORDS: &[&str] = &[
     "follower",
     "candidate",
     "leader",
@@ -54,7 +54,7 @@ const FACTS: &[&str] = &[
     "next",
 ];
 
-const WHO: [(ServerSelector, &str); 5] = [
+const SELECTORS: [(ServerSelector, &str); 5] = [
     (ServerSelector::All, "all"),
     (ServerSelector::Running, "running"),
     (ServerSelector::Majority, "majority"),
@@ -62,12 +62,12 @@ const WHO: [(ServerSelector, &str); 5] = [
     (ServerSelector::None, "none"),
 ];
 
-const BEINGS: [(Being, &str); 5] = [
-    (Being::Follower, "follower"),
-    (Being::Candidate, "candidate"),
-    (Being::Leader, "leader"),
-    (Being::Running, "running"),
-    (Being::Stopped, "stopped"),
+const STATUSES: [(ServerStatus, &str); 5] = [
+    (ServerStatus::Follower, "follower"),
+    (ServerStatus::Candidate, "candidate"),
+    (ServerStatus::Leader, "leader"),
+    (ServerStatus::Running, "running"),
+    (ServerStatus::Stopped, "stopped"),
 ];
 
 const NUMBERS: [(Number, &str); 5] = [
@@ -80,14 +80,14 @@ const NUMBERS: [(Number, &str); 5] = [
 
 const PEER_NUMBERS: [(PeerNumber, &str); 2] = [(PeerNumber::Match, "match"), (PeerNumber::Next, "next")];
 
-/// The one that a word names.
-fn named<T: Copy>(words: &[(T, &str)], word: Word<'_>) -> Option<T> {
-    words.iter().find(|(_, name)| *name == word.text).map(|(named, _)| *named)
+/// Looks up the value for `word` in a keyword table.
+fn lookup<T: Copy>(words: &[(T, &str)], word: Word<'_>) -> Option<T> {
+    words.iter().find(|(_, name)| *name == word.text).map(|(value, _)| *value)
 }
 
-/// The word for one.
-fn name_of<T: PartialEq>(words: &[(T, &'static str)], named: &T) -> &'static str {
-    words.iter().find(|(one, _)| one == named).map_or("", |(_, name)| name)
+/// Looks up the keyword for a value in a keyword table.
+fn name_of<T: PartialEq>(words: &[(T, &'static str)], value: &T) -> &'static str {
+    words.iter().find(|(candidate, _)| candidate == value).map_or("", |(_, name)| name)
 }
 
 impl Condition {
@@ -106,11 +106,11 @@ impl Condition {
             return Ok(Condition::Servers(ServerSelector::One(reader.server()?), Fact::read(reader)?));
         }
         if word.text.starts_with('c') || ["read", "request"].contains(&word.text) {
-            return Ok(Condition::Asked(Asker::read(reader)?, Fate::read(reader)?));
+            return Ok(Condition::Asked(Asker::read(reader)?, ClientOutcome::read(reader)?));
         }
         reader.word();
-        if let Some(who) = named(&WHO, word) {
-            return Ok(Condition::Servers(who, Fact::read(reader)?));
+        if let Some(selector) = lookup(&SELECTORS, word) {
+            return Ok(Condition::Servers(selector, Fact::read(reader)?));
         }
         match word.text {
             "leader" => Ok(Condition::Leader(true)),
@@ -124,7 +124,7 @@ impl Condition {
                 Ok(Condition::InvariantsHold)
             }
             "violated" => Ok(Condition::Violated(read_invariant(reader)?, read_server(reader)?)),
-            _ => Err(reader.error(word, Expected::OneOf(FIRST))),
+            _ => Err(reader.error(word, Expected::OneOf(CONDITION_WORDS))),
         }
     }
 }
@@ -136,20 +136,20 @@ fn read_invariant(reader: &mut Reader<'_>) -> Result<Invariant, LineError> {
 }
 
 fn read_server(reader: &mut Reader<'_>) -> Result<Option<ServerId>, LineError> {
-    reader.would_take(Expected::Server);
+    reader.note_expected(Expected::Server);
     if reader.peek().text.starts_with('S') { reader.server().map(Some) } else { Ok(None) }
 }
 
 impl Fact {
     fn read(reader: &mut Reader<'_>) -> Result<Fact, LineError> {
         let word = reader.word();
-        if let Some(being) = named(&BEINGS, word) {
-            return Ok(Fact::Is(being));
+        if let Some(status) = lookup(&STATUSES, word) {
+            return Ok(Fact::Is(status));
         }
-        if let Some(number) = named(&NUMBERS, word) {
+        if let Some(number) = lookup(&NUMBERS, word) {
             return Ok(Fact::Number(number, Comparison::read(reader)?));
         }
-        if let Some(number) = named(&PEER_NUMBERS, word) {
+        if let Some(number) = lookup(&PEER_NUMBERS, word) {
             return Ok(Fact::Peer(number, reader.server()?, Comparison::read(reader)?));
         }
         match word.text {
@@ -162,7 +162,7 @@ impl Fact {
                 let value = if reader.take("none") { None } else { Some(reader.text()?) };
                 Ok(Fact::Key { key, value })
             }
-            _ => Err(reader.error(word, Expected::OneOf(FACTS))),
+            _ => Err(reader.error(word, Expected::OneOf(FACT_WORDS))),
         }
     }
 }
@@ -171,18 +171,18 @@ impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Condition::Servers(ServerSelector::One(server), fact) => write!(f, "{server} {fact}"),
-            Condition::Servers(who, fact) => write!(f, "{} {fact}", name_of(&WHO, who)),
+            Condition::Servers(selector, fact) => write!(f, "{} {fact}", name_of(&SELECTORS, selector)),
             Condition::Leader(true) => f.write_str("leader"),
             Condition::Leader(false) => f.write_str("no leader"),
             Condition::Messages(pattern, comparison) => write!(f, "messages {pattern} {comparison}"),
-            Condition::Asked(asker, fate) => write!(f, "{asker} {fate}"),
+            Condition::Asked(asker, outcome) => write!(f, "{asker} {outcome}"),
             Condition::InvariantsHold => f.write_str("invariants hold"),
             Condition::Violated(invariant, None) => write!(f, "violated {}", invariant.name()),
             Condition::Violated(invariant, Some(server)) => {
                 write!(f, "violated {} {server}", invariant.name())
             }
-            Condition::And(all) => all.iter().enumerate().try_for_each(|(place, condition)| {
-                if place > 0 {
+            Condition::And(all) => all.iter().enumerate().try_for_each(|(index, condition)| {
+                if index > 0 {
                     write!(f, " {AND} ")?;
                 }
                 condition.fmt(f)
@@ -194,7 +194,7 @@ impl fmt::Display for Condition {
 impl fmt::Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Fact::Is(being) => f.write_str(name_of(&BEINGS, being)),
+            Fact::Is(status) => f.write_str(name_of(&STATUSES, status)),
             Fact::Number(number, comparison) => write!(f, "{} {comparison}", name_of(&NUMBERS, number)),
             Fact::Vote(server) => write!(f, "vote {}", OrNone(*server)),
             Fact::Follows(server) => write!(f, "follows {}", OrNone(*server)),
@@ -214,7 +214,7 @@ impl fmt::Display for Fact {
     }
 }
 
-/// A server, or `none`.
+/// Displays a server ID, or `none`.
 struct OrNone(Option<ServerId>);
 
 impl fmt::Display for OrNone {

@@ -1,6 +1,6 @@
-//! Log entries as they are written in a script: `1:a`, `2:"set x 5"`, `2:noop`.
+//! Log entries and disk contents in script syntax: `1:a`, `2:"set x 5"`, `2:noop`.
 
-use super::error::{Expected, LineError};
+use super::line_error::{Expected, LineError};
 use super::quote;
 use super::reader::Reader;
 use raftglass_node::store;
@@ -8,23 +8,23 @@ use raftglass_raft::{Durable, Entry, Log, Payload, ServerId, Term};
 use raftglass_sim::{Action, World};
 use std::fmt;
 
-/// An entry: the term in which a leader made it, and a client's command.
+/// A log entry as written in a script: a term and a command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct LogEntry {
-    /// Its term.
+    /// The term in which the entry was created.
     pub term: Term,
     /// The command; `None` for a leader's no-op (§8).
     pub command: Option<String>,
 }
 
-/// What a disk holds before its server starts: `term 3 vote S2 log 1:a 3:b`.
+/// A server's persistent state as written in a script: `term 3 vote S2 log 1:a 3:b`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct DiskState {
-    /// currentTerm; at least the last entry's.
+    /// currentTerm, which is at least the term of the last entry.
     pub term: Term,
     /// votedFor.
     pub vote: Option<ServerId>,
-    /// log\[\]; the terms never fall.
+    /// log\[\], with non-decreasing terms.
     pub log: Vec<LogEntry>,
 }
 
@@ -32,7 +32,7 @@ const NOOP: &str = "noop";
 const EMPTY: &str = "empty";
 
 impl LogEntry {
-    /// How an entry of a log is written. Bytes that are not text are replaced.
+    /// Converts a Raft log entry. Invalid UTF-8 in the command is replaced with U+FFFD.
     #[must_use]
     pub fn of(entry: &Entry) -> LogEntry {
         let command = match &entry.payload {
@@ -51,7 +51,7 @@ impl LogEntry {
 }
 
 impl DiskState {
-    /// The same as a server's durable state.
+    /// Converts this state to a server's [`Durable`] state.
     #[must_use]
     pub fn durable(&self) -> Durable {
         let mut log = Log::default();
@@ -61,7 +61,8 @@ impl DiskState {
         Durable::recovered(self.term, self.vote, log)
     }
 
-    /// What comes after `disk S1 holds`: each part may be left out, the term for that of the last entry.
+    /// Parses the text after `disk S1 holds`. Every part is optional, and the term defaults to that of the
+    /// last entry.
     pub(super) fn read(reader: &mut Reader<'_>) -> Result<DiskState, LineError> {
         let mut term = None;
         if reader.take("term") {
@@ -69,20 +70,21 @@ impl DiskState {
         }
         let vote = if reader.take("vote") { reader.server_or_none()? } else { None };
         let log = if reader.take("log") { read_entries(reader)? } else { Vec::new() };
-        let newest = log.last().map_or(Term::ZERO, |entry| entry.term);
+        let last_term = log.last().map_or(Term::ZERO, |entry| entry.term);
         match term {
-            None => Ok(DiskState { term: newest, vote, log }),
-            Some((_, term)) if term >= newest => Ok(DiskState { term, vote, log }),
+            None => Ok(DiskState { term: last_term, vote, log }),
+            Some((_, term)) if term >= last_term => Ok(DiskState { term, vote, log }),
             Some((word, _)) => {
-                Err(reader.error(word, Expected::Number { before: "", min: newest.0, max: u64::MAX }))
+                Err(reader.error(word, Expected::Number { before: "", min: last_term.0, max: u64::MAX }))
             }
         }
     }
 }
 
-/// The actions after which a disk holds this. A server that runs is stopped before and made anew after.
-pub(super) fn holding(server: ServerId, state: &DiskState, world: &World) -> Vec<Action> {
-    let runs = world.server(server).is_some_and(|server| server.running().is_some());
+/// Returns the actions that replace the contents of a server's disk with `state`. A running server is crashed
+/// before and restarted after.
+pub(super) fn set_disk_actions(server: ServerId, state: &DiskState, world: &World) -> Vec<Action> {
+    let is_running = world.server(server).is_some_and(|server| server.running().is_some());
     let image = store::image(&state.durable());
     let cells = image.iter().map(|(key, value)| Action::SetCell {
         server,
@@ -90,35 +92,35 @@ pub(super) fn holding(server: ServerId, state: &DiskState, world: &World) -> Vec
         value: Some(value.as_ref().to_owned()),
     });
     let mut actions = Vec::new();
-    actions.extend(runs.then_some(Action::Crash { server }));
+    actions.extend(is_running.then_some(Action::Crash { server }));
     actions.push(Action::Wipe { server });
     actions.extend(cells);
-    actions.extend(runs.then_some(Action::Restart { server }));
+    actions.extend(is_running.then_some(Action::Restart { server }));
     actions
 }
 
-/// One entry at least, or `empty`. Their terms never fall (§5.3).
+/// Parses `empty`, or one or more entries with non-decreasing terms (§5.3).
 pub(super) fn read_entries(reader: &mut Reader<'_>) -> Result<Vec<LogEntry>, LineError> {
     if reader.take(EMPTY) {
         return Ok(Vec::new());
     }
     let mut entries = vec![read_entry(reader, Term(1))?];
     loop {
-        let newest = entries.last().map_or(Term(1), |entry| entry.term);
-        reader.would_take(Expected::EntryOfTerm { min: newest.0 });
+        let last_term = entries.last().map_or(Term(1), |entry| entry.term);
+        reader.note_expected(Expected::EntryOfTerm { min: last_term.0 });
         if !reader.peek().text.starts_with(|first: char| first.is_ascii_digit()) {
             return Ok(entries);
         }
-        entries.push(read_entry(reader, newest)?);
+        entries.push(read_entry(reader, last_term)?);
     }
 }
 
-/// One entry, of this term at least.
-pub(super) fn read_entry(reader: &mut Reader<'_>, oldest: Term) -> Result<LogEntry, LineError> {
+/// Parses one entry whose term is at least `min_term`.
+pub(super) fn read_entry(reader: &mut Reader<'_>, min_term: Term) -> Result<LogEntry, LineError> {
     let word = reader.peek();
     let term = reader.number_before(':').ok_or_else(|| reader.error(word, Expected::Entry))?;
-    if term < oldest.0 {
-        return Err(reader.error(word, Expected::EntryOfTerm { min: oldest.0 }));
+    if term < min_term.0 {
+        return Err(reader.error(word, Expected::EntryOfTerm { min: min_term.0 }));
     }
     let command = if reader.take(NOOP) { None } else { Some(reader.text()?) };
     Ok(LogEntry { term: Term(term), command })
@@ -134,7 +136,7 @@ impl fmt::Display for LogEntry {
     }
 }
 
-/// Entries as [`read_entries`] reads them.
+/// Displays entries in the syntax that [`read_entries`] parses.
 pub(super) struct Entries<'a>(pub(super) &'a [LogEntry]);
 
 impl fmt::Display for Entries<'_> {

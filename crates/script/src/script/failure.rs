@@ -1,63 +1,64 @@
-//! Why a script came to an end before its end.
+//! Errors that stop a script while it runs.
 
-use super::cause::Cause;
 use super::condition::Condition;
+use super::failure_cause::Cause;
 use super::message::MessageName;
 use super::step::{Step, Wait};
 use raftglass_sim::{ActionError, Micros, Place, SetupError};
 use std::fmt;
 
-/// A script's line that could not be done.
+/// A runtime failure of a script line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
-    /// The line, from 1 on; 0 for the world that could not be made.
+    /// One-based line number, or 0 if the cluster could not be created.
     pub line: usize,
-    /// Where the run was.
+    /// Position in the run at which the line failed.
     pub place: Place,
-    /// What was wrong.
+    /// The reason for the failure.
     pub why: WhyFailed,
-    /// What perhaps explains it.
+    /// A likely underlying cause, if one was detected.
     pub cause: Option<Box<Cause>>,
 }
 
-/// Why a line could not be done.
+/// The reason why a script line failed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WhyFailed {
-    /// No world can be made from the set-up.
+    /// The setup is invalid, so the cluster could not be created.
     Setup(SetupError),
-    /// The action is not possible here.
+    /// The cluster rejected the action.
     Action(ActionError),
-    /// A disk cannot be freed: what keeps the run has no room for what it holds.
+    /// A disk cannot be freed, because the storage that persists the run has no space for its contents.
     NoRoom,
-    /// No message on its way has this name.
+    /// No message in flight matches the name.
     NoSuchMessage {
-        /// The name.
+        /// The name that the line used.
         name: MessageName,
-        /// Those that are on their way.
+        /// The names of all messages in flight.
         in_flight: Vec<MessageName>,
     },
-    /// The run never comes to the place that the line names.
+    /// The run never reaches the position given in the line.
     Misplaced(Place),
-    /// It did not come true within the bound.
+    /// A `wait` or `elect` step timed out.
     TooLate {
-        /// What was waited for.
+        /// The step that timed out.
         step: Step,
-        /// What is true instead.
+        /// The actual state, expressed as conditions.
         observed: Vec<Condition>,
     },
-    /// What was expected is not so.
+    /// An expected condition is false.
     Unmet {
-        /// What was expected.
+        /// The expected condition.
         condition: Condition,
-        /// What is true instead.
+        /// The actual state, expressed as conditions.
         observed: Vec<Condition>,
     },
-    /// An event was waited for, and nothing is going to happen any more.
+    /// A `wait N events` step cannot finish, because no more events are scheduled.
     NothingHappens,
 }
 
 impl WhyFailed {
-    /// Whether something was waited for so shortly that the number was perhaps meant in another unit.
+    /// Returns whether a wait timed out with a nonzero timeout below 10 ms, which suggests that the unit was
+    /// omitted and the number was read as microseconds.
     #[must_use]
     pub fn is_perhaps_unitless(&self) -> bool {
         let WhyFailed::TooLate { step, .. } = self else { return false };
@@ -107,13 +108,13 @@ impl fmt::Display for WhyFailed {
 
 impl std::error::Error for Failure {}
 
-/// Things in back quotes, with commas.
+/// Displays items in backticks, separated by commas.
 struct List<'a, T>(&'a [T]);
 
 impl<T: fmt::Display> fmt::Display for List<'_, T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Some((first, rest)) = self.0.split_first() else { return f.write_str("nothing") };
         write!(f, "`{first}`")?;
-        rest.iter().try_for_each(|one| write!(f, ", `{one}`"))
+        rest.iter().try_for_each(|item| write!(f, ", `{item}`"))
     }
 }

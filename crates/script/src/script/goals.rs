@@ -1,13 +1,13 @@
-//! What a run has to come to: `goal "S3 is the leader" when S3 leader`.
+//! Progress through the goals of a script, such as `goal "S3 is the leader" when S3 leader`.
 
 use super::condition::Condition;
-use super::judge::Tally;
+use super::condition_eval::RunStats;
 use raftglass_sim::World;
 
-/// Goals, which are reached one after the other.
+/// The goals of a script, which must be reached in order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Goals {
-    /// Each with its line, from 0 on.
+    /// The condition of each goal, with its zero-based line index.
     all: Vec<(usize, Condition)>,
     reached: usize,
 }
@@ -17,19 +17,19 @@ impl Goals {
         self.all.push((line, when.clone()));
     }
 
-    /// Something has happened.
-    pub(super) fn see(&mut self, world: &World, tally: &Tally) {
-        while self.next().is_some_and(|(_, when)| when.holds(world, tally)) {
+    /// Advances past each consecutive goal that holds in `world`.
+    pub(super) fn update(&mut self, world: &World, stats: &RunStats) {
+        while self.next().is_some_and(|(_, when)| when.holds(world, stats)) {
             self.reached += 1;
         }
     }
 
-    /// How many have been reached.
+    /// Returns the number of goals reached.
     pub(super) fn reached(&self) -> usize {
         self.reached
     }
 
-    /// The first that has not, with its line.
+    /// Returns the line index and condition of the first unreached goal.
     pub(super) fn next(&self) -> Option<(usize, &Condition)> {
         self.all.get(self.reached).map(|(line, when)| (*line, when))
     }

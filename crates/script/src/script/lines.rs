@@ -1,113 +1,116 @@
-//! A script as lines: what it begins with, its steps, and what it says beside them.
+//! The `Script` and `Line` types, with their parsing and printing.
 
 use super::action::ACTION_WORDS;
 use super::action::read_place;
 use super::condition::Condition;
-use super::error::{Expected, LineError};
-use super::meant;
-use super::nearest::is_like;
-use super::pasted::as_written;
+use super::lenient;
+use super::line_error::{Expected, LineError};
+use super::pasted::strip_paste_artifacts;
 use super::quote;
 use super::reader::{Reader, is_fence};
 use super::record::ScriptError;
-use super::setup::{FIRST, parse_settings, print_settings};
+use super::setup::{SETUP_KEYWORD, parse_settings, print_settings};
 use super::step::Step;
+use super::suggestions::is_similar;
 use raftglass_sim::{Place, Record, Setup};
 use std::fmt;
 
-/// A script: a set-up, and what is done, waited for and expected, in order. It keeps comments and empty lines, so
-/// that what is printed is what was written, in one form.
+/// A parsed script: an optional setup, followed by actions, waits and expectations. Comments and empty lines
+/// are preserved, so printing gives the source in canonical form.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Script {
-    /// Its lines, the first first.
+    /// The lines, in source order.
     pub lines: Vec<Line>,
 }
 
 /// A line of a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Line {
-    /// Nothing.
+    /// An empty line.
     Empty,
-    /// `// why it is so`: for readers of the script.
+    /// `// …`: a comment, which has no effect on the run.
     Comment(String),
-    /// `raftglass servers=5 noop=off`: what the world is made from. Once, before all steps.
+    /// `raftglass servers=5 noop=off`: the cluster's setup. Allowed at most once, before all steps.
     Setup(Header),
-    /// `> The leader crashes.`: for readers of the run, shown when it comes here.
+    /// `> The leader crashes.`: a note that is shown to the user when the run reaches this line.
     Prose(String),
     /// `? Who can win?`: a question, whose answers follow.
     Question(String),
-    /// `+ S3` and `- S1`: a right and a wrong answer to the question before.
+    /// `+ S3` or `- S1`: an answer to the preceding question, marked as correct or wrong by the author.
     Answer {
-        /// Whether it is right.
+        /// Whether the answer is correct.
         right: bool,
-        /// What it says.
+        /// The text of the answer.
         text: String,
     },
-    /// `answer "It votes for S3" when S2 vote S3`: an answer to the question before. The run says whether it is right: it is
-    /// if this is true at the next note or question, or at the end.
+    /// `answer "It votes for S3" when S2 vote S3`: an answer to the preceding question. The answer is correct
+    /// if its condition holds at the next note or question, or at the end of the script.
     Guess {
-        /// What it says.
+        /// The text of the answer.
         text: String,
-        /// What is true then if it is right.
+        /// The condition under which the answer is correct.
         when: Condition,
     },
-    /// `goal "S3 is the leader" when S3 leader`: makes the script a [`Challenge`](super::Challenge). After this line, and after
-    /// the goals before it are reached, this has to become true.
+    /// `goal "S3 is the leader" when S3 leader`: a goal, which makes the script a
+    /// [`Challenge`](super::Challenge). The condition must become true after this line, once all earlier
+    /// goals are reached.
     Goal {
-        /// What it says.
+        /// Description of the goal.
         text: String,
-        /// What is true at the moment at which it is reached.
+        /// The condition that reaches the goal.
         when: Condition,
     },
     /// `forbid crash disk`: actions that a challenge does not allow, by their first word.
     Forbid(Vec<&'static str>),
-    /// `hint "Who votes for S3?"`: helps with a challenge.
+    /// `hint "Who votes for S3?"`: a hint for a challenge.
     Hint(String),
-    /// Something to do, if need be at a place that a record names.
+    /// An executable step, optionally at a fixed position in the run.
     Step {
-        /// `@412345 #96`: when, and after how many events; else as soon as the step before is done.
+        /// `@412345 #96`: the virtual time and event count at which the step runs. With `None`, it runs as
+        /// soon as the previous step has finished.
         place: Option<Place>,
-        /// What.
+        /// The step to execute.
         step: Step,
     },
 }
 
-/// What a script's world is made from.
+/// The setup line of a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Header {
-    /// All of it; what the line does not name is as on the page, with the seed 1 and five servers.
+    /// The complete setup. Omitted settings have the page's defaults, with seed 1 and five servers.
     pub setup: Setup,
-    /// Whether the line names the engine. One that does not is for every engine.
+    /// Whether the line specifies `engine=`. A script without it runs on any engine version.
     pub for_engine: bool,
 }
 
-/// How an answer begins that the run judges.
-const GUESS: &str = "answer";
+/// The keyword of an answer that is evaluated against the run.
+const ANSWER_KEYWORD: &str = "answer";
 
-/// The set-up of a script that names none.
-fn usual() -> Setup {
+/// Returns the setup of a script without a setup line.
+fn default_setup() -> Setup {
     Setup::new(1, 5)
 }
 
 impl Script {
-    /// So many mistakes are shown of a text, and how many more there are: one that is no script has one in each line.
-    pub const MOST_MISTAKES: usize = 100;
+    /// Maximum number of errors to show to the user; the rest are only counted. A text that is not a script
+    /// has an error on every line.
+    pub const MAX_REPORTED_ERRORS: usize = 100;
 
-    /// The script that a text is.
+    /// Parses a script, correcting unambiguous spelling variants such as `Crash s1`.
     ///
     /// # Errors
-    /// All lines that are wrong, each with the first mistake in it.
+    /// Returns the first error of each invalid line.
     pub fn parse(text: &str) -> Result<Script, Vec<ScriptError>> {
         let mut lines = Vec::new();
         let mut errors = Vec::new();
-        let mut begun = false;
-        for (number, text) in as_written(text).lines().enumerate() {
-            // What is only counted is not worth the time to find out what was meant.
-            let is_shown = errors.len() < Script::MOST_MISTAKES;
+        let mut started = false;
+        for (number, text) in strip_paste_artifacts(text).lines().enumerate() {
+            // Skip the costly corrections for errors that are only counted.
+            let is_shown = errors.len() < Script::MAX_REPORTED_ERRORS;
             let line = if is_shown { Line::parse(text) } else { Line::read(&mut Reader::new(text)) };
-            match line.and_then(|line| line.fits(text, begun, lines.last()).map(|()| line)) {
+            match line.and_then(|line| line.check_order(text, started, lines.last()).map(|()| line)) {
                 Ok(line) => {
-                    begun |= matches!(line, Line::Setup(_) | Line::Step { .. });
+                    started |= matches!(line, Line::Setup(_) | Line::Step { .. });
                     lines.push(line);
                 }
                 Err(error) => {
@@ -119,7 +122,7 @@ impl Script {
         if errors.is_empty() { Ok(Script { lines }) } else { Err(errors) }
     }
 
-    /// What it is called: its first line, if that is a comment.
+    /// Returns the title: the first non-empty line if it is a comment, without a trailing period.
     #[must_use]
     pub fn title(&self) -> Option<&str> {
         match self.lines.iter().find(|line| **line != Line::Empty)? {
@@ -130,7 +133,7 @@ impl Script {
         }
     }
 
-    /// The script that does what was done in a run.
+    /// Creates a script that replays `record`.
     #[must_use]
     pub fn of(record: &Record) -> Script {
         let header = Header { setup: record.setup().clone(), for_engine: true };
@@ -141,52 +144,52 @@ impl Script {
         Script { lines: [Line::Setup(header)].into_iter().chain(steps).collect() }
     }
 
-    /// What its world is made from.
+    /// Returns the script's setup, or the default setup if it has no setup line.
     #[must_use]
     pub fn setup(&self) -> Setup {
         let named = self.lines.iter().find_map(|line| match line {
             Line::Setup(header) => Some(header.setup.clone()),
             _ => None,
         });
-        named.unwrap_or_else(usual)
+        named.unwrap_or_else(default_setup)
     }
 }
 
 impl Line {
     #[doc(hidden)]
     pub fn parse(line: &str) -> Result<Line, LineError> {
-        meant::read(line, Line::read)
+        lenient::parse(line, Line::read)
     }
 
-    /// All of a line.
+    /// Parses a whole line strictly, without corrections.
     pub(super) fn read(reader: &mut Reader<'_>) -> Result<Line, LineError> {
         let word = reader.peek();
         let parsed = match word.text {
             "" => return Ok(Line::Empty),
-            // A script that was copied with the Markdown around it.
+            // Ignore a Markdown fence that was copied with the script.
             fence if is_fence(fence) => {
-                reader.all();
+                reader.take_rest();
                 return Ok(Line::Empty);
             }
             comment if comment.starts_with("//") => {
-                reader.sign("//");
-                return Ok(Line::Comment(plain(reader)?));
+                reader.prefix("//");
+                return Ok(Line::Comment(read_free_text(reader)?));
             }
-            ">" | "?" | "+" | "-" => return Line::speech(reader),
-            FIRST => Line::Setup(Header::read(reader)?),
-            GUESS => {
+            ">" | "?" | "+" | "-" => return Line::read_narration(reader),
+            SETUP_KEYWORD => Line::Setup(Header::read(reader)?),
+            ANSWER_KEYWORD => {
                 reader.word();
-                let (text, when) = judged(reader)?;
+                let (text, when) = read_text_and_condition(reader)?;
                 Line::Guess { text, when }
             }
             "goal" => {
                 reader.word();
-                let (text, when) = judged(reader)?;
+                let (text, when) = read_text_and_condition(reader)?;
                 Line::Goal { text, when }
             }
             "forbid" => {
                 reader.word();
-                Line::Forbid(action_words(reader)?)
+                Line::Forbid(read_action_words(reader)?)
             }
             "hint" => {
                 reader.word();
@@ -195,10 +198,11 @@ impl Line {
             _ => {
                 let place = if word.text.starts_with('@') { Some(read_place(reader)?) } else { None };
                 let step = Step::read(reader).map_err(|error| {
-                    if let Some(meant) =
-                        [&[FIRST], &[GUESS]].into_iter().find(|meant| is_like(word.text, meant[0]))
+                    if let Some(keywords) = [&[SETUP_KEYWORD], &[ANSWER_KEYWORD]]
+                        .into_iter()
+                        .find(|keywords| is_similar(word.text, keywords[0]))
                     {
-                        reader.error(word, Expected::OneOf(meant))
+                        reader.error(word, Expected::OneOf(keywords))
                     } else {
                         error
                     }
@@ -210,33 +214,34 @@ impl Line {
         Ok(parsed)
     }
 
-    /// Whether it only says something to readers of the run.
-    pub(super) fn is_said(&self) -> bool {
-        matches!(self, Line::Prose(_)) || self.asks()
+    /// Returns whether the line is a note, a question or an answer.
+    pub(super) fn is_narration(&self) -> bool {
+        matches!(self, Line::Prose(_)) || self.is_quiz()
     }
 
-    /// Whether it is a question or one of its answers.
-    pub(super) fn asks(&self) -> bool {
+    /// Returns whether the line is a question or an answer.
+    pub(super) fn is_quiz(&self) -> bool {
         matches!(self, Line::Question(_) | Line::Answer { .. } | Line::Guess { .. })
     }
 
-    fn speech(reader: &mut Reader<'_>) -> Result<Line, LineError> {
-        let sign = reader.word();
-        let text = plain(reader)?;
-        Ok(match sign.text {
+    fn read_narration(reader: &mut Reader<'_>) -> Result<Line, LineError> {
+        let marker = reader.word();
+        let text = read_free_text(reader)?;
+        Ok(match marker.text {
             ">" => Line::Prose(text),
             "?" => Line::Question(text),
-            sign => Line::Answer { right: sign == "+", text },
+            marker => Line::Answer { right: marker == "+", text },
         })
     }
 
-    /// Whether it may stand after a line, and where the set-up or a step has been before.
-    fn fits(&self, text: &str, begun: bool, before: Option<&Line>) -> Result<(), LineError> {
+    /// Checks that the line may follow `previous`. `started` is whether a setup or a step has already
+    /// occurred.
+    fn check_order(&self, text: &str, started: bool, previous: Option<&Line>) -> Result<(), LineError> {
         let reader = Reader::new(text);
         let wrong = |expected| Err(reader.error(reader.peek(), expected));
         match self {
-            Line::Setup(_) if begun => wrong(Expected::SetupFirst),
-            Line::Answer { .. } | Line::Guess { .. } if !before.is_some_and(Line::asks) => {
+            Line::Setup(_) if started => wrong(Expected::SetupFirst),
+            Line::Answer { .. } | Line::Guess { .. } if !previous.is_some_and(Line::is_quiz) => {
                 wrong(Expected::Question)
             }
             _ => Ok(()),
@@ -244,18 +249,18 @@ impl Line {
     }
 }
 
-/// `"It votes for S3" when S2 vote S3`
-fn judged(reader: &mut Reader<'_>) -> Result<(String, Condition), LineError> {
+/// Parses `TEXT when CONDITION`, as in `"It votes for S3" when S2 vote S3`.
+fn read_text_and_condition(reader: &mut Reader<'_>) -> Result<(String, Condition), LineError> {
     let text = reader.text()?;
     reader.expect("when")?;
     Ok((text, Condition::read(reader)?))
 }
 
-/// One word at least with which an action begins.
-fn action_words(reader: &mut Reader<'_>) -> Result<Vec<&'static str>, LineError> {
+/// Parses one or more action verbs.
+fn read_action_words(reader: &mut Reader<'_>) -> Result<Vec<&'static str>, LineError> {
     let mut words = Vec::new();
     loop {
-        reader.would_take(Expected::OneOf(ACTION_WORDS));
+        reader.note_expected(Expected::OneOf(ACTION_WORDS));
         let word = reader.word();
         let known = ACTION_WORDS.iter().find(|known| **known == word.text);
         words.push(*known.ok_or_else(|| reader.error(word, Expected::OneOf(ACTION_WORDS)))?);
@@ -265,9 +270,9 @@ fn action_words(reader: &mut Reader<'_>) -> Result<Vec<&'static str>, LineError>
     }
 }
 
-/// What is left of a line, for people to read.
-fn plain(reader: &mut Reader<'_>) -> Result<String, LineError> {
-    let text = reader.all();
+/// Reads the rest of the line as free text, rejecting control characters other than tabs.
+fn read_free_text(reader: &mut Reader<'_>) -> Result<String, LineError> {
+    let text = reader.take_rest();
     match text.find(|c: char| c.is_control() && c != '\t') {
         Some(at) => Err(reader.error_in(text, at, Expected::PlainText)),
         None => Ok(text.to_owned()),
@@ -277,14 +282,14 @@ fn plain(reader: &mut Reader<'_>) -> Result<String, LineError> {
 impl Header {
     fn read(reader: &mut Reader<'_>) -> Result<Header, LineError> {
         reader.word();
-        let mut setup = usual();
+        let mut setup = default_setup();
         let named = parse_settings(reader, &mut setup)?;
         Ok(Header { setup, for_engine: named.contains(&"engine") })
     }
 }
 
 impl fmt::Display for Script {
-    /// In the one form that every script has: each line with its end.
+    /// Prints the canonical form, with a newline after each line.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.lines.iter().try_for_each(|line| writeln!(f, "{line}"))
     }
@@ -294,15 +299,15 @@ impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Line::Empty => Ok(()),
-            Line::Comment(text) => said(f, "//", text),
+            Line::Comment(text) => write_prefixed(f, "//", text),
             Line::Setup(Header { setup, for_engine }) => {
-                f.write_str(&print_settings(setup, &usual(), *for_engine))
+                f.write_str(&print_settings(setup, &default_setup(), *for_engine))
             }
-            Line::Prose(text) => said(f, ">", text),
-            Line::Question(text) => said(f, "?", text),
-            Line::Answer { right: true, text } => said(f, "+", text),
-            Line::Answer { right: false, text } => said(f, "-", text),
-            Line::Guess { text, when } => write!(f, "{GUESS} {} when {when}", quoted(text)),
+            Line::Prose(text) => write_prefixed(f, ">", text),
+            Line::Question(text) => write_prefixed(f, "?", text),
+            Line::Answer { right: true, text } => write_prefixed(f, "+", text),
+            Line::Answer { right: false, text } => write_prefixed(f, "-", text),
+            Line::Guess { text, when } => write!(f, "{ANSWER_KEYWORD} {} when {when}", quoted(text)),
             Line::Goal { text, when } => write!(f, "goal {} when {when}", quoted(text)),
             Line::Forbid(words) => write!(f, "forbid {}", words.join(" ")),
             Line::Hint(text) => write!(f, "hint {}", quoted(text)),
@@ -318,6 +323,12 @@ fn quoted(text: &str) -> String {
     quoted
 }
 
-fn said(f: &mut fmt::Formatter<'_>, sign: &str, text: &str) -> fmt::Result {
-    if text.is_empty() { f.write_str(sign) } else { write!(f, "{sign} {text}") }
+fn write_prefixed(f: &mut fmt::Formatter<'_>, marker: &str, text: &str) -> fmt::Result {
+    if text.is_empty() { f.write_str(marker) } else { write!(f, "{marker} {text}") }
+}
+
+// Names from earlier releases.
+impl Script {
+    #[doc(hidden)]
+    pub const MOST_MISTAKES: usize = Self::MAX_REPORTED_ERRORS;
 }

@@ -1,32 +1,32 @@
-//! Naming messages: which kind, between whom, and which of those that are on their way.
+//! Patterns and names that select messages by kind, sender, receiver and other fields.
 
-use super::error::{Expected, LineError};
+use super::line_error::{Expected, LineError};
 use super::reader::Reader;
 use raftglass_raft::{Body, Index, Kind, Message, ServerId, Term};
 use raftglass_sim::{InFlight, MessageId, MessageSummary, World};
 use std::fmt;
 
-/// Messages of a kind between two servers; `any` for what does not matter.
+/// A filter on the kind, sender and receiver of a message. `None`, written `any`, matches everything.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Pattern {
-    /// The kind.
+    /// The message kind, or `None` for any.
     pub kind: Option<Kind>,
-    /// The sender.
+    /// The sender, or `None` for any.
     pub from: Option<ServerId>,
-    /// The receiver.
+    /// The receiver, or `None` for any.
     pub to: Option<ServerId>,
 }
 
-/// One message on its way: `AppendEntries S1 S3 term=4 prev=2 nth=1`.
+/// Identifies one message in flight by its contents: `AppendEntries S1 S3 term=4 prev=2 nth=1`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct MessageName {
-    /// Kind and ends.
+    /// The required kind, sender and receiver.
     pub pattern: Pattern,
-    /// Its term.
+    /// The required term, or `None` for any.
     pub term: Option<Term>,
-    /// prevLogIndex, which only an AppendEntries has.
+    /// The required prevLogIndex, or `None` for any. Only AppendEntries has this field.
     pub prev: Option<Index>,
-    /// Which of those that are on their way and fit: 1 for the one that was sent first.
+    /// One-based position among the matching messages in flight, in the order of sending.
     pub nth: u32,
 }
 
@@ -58,7 +58,7 @@ const KIND_WORDS: [&str; KINDS.len() + 1] = [
 ];
 
 impl Pattern {
-    /// Whether a message from one server to another is one of these.
+    /// Returns whether a message matches this pattern.
     #[must_use]
     pub fn fits(&self, trip: &MessageSummary) -> bool {
         self.kind.is_none_or(|kind| kind == trip.kind)
@@ -81,7 +81,7 @@ fn server_or_any(reader: &mut Reader<'_>) -> Result<Option<ServerId>, LineError>
 }
 
 impl MessageName {
-    /// The full name of a message on its way in this world.
+    /// Returns the fully specified name of a message in flight in `world`.
     #[must_use]
     pub fn of(world: &World, flight: &InFlight) -> MessageName {
         let MessageSummary { kind, from, to, .. } = flight.trip();
@@ -92,27 +92,28 @@ impl MessageName {
             nth: 1,
         };
         let before = world.in_flight().take_while(|other| other.id < flight.id);
-        // There are never so many messages on their way that their number would not fit.
-        name.nth += u32::try_from(before.filter(|other| name.fits(other)).count()).unwrap_or(u32::MAX - 1);
+        // The number of messages in flight always fits in a `u32`.
+        name.nth += u32::try_from(before.filter(|other| name.matches(other)).count()).unwrap_or(u32::MAX - 1);
         name
     }
 
-    /// The message that is meant.
+    /// Returns the ID of the message in flight that this name selects, if any.
     #[must_use]
     pub fn find(&self, world: &World) -> Option<MessageId> {
         let nth = usize::try_from(self.nth).ok()?.checked_sub(1)?;
-        world.in_flight().filter(|flight| self.fits(flight)).nth(nth).map(|flight| flight.id)
+        world.in_flight().filter(|flight| self.matches(flight)).nth(nth).map(|flight| flight.id)
     }
 
-    /// Which of the messages that fit is the first one with entries, if the one that is meant is a heartbeat sent before it.
+    /// If this name selects a heartbeat, returns the `nth` of the first later matching message that carries
+    /// entries.
     pub(super) fn entries_after_heartbeat(&self, world: &World) -> Option<u32> {
-        let trips = || world.in_flight().filter(|flight| self.fits(flight)).map(InFlight::trip).zip(1..);
-        let (_, meant) = trips().find(|(trip, nth)| *nth == self.nth && trip.is_heartbeat())?;
+        let trips = || world.in_flight().filter(|flight| self.matches(flight)).map(InFlight::trip).zip(1..);
+        let (_, selected) = trips().find(|(trip, nth)| *nth == self.nth && trip.is_heartbeat())?;
         let has_entries = |trip: &MessageSummary| trip.kind == Kind::AppendEntries && !trip.is_heartbeat();
-        trips().find(|(trip, nth)| *nth > meant && has_entries(trip)).map(|(_, nth)| nth)
+        trips().find(|(trip, nth)| *nth > selected && has_entries(trip)).map(|(_, nth)| nth)
     }
 
-    fn fits(&self, flight: &InFlight) -> bool {
+    fn matches(&self, flight: &InFlight) -> bool {
         self.pattern.fits(&flight.trip())
             && self.term.is_none_or(|term| term == flight.message.term)
             && self.prev.is_none_or(|prev| prev_log_index(&flight.message) == Some(prev))

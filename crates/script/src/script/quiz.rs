@@ -1,30 +1,32 @@
-//! Which answers to the questions of a script are right.
+//! Computation of the correct answers to a script's quiz questions.
 
 use super::failure::Failure;
 use super::lines::{Line, Script};
 use super::runner::Runner;
 use std::collections::BTreeMap;
 
-/// A script in which more events happen is looked at no further: hours of a cluster without clients.
-const MOST_EVENTS: u64 = 5_000_000;
+/// Maximum number of events simulated to evaluate answers: hours of virtual time for a cluster without
+/// clients.
+const MAX_EVENTS: u64 = 5_000_000;
 
-/// A question with answers.
+/// A quiz question in a script, with its answer key.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuizQuestion {
-    /// Its line, from 0 on.
+    /// Zero-based index of the question's line.
     pub line: usize,
-    /// Of each of its answers, whether it is right.
+    /// Whether each answer is correct, in source order.
     pub right: Vec<bool>,
 }
 
 impl Script {
-    /// The questions that have answers, in order. Where the run judges the answers, it is run.
+    /// Returns the questions that have answers, in source order. Runs the script if any answer depends on the
+    /// run.
     ///
     /// # Errors
-    /// [`Failure`] where it does not come to its end.
+    /// Returns a [`Failure`] if the script has to be run and fails.
     pub fn questions(&self) -> Result<Vec<QuizQuestion>, Failure> {
         let judged = if self.lines.iter().any(|line| matches!(line, Line::Guess { .. })) {
-            self.judgements()?
+            self.evaluate_answers()?
         } else {
             BTreeMap::new()
         };
@@ -45,13 +47,13 @@ impl Script {
         Ok(questions)
     }
 
-    /// What the run says of each answer, by its line.
-    fn judgements(&self) -> Result<BTreeMap<usize, bool>, Failure> {
+    /// Runs the script and returns whether each `answer … when …` line is correct, keyed by line index.
+    fn evaluate_answers(&self) -> Result<BTreeMap<usize, bool>, Failure> {
         let (mut world, mut runner) = (self.world()?, Runner::new(self));
         let mut judged = BTreeMap::new();
-        let mut goes_on = true;
-        while goes_on && world.events() < MOST_EVENTS {
-            goes_on = runner.advance(&mut world)?;
+        let mut running = true;
+        while running && world.events() < MAX_EVENTS {
+            running = runner.advance(&mut world)?;
             judged.extend(runner.judged().iter().map(|answer| (answer.line, answer.right)));
         }
         Ok(judged)
@@ -63,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_run_and_the_author_say_what_is_right() {
+    fn finds_marked_and_evaluated_correct_answers() {
         let text = "raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s
 elect S1
 ? Who leads?

@@ -1,12 +1,14 @@
-//! Texts in quotes, always on one line: in double quotes where they are printed, in those of phones, word processors and
-//! input methods as well where they are read.
+//! Printing and parsing of single-line quoted strings.
+//!
+//! Printing uses double quotes. Parsing also accepts the quotes of phones, word processors and input methods.
 
-use super::error::Expected;
+use super::line_error::Expected;
 use raftglass_input as typed;
 use std::fmt::{self, Write};
 use std::str::Chars;
 
-/// A text as [`Reader::text`](super::reader::Reader::text) reads it: in quotes unless it is one plain word.
+/// Displays a string as [`Reader::text`](super::reader::Reader::text) parses it: quoted unless it is a plain
+/// word.
 pub(super) struct Text<'a>(pub(super) &'a str);
 
 impl fmt::Display for Text<'_> {
@@ -20,7 +22,7 @@ impl fmt::Display for Text<'_> {
     }
 }
 
-/// Whether a text is one word that nothing else could be meant by.
+/// Returns whether `text` is a single word that can be printed without quotes.
 pub(super) fn is_plain(text: &str) -> bool {
     !text.is_empty() && text.chars().all(is_plain_letter)
 }
@@ -29,19 +31,20 @@ fn is_plain_letter(letter: char) -> bool {
     letter.is_alphanumeric() || matches!(letter, '_' | '-' | '.' | '=')
 }
 
-/// The same where a word is read: its accents may be characters of their own, as macOS has them in names.
+/// Returns whether `text` is accepted without quotes. Unlike `is_plain`, this allows combining accents, which
+/// macOS uses in file names.
 pub(super) fn is_word(text: &str) -> bool {
     let is_accent = |letter| matches!(letter, '\u{300}'..='\u{36f}');
     text.starts_with(is_plain_letter)
         && text.chars().all(|letter| is_plain_letter(letter) || is_accent(letter))
 }
 
-/// Whether a text in quotes can begin with this sign.
+/// Returns whether `letter` is an opening quotation mark.
 pub(super) fn is_opening(letter: char) -> bool {
     typed::closing_quotes(letter).is_some()
 }
 
-/// Puts a text in quotes. Quotes, backslashes and control characters are escaped; everything else is as it is.
+/// Appends `text` to `line` in double quotes, escaping quotes, backslashes and control characters.
 pub(super) fn write(text: &str, line: &mut String) {
     line.push('"');
     for character in text.chars() {
@@ -51,7 +54,7 @@ pub(super) fn write(text: &str, line: &mut String) {
             '\n' => line.push_str("\\n"),
             '\r' => line.push_str("\\r"),
             '\t' => line.push_str("\\t"),
-            // A separator ends a line in some editors.
+            // Some editors treat the Unicode line and paragraph separators as line breaks.
             control if control.is_control() || matches!(control, '\u{2028}' | '\u{2029}') => {
                 // Writing into a String cannot fail.
                 let _ = write!(line, "\\u{{{:x}}}", u32::from(control));
@@ -62,29 +65,31 @@ pub(super) fn write(text: &str, line: &mut String) {
     line.push('"');
 }
 
-/// Reads a text in quotes from the beginning of `rest`, and says how many bytes it took; else after how many bytes
-/// something is wrong, and what would fit there.
+/// Parses a quoted string at the start of `rest`. Returns its value and the number of bytes consumed.
+///
+/// # Errors
+/// Returns the byte offset of the error and the input expected there.
 pub(super) fn read(rest: &str) -> Result<(String, usize), (usize, Expected)> {
     let mut characters = rest.chars();
-    let signs = characters.next().and_then(typed::closing_quotes).ok_or((0, Expected::Quoted))?;
-    // One of them is an apostrophe within a word.
-    let ends = |after: &str| !signs.contains(&'’') || !after.starts_with(char::is_alphanumeric);
+    let closing_quotes = characters.next().and_then(typed::closing_quotes).ok_or((0, Expected::Quoted))?;
+    // A closing single quote followed by a letter or digit is an apostrophe.
+    let ends = |after: &str| !closing_quotes.contains(&'’') || !after.starts_with(char::is_alphanumeric);
     let mut text = String::new();
     loop {
         let at = rest.len() - characters.as_str().len();
         match characters.next() {
             None => return Err((at, Expected::ClosingQuote)),
-            Some(sign) if signs.contains(&sign) && ends(characters.as_str()) => {
-                return Ok((text, at + sign.len_utf8()));
+            Some(quote) if closing_quotes.contains(&quote) && ends(characters.as_str()) => {
+                return Ok((text, at + quote.len_utf8()));
             }
-            Some('\\') => text.push(escaped(&mut characters).ok_or((at, Expected::Escape))?),
+            Some('\\') => text.push(read_escape(&mut characters).ok_or((at, Expected::Escape))?),
             Some(character) => text.push(character),
         }
     }
 }
 
-/// The character that stands escaped after a backslash.
-fn escaped(characters: &mut Chars<'_>) -> Option<char> {
+/// Parses the escape sequence after a backslash.
+fn read_escape(characters: &mut Chars<'_>) -> Option<char> {
     match characters.next()? {
         '"' => Some('"'),
         '\\' => Some('\\'),
@@ -94,7 +99,7 @@ fn escaped(characters: &mut Chars<'_>) -> Option<char> {
         'u' => {
             let (hex, rest) = characters.as_str().strip_prefix('{')?.split_once('}')?;
             *characters = rest.chars();
-            // `from_str_radix` would take a sign.
+            // `from_str_radix` would also accept a sign.
             let plain = hex.bytes().all(|byte| byte.is_ascii_hexdigit());
             char::from_u32(u32::from_str_radix(hex, 16).ok().filter(|_| plain)?)
         }

@@ -1,14 +1,14 @@
-//! A whole record as text.
+//! Printing and parsing of a whole record.
 
-use super::error::LineError;
-use super::pasted::as_written;
+use super::line_error::LineError;
+use super::pasted::strip_paste_artifacts;
 use super::reader::is_fence;
 use super::{parse_line, parse_setup, print_line, print_setup};
 use raftglass_input::is_space;
 use raftglass_sim::Record;
 use std::fmt;
 
-/// A record: the setup's line and one for each action, each with its end.
+/// Formats a record: the setup line and one line per action, each terminated by a newline.
 #[must_use]
 pub fn print(record: &Record) -> String {
     let mut text = print_setup(record.setup());
@@ -20,13 +20,13 @@ pub fn print(record: &Record) -> String {
     text
 }
 
-/// The record that a text names. Empty lines, and lines that begin with `//`, say nothing.
+/// Parses a record. Empty lines, `//` comments and Markdown fences are ignored.
 ///
 /// # Errors
-/// [`ScriptError`]: the first line that is wrong.
+/// Returns a [`ScriptError`] for the first invalid line.
 pub fn parse(text: &str) -> Result<Record, ScriptError> {
-    let text = as_written(text);
-    let mut lines = text.lines().enumerate().filter(|(_, line)| says_something(line));
+    let text = strip_paste_artifacts(text);
+    let mut lines = text.lines().enumerate().filter(|(_, line)| has_content(line));
     let (first, setup) = lines.next().unwrap_or((0, ""));
     let setup = parse_setup(setup).map_err(|error| ScriptError::at(first, error))?;
     let actions =
@@ -34,17 +34,17 @@ pub fn parse(text: &str) -> Result<Record, ScriptError> {
     Ok(Record::new(setup, actions.collect::<Result<_, _>>()?))
 }
 
-fn says_something(line: &str) -> bool {
-    let said = line.trim_start_matches(is_space);
-    !said.is_empty() && !said.starts_with("//") && !is_fence(said)
+fn has_content(line: &str) -> bool {
+    let trimmed = line.trim_start_matches(is_space);
+    !trimmed.is_empty() && !trimmed.starts_with("//") && !is_fence(trimmed)
 }
 
-/// A mistake in a text of several lines.
+/// A syntax error in a script or record, with its line number.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ScriptError {
-    /// The line, from 1 on.
+    /// One-based line number.
     pub line: usize,
-    /// What is wrong there.
+    /// The error within that line.
     pub error: LineError,
 }
 

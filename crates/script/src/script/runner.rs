@@ -1,13 +1,13 @@
-//! Running a script: what to do next in a world, asked after each event.
+//! Step-by-step execution of a script against a simulated cluster.
 
-use super::cause::Causes;
-use super::condition::{Being, Condition, Fact, ServerSelector};
-use super::entries::holding;
+use super::answers::{AnswerTracker, JudgedAnswer};
+use super::blocker::Blocker;
+use super::condition::{Condition, Fact, ServerSelector, ServerStatus};
+use super::condition_eval::RunStats;
+use super::entries::set_disk_actions;
 use super::failure::{Failure, WhyFailed};
+use super::failure_cause::CauseTracker;
 use super::goals::Goals;
-use super::guess::{Guesses, JudgedAnswer};
-use super::hindrance::Hindrance;
-use super::judge::Tally;
 use super::lines::{Line, Script};
 use super::message::MessageName;
 use super::stage::Stage;
@@ -17,56 +17,56 @@ use std::collections::VecDeque;
 use std::mem;
 use std::sync::Arc;
 
-/// What a script wants next.
+/// The next operation that a [`Runner`] asks its host to perform.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NextStep {
-    /// Nothing yet: this line, counted from 0, is the next that does something.
+    /// Announces that the step on this zero-based line is about to start. The host has nothing to do.
     Begin(usize),
-    /// This action.
+    /// Apply this action.
     Act(Action),
-    /// That this line, counted from 0, is shown to whoever looks.
+    /// Show the note, question or answer on this zero-based line to the user.
     Say(usize),
-    /// The next event, if it is due at this moment or before; else that the clock is set to it.
+    /// Process the next event if it is due at or before this time. Otherwise, advance the clock to this time.
     Pass(Micros),
-    /// That the clock is set to this moment; no event is due before it.
+    /// Advance the clock to this time. No event is due before it.
     SetClock(Micros),
-    /// Nothing: all is done.
+    /// The script has finished.
     Done,
 }
 
-/// A script under way.
+/// The execution state of a script.
 ///
-/// It is asked what comes next with [`Runner::next`], after each event and each action that it wanted, and so sees
-/// all that happens. The world is its host's; [`run`] is the simplest one.
+/// The host owns the cluster. It calls [`Runner::next`] after each event and each action that the runner
+/// requested, so that the runner observes every event. [`run`] is the simplest host.
 #[derive(Clone, Debug)]
 pub struct Runner {
     lines: Arc<[Line]>,
-    /// The line that is being done, from 0 on.
+    /// Zero-based index of the current line.
     line: usize,
-    /// Whether it was said that this line begins.
+    /// Whether `NextStep::Begin` has been returned for the current line.
     announced: bool,
-    /// When that began; `None` before.
-    begun: Option<Place>,
-    /// What is left to do of that line.
+    /// Position in the run at which the current step started, or `None` if it has not started.
+    started_at: Option<Place>,
+    /// Remaining actions of the current line.
     actions: VecDeque<Action>,
-    /// Whether what that line waits for has happened.
-    happened: bool,
-    /// The newest happening that has been looked at.
-    seen: u64,
-    /// What of the past conditions speak of.
-    tally: Tally,
-    /// The answers that the run has yet to judge, and those that it has judged last.
-    guesses: Guesses,
-    /// What the run has to come to before its end.
+    /// Whether the event that the current `wait for` line awaits has occurred.
+    event_occurred: bool,
+    /// Number of the last observed `Happening`.
+    last_seen: u64,
+    /// Message counts and client outcomes for evaluating conditions.
+    stats: RunStats,
+    /// Pending and most recently evaluated quiz answers.
+    answers: AnswerTracker,
+    /// Goals that must be reached before the script ends.
     goals: Goals,
-    /// What explains a failure.
-    causes: Causes,
+    /// Likely causes to attach to a failure.
+    causes: CauseTracker,
 }
 
-/// Runs a script from its beginning to its end.
+/// Runs a script to its end and returns the resulting cluster.
 ///
 /// # Errors
-/// [`Failure`] at the first line that cannot be done or does not hold.
+/// Returns a [`Failure`] for the first line that cannot be executed or whose condition is not met.
 pub fn run(script: &Script) -> Result<World, Failure> {
     let mut world = script.world()?;
     let mut runner = Runner::new(script);
@@ -75,21 +75,21 @@ pub fn run(script: &Script) -> Result<World, Failure> {
 }
 
 impl Script {
-    /// The world at its beginning.
+    /// Creates the simulated cluster in its initial state from the script's setup.
     ///
     /// # Errors
-    /// [`WhyFailed::Setup`] when no world can be made from its set-up.
+    /// Fails with [`WhyFailed::Setup`] if the setup is invalid.
     pub fn world(&self) -> Result<World, Failure> {
-        let nowhere = Place::default();
+        let start = Place::default();
         World::new(self.setup()).map_err(|error| Failure {
             line: 0,
-            place: nowhere,
+            place: start,
             why: WhyFailed::Setup(error),
             cause: None,
         })
     }
 
-    /// The line of the set-up, from 1 on; the first line if there is none.
+    /// Returns the one-based number of the setup line, or 1 if there is none.
     #[must_use]
     pub fn setup_line(&self) -> usize {
         self.lines.iter().position(|line| matches!(line, Line::Setup(_))).unwrap_or_default() + 1
@@ -97,80 +97,84 @@ impl Script {
 }
 
 impl Runner {
-    /// At the beginning of a script.
+    /// Creates a runner at the start of `script`.
     #[must_use]
     pub fn new(script: &Script) -> Runner {
         Runner {
             lines: script.lines.as_slice().into(),
             line: 0,
             announced: false,
-            begun: None,
+            started_at: None,
             actions: VecDeque::new(),
-            happened: false,
-            seen: 0,
-            tally: Tally::default(),
-            guesses: Guesses::default(),
+            event_occurred: false,
+            last_seen: 0,
+            stats: RunStats::default(),
+            answers: AnswerTracker::default(),
             goals: Goals::default(),
-            causes: Causes::default(),
+            causes: CauseTracker::default(),
         }
     }
 
-    /// With nothing to do, in a run that is under way: what has happened until now is not counted.
+    /// Creates a runner with an empty script for a run in progress. Earlier events are not counted.
     #[must_use]
     pub fn joining(world: &World) -> Runner {
-        let seen = world.recent().back().map_or(0, |happening| happening.number);
-        Runner { seen, ..Runner::new(&Script::default()) }
+        let last_seen = world.recent().back().map_or(0, |happening| happening.number);
+        Runner { last_seen, ..Runner::new(&Script::default()) }
     }
 
-    /// Goes on with the lines of another script in the same run; what is left of the lines until now is not done, and
-    /// what was counted stays counted.
-    pub fn go_on_with(&mut self, script: &Script) {
-        *self = Runner { seen: self.seen, tally: mem::take(&mut self.tally), ..Runner::new(script) };
+    /// Replaces the remaining lines with those of `script`, keeping the message counts and client outcomes.
+    pub fn continue_with(&mut self, script: &Script) {
+        *self =
+            Runner { last_seen: self.last_seen, stats: mem::take(&mut self.stats), ..Runner::new(script) };
     }
 
-    /// The line that is being done, counted from 0; past the last one at the end.
+    /// Returns the zero-based index of the current line, or the number of lines once the script has finished.
     #[must_use]
     pub fn line(&self) -> usize {
         self.line
     }
 
-    /// What the run has said of the answers to the last question that it has come past.
+    /// Returns the results for the answers of the most recently evaluated question.
     #[must_use]
     pub fn judged(&self) -> &[JudgedAnswer] {
-        &self.guesses.judged
+        &self.answers.judged
     }
 
-    /// Whether the actions of one line are not all done yet.
-    pub(super) fn prepares(&self) -> bool {
+    /// Returns whether the current line still has actions to apply.
+    pub(super) fn has_pending_actions(&self) -> bool {
         !self.actions.is_empty()
     }
 
-    /// Does what comes next to a world; `false` when all is done.
+    /// Executes the next step on `world`. Returns `false` once the script has finished.
     ///
     /// # Errors
-    /// [`Failure`] when a line cannot be done or does not hold.
+    /// Returns a [`Failure`] if a line cannot be executed or its condition is not met.
     pub fn advance(&mut self, world: &mut World) -> Result<bool, Failure> {
         let next = self.next(world)?;
-        self.carry_out(&next, world)?;
+        self.execute(&next, world)?;
         Ok(next != NextStep::Done)
     }
 
-    /// Does what comes next on a stage, but lets no time pass beyond a moment; says what it was. At that moment, when
-    /// all its events are over, it is a [`NextStep::Pass`] to a later one.
+    /// Executes the next step on `stage` without advancing the clock past `deadline`, and returns that step.
+    ///
+    /// The returned step is not clamped: once the deadline is reached and its events are processed, it is a
+    /// [`NextStep::Pass`] or [`NextStep::SetClock`] with a later time.
     ///
     /// # Errors
-    /// [`Failure`] when a line cannot be done or does not hold.
-    pub fn advance_within(&mut self, moment: Micros, stage: &mut impl Stage) -> Result<NextStep, Failure> {
+    /// Returns a [`Failure`] if a line cannot be executed or its condition is not met.
+    pub fn advance_within(&mut self, deadline: Micros, stage: &mut impl Stage) -> Result<NextStep, Failure> {
         let next = self.next(stage.world())?;
-        let within = match &next {
-            NextStep::Pass(until) | NextStep::SetClock(until) if *until > moment => &NextStep::Pass(moment),
+        let clamped = match &next {
+            NextStep::Pass(until) | NextStep::SetClock(until) if *until > deadline => {
+                &NextStep::Pass(deadline)
+            }
             next => next,
         };
-        self.carry_out(within, stage)?;
+        self.execute(clamped, stage)?;
         Ok(next)
     }
 
-    fn carry_out(&self, next: &NextStep, stage: &mut impl Stage) -> Result<(), Failure> {
+    fn execute(&self, next: &NextStep, stage: &mut impl Stage) -> Result<(), Failure> {
         match next {
             NextStep::Act(action) => {
                 stage.act(action.clone()).map_err(|why| self.failure(stage.world(), why))?;
@@ -178,18 +182,18 @@ impl Runner {
             NextStep::Pass(until) if stage.world().next_event_at().is_some_and(|at| at <= *until) => {
                 stage.step()
             }
-            NextStep::Pass(moment) | NextStep::SetClock(moment) => stage.wait_until(*moment),
+            NextStep::Pass(deadline) | NextStep::SetClock(deadline) => stage.wait_until(*deadline),
             NextStep::Begin(_) | NextStep::Say(_) | NextStep::Done => {}
         }
         Ok(())
     }
 
-    /// What comes next.
+    /// Observes the new events in `world`, and returns the next operation for the host to perform.
     ///
     /// # Errors
-    /// [`Failure`] when a line cannot be done or does not hold.
+    /// Returns a [`Failure`] if a line cannot be executed or its condition is not met.
     pub fn next(&mut self, world: &World) -> Result<NextStep, Failure> {
-        self.look(world);
+        self.observe(world);
         let lines = self.lines.clone();
         loop {
             if let Some(action) = self.actions.pop_front() {
@@ -197,14 +201,14 @@ impl Runner {
             }
             let next = match lines.get(self.line) {
                 None => {
-                    self.judge(world)?;
+                    self.judge_answers(world)?;
                     self.check_goals(world)?;
                     return Ok(NextStep::Done);
                 }
-                Some(line) if line.is_said() => {
+                Some(line) if line.is_narration() => {
                     match line {
-                        Line::Guess { when, .. } => self.guesses.add(self.line, when),
-                        Line::Prose(_) | Line::Question(_) => self.judge(world)?,
+                        Line::Guess { when, .. } => self.answers.add(self.line, when),
+                        Line::Prose(_) | Line::Question(_) => self.judge_answers(world)?,
                         _ => {}
                     }
                     self.line += 1;
@@ -214,14 +218,14 @@ impl Runner {
                     return Ok(NextStep::Begin(self.line));
                 }
                 Some(Line::Step { place, step }) => {
-                    let next = self.arrive(*place, world).and_then(|next| match next {
-                        None => self.go_on(step, world),
+                    let next = self.advance_to_position(*place, world).and_then(|next| match next {
+                        None => self.poll_step(step, world),
                         waiting => Ok(waiting),
                     });
                     next.map_err(|why| self.failure(world, why))?
                 }
                 Some(Line::Goal { when, .. }) => {
-                    self.tally.mark();
+                    self.stats.mark();
                     self.goals.add(self.line, when);
                     None
                 }
@@ -235,80 +239,86 @@ impl Runner {
         }
     }
 
-    /// The run has come to where the last question's answers are judged.
-    fn judge(&mut self, world: &World) -> Result<(), Failure> {
-        let judged = self.guesses.judge(world, &self.tally);
+    /// Evaluates the pending answers of the last question.
+    fn judge_answers(&mut self, world: &World) -> Result<(), Failure> {
+        let judged = self.answers.judge(world, &self.stats);
         judged.map_err(|(line, why)| Failure { line: line + 1, ..self.failure(world, why) })
     }
 
-    /// At the end all goals have been reached.
+    /// Fails if any goal has not been reached.
     fn check_goals(&self, world: &World) -> Result<(), Failure> {
         let Some((line, condition)) = self.goals.next() else { return Ok(()) };
-        let (condition, observed) = (condition.clone(), condition.observed(world, &self.tally));
+        let (condition, observed) = (condition.clone(), condition.observed(world, &self.stats));
         Err(Failure { line: line + 1, ..self.failure(world, WhyFailed::Unmet { condition, observed }) })
     }
 
-    /// How many goals have been reached, in their order, with what has just happened.
-    pub(super) fn reached(&mut self, world: &World) -> usize {
-        self.look(world);
+    /// Observes the new events in `world`, and returns the number of goals reached.
+    pub(super) fn goals_reached(&mut self, world: &World) -> usize {
+        self.observe(world);
         self.goals.reached()
     }
 
-    /// What keeps the run from the next goal, where these actions are not allowed.
-    pub(super) fn hindrance(&self, world: &World, forbidden: &[&str]) -> Option<Hindrance> {
-        self.goals.next()?.1.hindrance(world, &self.tally, forbidden)
+    /// Returns the blocker of the next goal, given the `forbidden` action verbs.
+    pub(super) fn blocker(&self, world: &World, forbidden: &[&str]) -> Option<Blocker> {
+        self.goals.next()?.1.blocker(world, &self.stats, forbidden)
     }
 
-    /// The action that was wanted last is not possible.
+    /// Creates the failure to report when the cluster rejected the last requested action.
     #[must_use]
     pub fn refused(&self, world: &World, error: ActionError) -> Failure {
         self.failure(world, WhyFailed::Action(error))
     }
 
     fn failure(&self, world: &World, why: WhyFailed) -> Failure {
-        let cause = self.causes.of(&why, world).map(Box::new);
+        let cause = self.causes.explain(&why, world).map(Box::new);
         Failure { line: self.line + 1, place: Place::of(world), why, cause }
     }
 
     fn finish_line(&mut self) {
         self.line += 1;
-        (self.announced, self.begun, self.happened) = (false, None, false);
+        (self.announced, self.started_at, self.event_occurred) = (false, None, false);
     }
 
-    /// Counts what was sent, and sees what is waited for.
-    fn look(&mut self, world: &World) {
-        let awaited = match (self.begun, self.lines.get(self.line)) {
+    /// Feeds the events since the last call to the statistics, answers, goals, failure causes and the current
+    /// `wait for`.
+    fn observe(&mut self, world: &World) {
+        let awaited = match (self.started_at, self.lines.get(self.line)) {
             (Some(_), Some(Line::Step { step: Step::Wait(Wait::For { event, .. }), .. })) => Some(*event),
             _ => None,
         };
-        for happening in world.since(self.seen) {
-            self.seen = happening.number;
-            self.causes.see(happening, world);
+        for happening in world.since(self.last_seen) {
+            self.last_seen = happening.number;
+            self.causes.observe(happening, world);
             match &happening.what {
-                HappeningKind::Done(action) if self.does(action) => {
-                    self.causes.done(self.line + 1, action, world)
+                HappeningKind::Done(action) if self.is_current_action(action) => {
+                    self.causes.on_action(self.line + 1, action, world)
                 }
-                HappeningKind::Sent(trip) => self.tally.add(*trip),
-                HappeningKind::Client { tag, step } => self.tally.client(tag.client, step),
+                HappeningKind::Sent(trip) => self.stats.record_sent(*trip),
+                HappeningKind::Client { tag, step } => self.stats.record_client_step(tag.client, step),
                 _ => {}
             }
-            self.guesses.see(&happening.what);
-            self.happened |= awaited.is_some_and(|event| event.is(&happening.what));
+            self.answers.observe(&happening.what);
+            self.event_occurred |= awaited.is_some_and(|event| event.matches(&happening.what));
         }
-        self.goals.see(world, &self.tally);
+        self.goals.update(world, &self.stats);
     }
 
-    /// Whether this is the action of the line that is being done.
-    fn does(&self, action: &Action) -> bool {
+    /// Returns whether `action` is the action of the current line.
+    fn is_current_action(&self, action: &Action) -> bool {
         matches!(self.lines.get(self.line), Some(Line::Step { step: Step::Act(own), .. }) if own == action)
     }
 
-    /// What is to be done to come to the place that the line names; nothing when the run is there.
-    fn arrive(&self, place: Option<Place>, world: &World) -> Result<Option<NextStep>, WhyFailed> {
-        let Some(Place { at, events: after }) = place.filter(|_| self.begun.is_none()) else {
+    /// Returns the next operation needed to reach the line's position, or `None` if the run is there or the
+    /// line has no position.
+    fn advance_to_position(
+        &self,
+        place: Option<Place>,
+        world: &World,
+    ) -> Result<Option<NextStep>, WhyFailed> {
+        let Some(Place { at, events: after }) = place.filter(|_| self.started_at.is_none()) else {
             return Ok(None);
         };
-        let due = |moment| world.next_event_at().is_some_and(|next| next <= moment);
+        let due = |deadline| world.next_event_at().is_some_and(|next| next <= deadline);
         if world.events() < after && due(at) {
             return Ok(Some(NextStep::Pass(at)));
         }
@@ -319,64 +329,69 @@ impl Runner {
         Ok((world.now() < at).then_some(NextStep::SetClock(at)))
     }
 
-    /// What is to be done for a step; nothing when it is done, or its actions stand ready.
-    fn go_on(&mut self, step: &Step, world: &World) -> Result<Option<NextStep>, WhyFailed> {
-        let first = self.begun.is_none();
-        let begun = *self.begun.get_or_insert(Place::of(world));
+    /// Starts or continues `step`. Returns `None` if it has finished or its actions are queued.
+    fn poll_step(&mut self, step: &Step, world: &World) -> Result<Option<NextStep>, WhyFailed> {
+        let first = self.started_at.is_none();
+        let started_at = *self.started_at.get_or_insert(Place::of(world));
         match step {
             Step::Act(action) if first => self.actions.push_back(action.clone()),
             Step::OnMessage(verb, name) if first => {
-                self.causes.take(self.line + 1, name, world);
-                self.actions.push_back(verb.action(find(name, world)?));
+                self.causes.on_message_selected(self.line + 1, name, world);
+                self.actions.push_back(verb.action(find_message(name, world)?));
             }
-            Step::Holds(server, state) if first => self.actions.extend(holding(*server, state, world)),
+            Step::Holds(server, state) if first => {
+                self.actions.extend(set_disk_actions(*server, state, world))
+            }
             Step::Act(_) | Step::OnMessage(..) | Step::Holds(..) => {}
             Step::Elect { server, within } => {
-                let leads = Condition::Servers(ServerSelector::One(*server), Fact::Is(Being::Leader));
-                if first && !leads.holds(world, &self.tally) {
+                let is_leader =
+                    Condition::Servers(ServerSelector::One(*server), Fact::Is(ServerStatus::Leader));
+                if first && !is_leader.holds(world, &self.stats) {
                     return Ok(Some(NextStep::Act(Action::Timeout { server: *server })));
                 }
-                return self.until(step, &leads, begun, *within, world);
+                return self.wait_for_condition(step, &is_leader, started_at, *within, world);
             }
-            Step::Wait(Wait::Time(length)) => return Ok(pass(begun.at.plus(*length), world)),
+            Step::Wait(Wait::Time(duration)) => {
+                return Ok(advance_until(started_at.at.plus(*duration), world));
+            }
             Step::Wait(Wait::Events(count)) => {
-                return self.events(begun.events.saturating_add(*count), world);
+                return self.wait_for_events(started_at.events.saturating_add(*count), world);
             }
             Step::Wait(Wait::Until { condition, within }) => {
-                return self.until(step, condition, begun, *within, world);
+                return self.wait_for_condition(step, condition, started_at, *within, world);
             }
-            Step::Wait(Wait::For { within, .. }) if !self.happened => {
-                let too_late = || WhyFailed::TooLate { step: step.clone(), observed: Vec::new() };
-                return pass(begun.at.plus(*within), world).map(Some).ok_or_else(too_late);
+            Step::Wait(Wait::For { within, .. }) if !self.event_occurred => {
+                let timed_out = || WhyFailed::TooLate { step: step.clone(), observed: Vec::new() };
+                return advance_until(started_at.at.plus(*within), world).map(Some).ok_or_else(timed_out);
             }
             Step::Wait(Wait::For { .. }) => {}
-            Step::Mark(_) => self.tally.mark(),
-            Step::Expect(condition) if condition.holds(world, &self.tally) => {}
+            Step::Mark(_) => self.stats.mark(),
+            Step::Expect(condition) if condition.holds(world, &self.stats) => {}
             Step::Expect(condition) => {
-                let observed = condition.observed(world, &self.tally);
+                let observed = condition.observed(world, &self.stats);
                 return Err(WhyFailed::Unmet { condition: condition.clone(), observed });
             }
         }
         Ok(None)
     }
 
-    fn until(
+    fn wait_for_condition(
         &self,
         step: &Step,
         condition: &Condition,
-        begun: Place,
+        started_at: Place,
         within: Micros,
         world: &World,
     ) -> Result<Option<NextStep>, WhyFailed> {
-        if condition.holds(world, &self.tally) {
+        if condition.holds(world, &self.stats) {
             return Ok(None);
         }
-        let too_late =
-            || WhyFailed::TooLate { step: step.clone(), observed: condition.observed(world, &self.tally) };
-        pass(begun.at.plus(within), world).map(Some).ok_or_else(too_late)
+        let timed_out =
+            || WhyFailed::TooLate { step: step.clone(), observed: condition.observed(world, &self.stats) };
+        advance_until(started_at.at.plus(within), world).map(Some).ok_or_else(timed_out)
     }
 
-    fn events(&self, until: u64, world: &World) -> Result<Option<NextStep>, WhyFailed> {
+    fn wait_for_events(&self, until: u64, world: &World) -> Result<Option<NextStep>, WhyFailed> {
         if world.events() >= until {
             return Ok(None);
         }
@@ -384,13 +399,14 @@ impl Runner {
     }
 }
 
-/// Lets time pass up to a moment; nothing when it has come and all its events are over.
-fn pass(moment: Micros, world: &World) -> Option<NextStep> {
-    let more = world.now() < moment || world.next_event_at().is_some_and(|at| at <= moment);
-    more.then_some(NextStep::Pass(moment))
+/// Returns the operation that advances time to `deadline`, or `None` if the deadline is reached and its
+/// events are processed.
+fn advance_until(deadline: Micros, world: &World) -> Option<NextStep> {
+    let more = world.now() < deadline || world.next_event_at().is_some_and(|at| at <= deadline);
+    more.then_some(NextStep::Pass(deadline))
 }
 
-fn find(name: &MessageName, world: &World) -> Result<raftglass_sim::MessageId, WhyFailed> {
+fn find_message(name: &MessageName, world: &World) -> Result<raftglass_sim::MessageId, WhyFailed> {
     name.find(world).ok_or_else(|| {
         let in_flight = world.in_flight().map(|flight| MessageName::of(world, flight)).collect();
         WhyFailed::NoSuchMessage { name: *name, in_flight }
@@ -398,9 +414,9 @@ fn find(name: &MessageName, world: &World) -> Result<raftglass_sim::MessageId, W
 }
 
 impl Event {
-    /// Whether this is what is waited for.
-    fn is(self, what: &HappeningKind) -> bool {
-        match (self, what) {
+    /// Returns whether `kind` is the awaited event.
+    fn matches(self, kind: &HappeningKind) -> bool {
+        match (self, kind) {
             (Event::Sent(pattern), HappeningKind::Sent(trip))
             | (Event::Delivered(pattern), HappeningKind::Delivered(trip))
             | (Event::Lost(pattern), HappeningKind::Lost { trip, .. }) => pattern.fits(trip),
@@ -409,5 +425,13 @@ impl Event {
             | (Event::Applied(wanted), HappeningKind::Applied { server, .. }) => wanted == *server,
             _ => false,
         }
+    }
+}
+
+// Names from earlier releases.
+impl Runner {
+    #[doc(hidden)]
+    pub fn go_on_with(&mut self, script: &Script) {
+        self.continue_with(script)
     }
 }

@@ -1,26 +1,27 @@
-//! What a script is played on: a world, or a run that keeps one.
+//! The `Stage` trait, through which a script drives a simulated cluster.
 
 use super::failure::WhyFailed;
 use raftglass_sim::{Action, Micros, World};
 
-/// A world that a script may change.
+/// A target that a script can drive: a simulated cluster, or a wrapper that owns one.
 pub trait Stage {
-    /// The world, for looking at.
+    /// Returns the simulated cluster.
     fn world(&self) -> &World;
 
-    /// Does something to it.
+    /// Applies an action to the cluster.
     ///
     /// # Errors
-    /// Why that is not possible; nothing has changed then.
+    /// Returns the reason if the action is rejected. The cluster is then unchanged.
     fn act(&mut self, action: Action) -> Result<(), WhyFailed>;
 
-    /// Goes on to the next event, if there is one.
+    /// Processes the next event, if there is one.
     fn step(&mut self);
 
-    /// Sets the clock to a moment before which no event is due.
+    /// Advances the clock to `moment`. No event may be due before that time.
     fn wait_until(&mut self, moment: Micros);
 
-    /// Whether nothing may go on until somebody has looked at what has happened.
+    /// Returns whether playback must pause until the user acknowledges a violated invariant. Default:
+    /// `false`.
     fn holds_still(&self) -> bool {
         false
     }

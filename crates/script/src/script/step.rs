@@ -1,109 +1,113 @@
-//! The steps of a script: what is done, waited for and expected, one a line.
+//! The executable steps of a script (actions, waits and expectations), with their parsing and printing.
 
 use super::action::{ACTION_WORDS, parse_action, print_action};
 use super::condition::Condition;
 use super::entries::DiskState;
-use super::error::{Expected, LineError};
+use super::line_error::{Expected, LineError};
 use super::message::{MessageName, Pattern};
 use super::quote;
 use super::reader::Reader;
-use super::value::Value;
-use super::value::number_up_to;
+use super::setting_value::Value;
+use super::setting_value::number_up_to;
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, MessageId, Micros};
 use std::fmt;
 
-/// A line of a script that does something.
+/// An executable script line.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Step {
-    /// An action: see the table of [`script`](super).
+    /// An action from the table in [`script`](super).
     Act(Action),
-    /// `drop AppendEntries S1 S3`: an action on a message that is named by what it is.
+    /// `drop AppendEntries S1 S3`: an action on a message that is identified by its contents instead of its
+    /// ID.
     OnMessage(MessageVerb, MessageName),
-    /// `disk S1 holds term 3 vote S2 log 1:a 3:b`: this is what the disk holds from now on. A running server is made
-    /// anew from it.
+    /// `disk S1 holds term 3 vote S2 log 1:a 3:b`: replaces the contents of the disk. A running server is
+    /// restarted from it.
     Holds(ServerId, DiskState),
-    /// `elect S1 within 5s`: its election timer fires, and it becomes leader.
+    /// `elect S1 within 5s`: fires the server's election timer, and waits until the server is the leader.
     Elect {
-        /// The server.
+        /// The server to elect.
         server: ServerId,
-        /// How long that may take.
+        /// Timeout, in virtual time.
         within: Micros,
     },
-    /// Time passes.
+    /// `wait …`: lets virtual time pass.
     Wait(Wait),
-    /// `mark "the crash"`: a place with a name. Messages are counted anew from here on.
+    /// `mark "the crash"`: names a position in the run and resets the message counts.
     Mark(String),
-    /// `expect S1 leader`: the run ends here if it is not so.
+    /// `expect S1 leader`: fails the script unless the condition holds.
     Expect(Condition),
 }
 
-/// How long time passes.
+/// The end condition of a `wait` step.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Wait {
-    /// `wait 50ms`: so long.
+    /// `wait 50ms`: waits for a fixed duration.
     Time(Micros),
-    /// `wait 3 events`: so many.
+    /// `wait 3 events`: waits for a number of events.
     Events(u64),
-    /// `wait until leader within 2s`: until this is so.
+    /// `wait until leader within 2s`: waits until a condition holds.
     Until {
-        /// What has to become true.
+        /// The awaited condition.
         condition: Condition,
-        /// How long that may take.
+        /// Timeout, in virtual time.
         within: Micros,
     },
-    /// `wait for delivered AppendEntries S1 S3 within 2s`: until this happens.
+    /// `wait for delivered AppendEntries S1 S3 within 2s`: waits until an event occurs.
     For {
-        /// What has to happen.
+        /// The awaited event.
         event: Event,
-        /// How long that may take.
+        /// Timeout, in virtual time.
         within: Micros,
     },
 }
 
-/// Something that can be waited for.
+/// An event that a `wait for` step can await.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Event {
-    /// `sent RequestVote S1 any`
+    /// `sent RequestVote S1 any`: a matching message is sent.
     Sent(Pattern),
-    /// `delivered AppendEntries S1 S3`
+    /// `delivered AppendEntries S1 S3`: a matching message is delivered.
     Delivered(Pattern),
-    /// `lost AppendEntriesReply any S1`
+    /// `lost AppendEntriesReply any S1`: a matching message is lost.
     Lost(Pattern),
-    /// `timeout S1`: one of its timers fires.
+    /// `timeout S1`: one of the server's timers fires.
     Timeout(ServerId),
-    /// `durable S1`: a write is durable.
+    /// `durable S1`: a write of the server becomes durable.
     Durable(ServerId),
-    /// `applied S1`: an entry is applied.
+    /// `applied S1`: the server applies a log entry.
     Applied(ServerId),
 }
 
-/// What can be done to a message.
+/// An operation on a message in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum MessageVerb {
-    /// It is taken off the network.
+    /// Drops the message.
     Drop,
-    /// It comes twice.
+    /// Duplicates the message.
     Duplicate,
-    /// It stays where it is.
+    /// Holds the message in the network until it is released.
     Hold,
-    /// It goes on.
+    /// Releases a held message.
     Release,
 }
 
-/// How long a wait may take where nothing is said.
-pub const USUAL_WAIT: Micros = Micros::from_millis(10_000);
+/// Timeout of a `wait` or `elect` step without `within`: 10 s of virtual time.
+pub const DEFAULT_WAIT_TIMEOUT: Micros = Micros::from_millis(10_000);
 
-const OWN_WORDS: [&str; 4] = ["elect", "wait", "mark", "expect"];
+const NON_ACTION_WORDS: [&str; 4] = ["elect", "wait", "mark", "expect"];
 
-/// All that a step can begin with.
-const WORDS: [&str; OWN_WORDS.len() + ACTION_WORDS.len()] = {
-    let mut words = [""; OWN_WORDS.len() + ACTION_WORDS.len()];
-    let mut place = 0;
-    while place < words.len() {
-        words[place] =
-            if place < OWN_WORDS.len() { OWN_WORDS[place] } else { ACTION_WORDS[place - OWN_WORDS.len()] };
-        place += 1;
+/// All words that can start a step.
+const STEP_WORDS: [&str; NON_ACTION_WORDS.len() + ACTION_WORDS.len()] = {
+    let mut words = [""; NON_ACTION_WORDS.len() + ACTION_WORDS.len()];
+    let mut index = 0;
+    while index < words.len() {
+        words[index] = if index < NON_ACTION_WORDS.len() {
+            NON_ACTION_WORDS[index]
+        } else {
+            ACTION_WORDS[index - NON_ACTION_WORDS.len()]
+        };
+        index += 1;
     }
     words
 };
@@ -118,7 +122,7 @@ impl MessageVerb {
         (MessageVerb::Release, "release"),
     ];
 
-    /// The words for them.
+    /// Returns the keywords of all message verbs.
     pub(super) fn names() -> impl Iterator<Item = &'static str> {
         MessageVerb::ALL.iter().map(|(_, name)| *name)
     }
@@ -127,7 +131,7 @@ impl MessageVerb {
         MessageVerb::ALL.iter().find(|(verb, _)| *verb == self).map_or("", |(_, name)| name)
     }
 
-    /// The action on this message.
+    /// Returns the action that applies this operation to `message`.
     #[must_use]
     pub fn action(self, message: MessageId) -> Action {
         match self {
@@ -144,7 +148,7 @@ impl Step {
         let start = *reader;
         let word = reader.word();
         match word.text {
-            "elect" => return Ok(Step::Elect { server: reader.server()?, within: within(reader)? }),
+            "elect" => return Ok(Step::Elect { server: reader.server()?, within: read_timeout(reader)? }),
             "wait" => return Wait::read(reader).map(Step::Wait),
             "mark" => return reader.text().map(Step::Mark),
             "expect" => return Condition::read(reader).map(Step::Expect),
@@ -154,7 +158,9 @@ impl Step {
                     return Ok(Step::Holds(server, DiskState::read(reader)?));
                 }
             }
-            verb if !ACTION_WORDS.contains(&verb) => return Err(reader.error(word, Expected::OneOf(&WORDS))),
+            verb if !ACTION_WORDS.contains(&verb) => {
+                return Err(reader.error(word, Expected::OneOf(&STEP_WORDS)));
+            }
             verb => {
                 let on_message = MessageVerb::ALL.iter().find(|(_, name)| *name == verb);
                 if let Some((verb, _)) = on_message
@@ -169,22 +175,22 @@ impl Step {
     }
 }
 
-/// `m17`, as a record names a message.
+/// Returns whether `word` looks like a message ID, such as `m17`.
 fn is_message_id(word: &str) -> bool {
     word.strip_prefix('m').is_some_and(|digits| digits.starts_with(|first: char| first.is_ascii_digit()))
 }
 
-fn within(reader: &mut Reader<'_>) -> Result<Micros, LineError> {
-    if reader.take("within") { reader.value() } else { Ok(USUAL_WAIT) }
+fn read_timeout(reader: &mut Reader<'_>) -> Result<Micros, LineError> {
+    if reader.take("within") { reader.value() } else { Ok(DEFAULT_WAIT_TIMEOUT) }
 }
 
 impl Wait {
     fn read(reader: &mut Reader<'_>) -> Result<Wait, LineError> {
         if reader.take("until") {
-            return Ok(Wait::Until { condition: Condition::read(reader)?, within: within(reader)? });
+            return Ok(Wait::Until { condition: Condition::read(reader)?, within: read_timeout(reader)? });
         }
         if reader.take("for") {
-            return Ok(Wait::For { event: Event::read(reader)?, within: within(reader)? });
+            return Ok(Wait::For { event: Event::read(reader)?, within: read_timeout(reader)? });
         }
         let mut ahead = *reader;
         if number_up_to(ahead.word().text, u64::MAX).is_some() && ahead.take("events") {
@@ -192,8 +198,8 @@ impl Wait {
             *reader = ahead;
             return Ok(Wait::Events(events));
         }
-        let length = reader.value().map_err(|error| LineError { expected: Expected::Wait, ..error })?;
-        Ok(Wait::Time(length))
+        let duration = reader.value().map_err(|error| LineError { expected: Expected::Wait, ..error })?;
+        Ok(Wait::Time(duration))
     }
 }
 
@@ -229,7 +235,7 @@ impl fmt::Display for Step {
 impl fmt::Display for Wait {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Wait::Time(length) => f.write_str(&length.print()),
+            Wait::Time(duration) => f.write_str(&duration.print()),
             Wait::Events(events) => write!(f, "{events} events"),
             Wait::Until { condition, within } => write!(f, "until {condition}{}", Within(*within)),
             Wait::For { event, within } => write!(f, "for {event}{}", Within(*within)),
@@ -250,11 +256,11 @@ impl fmt::Display for Event {
     }
 }
 
-/// The bound of a wait, where it is not the usual one.
+/// Displays the `within` clause, or nothing for the default timeout.
 struct Within(Micros);
 
 impl fmt::Display for Within {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.0 == USUAL_WAIT { Ok(()) } else { write!(f, " within {}", self.0.print()) }
+        if self.0 == DEFAULT_WAIT_TIMEOUT { Ok(()) } else { write!(f, " within {}", self.0.print()) }
     }
 }

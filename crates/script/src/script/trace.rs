@@ -1,12 +1,12 @@
-//! A script's trace: each line of it, and below it what it brought about. Golden tests compare traces.
+//! The trace of a script: each line followed by its effects. Golden tests compare these traces.
 //!
-//! Messages stand where they are received or lost. AppendEntries that carry nothing new, and their answers, are left
-//! out, unless something comes of them.
+//! Messages are listed when they are delivered or lost. Empty AppendEntries and successful AppendEntries
+//! replies are omitted unless they change a server's state.
 
 use super::failure::Failure;
 use super::lines::{Line, Script};
-use super::notation::{LostMessage, SentMessage, ServerLine, Status};
 use super::runner::Runner;
+use super::trace_format::{LostMessage, SentMessage, ServerLine, Status};
 use raftglass_node::kv::Answer;
 use raftglass_raft::{AppendReply, Body, EntryId, Index, Message, Payload, Role, ServerId, Term};
 use raftglass_sim::{ClientStep, HappeningKind, MessageId, Server, World};
@@ -14,28 +14,29 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 use std::mem;
 
-/// Runs a script and writes its trace; the last lines say what has become of each server.
+/// Runs a script, and returns its trace and the resulting cluster. The trace of a successful run ends with
+/// the final state of each server.
 ///
 /// # Errors
-/// The [`Failure`] at which it ended, after the trace up to there.
+/// If the script fails, the [`Failure`] is returned with the trace up to that point.
 pub fn trace(script: &Script) -> (String, Result<World, Failure>) {
     let mut world = match script.world() {
         Ok(world) => world,
         Err(failure) => return (String::new(), Err(failure)),
     };
-    let mut trace = Trace::default();
-    trace.look(&world);
+    let mut trace = TraceWriter::default();
+    trace.observe(&world);
     let mut runner = Runner::new(script);
-    let mut told = 0;
+    let mut next_line = 0;
     loop {
         let result = runner.advance(&mut world);
-        // A line stands before what it brings about.
-        while told <= runner.line() {
-            trace.line(script.lines.get(told));
-            told += 1;
+        // Write each script line before its effects.
+        while next_line <= runner.line() {
+            trace.line(script.lines.get(next_line));
+            next_line += 1;
         }
-        if !runner.prepares() {
-            trace.look(&world);
+        if !runner.has_pending_actions() {
+            trace.observe(&world);
         }
         match result {
             Ok(true) => {}
@@ -44,29 +45,29 @@ pub fn trace(script: &Script) -> (String, Result<World, Failure>) {
         }
     }
     for server in world.servers() {
-        trace.say(&Status(server));
+        trace.write_effect(&Status(server));
     }
     (trace.text, Ok(world))
 }
 
-/// Writes down what happens in a world.
+/// Builds the text of a trace by observing a simulated cluster.
 #[derive(Default)]
-struct Trace {
+struct TraceWriter {
     text: String,
-    /// The newest happening that has been looked at.
-    seen: u64,
-    /// The newest message that has been looked at.
-    newest: MessageId,
-    /// What the messages on their way say.
-    on_their_way: BTreeMap<MessageId, Message>,
-    /// What the servers were when they were looked at last.
+    /// Number of the last observed `Happening`.
+    last_seen: u64,
+    /// Highest message ID observed so far.
+    last_message_id: MessageId,
+    /// Contents of the messages in flight.
+    in_flight: BTreeMap<MessageId, Message>,
+    /// State of each server at the last observation.
     servers: Vec<ServerSummary>,
 }
 
-/// What of a server is worth a line when it changes.
+/// The parts of a server's state that the trace watches for changes.
 #[derive(Clone, PartialEq, Eq)]
 struct ServerSummary {
-    standing: ServerLine,
+    status: ServerLine,
     vote: Option<ServerId>,
     last: EntryId,
     durable: EntryId,
@@ -88,7 +89,7 @@ impl ServerSummary {
             _ => Vec::new(),
         };
         ServerSummary {
-            standing: ServerLine::of(server),
+            status: ServerLine::of(server),
             vote: raft.map_or(disk.vote(), |raft| raft.voted_for()),
             last: raft.map_or(disk.log().last(), |raft| raft.log().last()),
             durable: disk.log().last(),
@@ -98,8 +99,8 @@ impl ServerSummary {
     }
 }
 
-impl Trace {
-    /// A line of the script; what says nothing is left out.
+impl TraceWriter {
+    /// Writes a script line if it is a setup or a step.
     fn line(&mut self, line: Option<&Line>) {
         if let Some(line @ (Line::Setup(_) | Line::Step { .. })) = line {
             // Writing into a String cannot fail.
@@ -107,43 +108,44 @@ impl Trace {
         }
     }
 
-    fn say(&mut self, what: &impl fmt::Display) {
-        let _ = writeln!(self.text, "  {what}");
+    fn write_effect(&mut self, effect: &impl fmt::Display) {
+        let _ = writeln!(self.text, "  {effect}");
     }
 
-    /// An event or action is over.
-    fn look(&mut self, world: &World) {
-        for flight in world.in_flight().filter(|flight| flight.id > self.newest) {
-            self.on_their_way.insert(flight.id, flight.message.clone());
+    /// Writes the events and state changes since the last call.
+    fn observe(&mut self, world: &World) {
+        for flight in world.in_flight().filter(|flight| flight.id > self.last_message_id) {
+            self.in_flight.insert(flight.id, flight.message.clone());
         }
-        self.newest = world.in_flight().map(|flight| flight.id).max().unwrap_or_default().max(self.newest);
+        self.last_message_id =
+            world.in_flight().map(|flight| flight.id).max().unwrap_or_default().max(self.last_message_id);
         let servers: Vec<ServerSummary> = world.servers().map(ServerSummary::of).collect();
         let changed = servers != self.servers;
-        for happening in world.since(self.seen) {
-            self.seen = happening.number;
-            self.happening(&happening.what, changed);
+        for happening in world.since(self.last_seen) {
+            self.last_seen = happening.number;
+            self.write_event(&happening.what, changed);
         }
         for (before, now) in mem::replace(&mut self.servers, servers.clone()).iter().zip(&servers) {
             if before != now {
-                self.change(before, now);
+                self.write_changes(before, now);
             }
         }
     }
 
-    fn happening(&mut self, what: &HappeningKind, changed: bool) {
-        match what {
+    fn write_event(&mut self, kind: &HappeningKind, changed: bool) {
+        match kind {
             HappeningKind::Delivered(trip) => {
-                if let Some(message) = self.on_their_way.remove(&trip.id)
-                    && (changed || !idle(&message))
+                if let Some(message) = self.in_flight.remove(&trip.id)
+                    && (changed || !is_routine(&message))
                 {
-                    self.say(&SentMessage(&message));
+                    self.write_effect(&SentMessage(&message));
                 }
             }
             HappeningKind::Lost { trip, why } => {
-                if let Some(message) = self.on_their_way.remove(&trip.id)
-                    && !idle(&message)
+                if let Some(message) = self.in_flight.remove(&trip.id)
+                    && !is_routine(&message)
                 {
-                    self.say(&LostMessage(&message, *why));
+                    self.write_effect(&LostMessage(&message, *why));
                 }
             }
             HappeningKind::Applied { server, apply, answer } => {
@@ -155,51 +157,56 @@ impl Trace {
                 match answer {
                     // Many scripts are not about a store, and their commands are mere names.
                     Some(answer) if !matches!(answer, Answer::Invalid(_)) => {
-                        self.say(&format_args!("{server} applies {id} {command}: {answer}"))
+                        self.write_effect(&format_args!("{server} applies {id} {command}: {answer}"))
                     }
-                    _ => self.say(&format_args!("{server} applies {id} {command}")),
+                    _ => self.write_effect(&format_args!("{server} applies {id} {command}")),
                 }
             }
             HappeningKind::Client { tag, step } => match step {
                 ClientStep::Began { .. } => {}
-                ClientStep::Asks { server, .. } => self.say(&format_args!("{tag} asks {server}")),
+                ClientStep::Asks { server, .. } => self.write_effect(&format_args!("{tag} asks {server}")),
                 ClientStep::Taken { server, entry } => {
-                    self.say(&format_args!("{tag} is taken by {server} as {entry}"));
+                    self.write_effect(&format_args!("{tag} is taken by {server} as {entry}"));
                 }
-                ClientStep::Answered { answer } => self.say(&format_args!("{tag} is answered {answer}")),
-                ClientStep::GaveUp { .. } => self.say(&format_args!("{tag} is given up")),
+                ClientStep::Answered { answer } => {
+                    self.write_effect(&format_args!("{tag} is answered {answer}"))
+                }
+                ClientStep::GaveUp { .. } => self.write_effect(&format_args!("{tag} is given up")),
             },
             HappeningKind::Torn { server, .. } => {
-                self.say(&format_args!("{server} stops in the middle of a write"))
+                self.write_effect(&format_args!("{server} stops in the middle of a write"))
             }
             _ => {}
         }
     }
 
-    fn change(&mut self, before: &ServerSummary, now: &ServerSummary) {
-        let server = now.standing.server;
-        if before.standing != now.standing {
-            self.say(&format_args!("{} ⇨ {}", before.standing, now.standing));
+    fn write_changes(&mut self, before: &ServerSummary, now: &ServerSummary) {
+        let server = now.status.server;
+        if before.status != now.status {
+            self.write_effect(&format_args!("{} ⇨ {}", before.status, now.status));
         }
         if let Some(candidate) = now.vote
-            && (before.vote, before.standing.term) != (now.vote, now.standing.term)
+            && (before.vote, before.status.term) != (now.vote, now.status.term)
         {
-            self.say(&format_args!("{server} votes for {candidate}"));
+            self.write_effect(&format_args!("{server} votes for {candidate}"));
         }
         if before.last != now.last {
-            self.say(&format_args!("{server} last {} ⇨ {}", before.last, now.last));
+            self.write_effect(&format_args!("{server} last {} ⇨ {}", before.last, now.last));
         }
         if before.durable != now.durable {
-            self.say(&format_args!("{server} durable {} ⇨ {}", before.durable, now.durable));
+            self.write_effect(&format_args!("{server} durable {} ⇨ {}", before.durable, now.durable));
         }
-        if before.commit_index != now.commit_index && now.standing.term != Term::ZERO {
-            self.say(&format_args!("{server} commit {} ⇨ {}", before.commit_index, now.commit_index));
+        if before.commit_index != now.commit_index && now.status.term != Term::ZERO {
+            self.write_effect(&format_args!(
+                "{server} commit {} ⇨ {}",
+                before.commit_index, now.commit_index
+            ));
         }
     }
 }
 
-/// Whether a message only says that somebody is alive.
-fn idle(message: &Message) -> bool {
+/// Returns whether `message` is a heartbeat or a successful AppendEntries reply.
+fn is_routine(message: &Message) -> bool {
     match &message.body {
         Body::AppendEntries { entries, .. } => entries.is_empty(),
         Body::AppendEntriesReply(reply) => matches!(reply, AppendReply::Matched { .. }),

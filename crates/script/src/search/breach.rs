@@ -1,20 +1,21 @@
-//! What counts as broken.
+//! The failures that the search looks for: safety violations, and failure to elect a leader.
 
 use crate::script::{Condition, Line, Script, Step};
 use raftglass_raft::{Raft, Role, ServerId, ServerSet, Term};
 use raftglass_sim::{Dials, Invariant, Micros, Server, Span, World};
 
-/// What a run breaks.
+/// A safety or liveness failure of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Breach {
-    /// One of the properties of Figure 3.
+    /// A safety property of Figure 3 was violated.
     Violated(Invariant),
-    /// Nobody has led for [`Breach::PATIENCE`], though a majority was well all the time.
+    /// No leader was elected within [`Breach::LEADERLESS_TIMEOUT`], although a majority was healthy and
+    /// connected the whole time.
     NoLeader,
 }
 
-/// Figure 3: "Raft guarantees that each of these properties is true at all times." What else may be broken leads to
-/// one of these, or only says that the rule is off.
+/// Figure 3: "Raft guarantees that each of these properties is true at all times." Violations of other
+/// invariants either lead to one of these or only show that a rule is disabled.
 const FIGURE_3: [Invariant; 5] = [
     Invariant::ElectionSafety,
     Invariant::LeaderAppendOnly,
@@ -24,11 +25,12 @@ const FIGURE_3: [Invariant; 5] = [
 ];
 
 impl Breach {
-    /// How long a majority that is well may be without a leader: some twenty elections, each of which is won more often
-    /// than not (§9.3).
-    pub const PATIENCE: Micros = Micros::from_millis(5000);
+    /// Maximum time that a healthy majority may be without a leader: about twenty elections, each of which is
+    /// more likely to succeed than to fail (§9.3).
+    pub const LEADERLESS_TIMEOUT: Micros = Micros::from_millis(5000);
 
-    /// What the script of a run that was found expects to be broken.
+    /// Returns the failure that a script from the search expects: its last `expect violated`, or
+    /// [`Breach::NoLeader`] if there is none.
     #[must_use]
     pub fn expected_by(script: &Script) -> Breach {
         let violated = script.lines.iter().rev().find_map(|line| match line {
@@ -38,21 +40,22 @@ impl Breach {
         violated.map_or(Breach::NoLeader, Breach::Violated)
     }
 
-    /// What is broken in a world of what is safe at all times.
+    /// Returns the first violated property of Figure 3 in `world`, if any.
     pub(super) fn of(world: &World) -> Option<Breach> {
         let violations = world.violations().iter();
-        let mut broken = violations.map(|violation| violation.invariant);
-        broken.find(|invariant| FIGURE_3.contains(invariant)).map(Breach::Violated)
+        let mut violated = violations.map(|violation| violation.invariant);
+        violated.find(|invariant| FIGURE_3.contains(invariant)).map(Breach::Violated)
     }
 }
 
-/// Whether a leader has to come soon: there is none, a majority is well, and the times are as §5.6 asks for.
+/// Returns whether a leader must be elected soon: there is none, a majority is healthy, and the timing
+/// requirement of §5.6 holds.
 pub(super) fn leader_is_due(world: &World) -> bool {
-    !leads(world) && in_time(world.dials()) && majority_is_well(world)
+    !has_leader(world) && timing_allows_election(world.dials()) && has_healthy_majority(world)
 }
 
-/// The newest term in which a server leads, if most have not left it behind.
-pub(super) fn led_term(world: &World) -> Option<Term> {
+/// Returns the highest term that has a leader, unless a majority is already in a later term.
+pub(super) fn leader_term(world: &World) -> Option<Term> {
     let running = || world.servers().filter_map(Server::raft);
     let leaders = running().filter(|raft| matches!(raft.role(), Role::Leader(_)));
     let term = leaders.map(Raft::term).max()?;
@@ -60,32 +63,34 @@ pub(super) fn led_term(world: &World) -> Option<Term> {
     (ahead < world.members().majority()).then_some(term)
 }
 
-/// Whether there is such a term.
-pub(super) fn leads(world: &World) -> bool {
-    led_term(world).is_some()
+/// Returns whether there is a leader whose term a majority has not left.
+pub(super) fn has_leader(world: &World) -> bool {
+    leader_term(world).is_some()
 }
 
-/// broadcastTime ≪ electionTimeout (§5.6), timeouts that differ (§5.2), and few messages that are lost.
-fn in_time(dials: &Dials) -> bool {
+/// Returns whether the settings allow an election: broadcastTime ≪ electionTimeout (§5.6), sufficiently
+/// randomized timeouts (§5.2), and at most 10% message loss.
+fn timing_allows_election(dials: &Dials) -> bool {
     let broadcast = 2 * (dials.latency.max.0 + dials.disk.max.0);
     let Span { min, max } = dials.election_timeout;
     2 * broadcast <= min.0 && broadcast <= max.since(min).0 && dials.loss_ppm <= 100_000
 }
 
-/// Whether more than half of the servers run, at their pace, and reach each other.
-fn majority_is_well(world: &World) -> bool {
-    let well: Vec<ServerId> = world.servers().filter(|server| is_well(server)).map(Server::id).collect();
+/// Returns whether a majority of the servers is healthy and fully connected.
+fn has_healthy_majority(world: &World) -> bool {
+    let healthy: Vec<ServerId> =
+        world.servers().filter(|server| is_healthy(server)).map(Server::id).collect();
     let needed = world.members().majority();
-    // Nine servers at most, so at most 512 groups.
-    let groups = (0u32..1 << well.len()).filter(|group| group.count_ones() as usize >= needed);
+    // There are at most nine servers, so at most 512 subsets.
+    let groups = (0u32..1 << healthy.len()).filter(|group| group.count_ones() as usize >= needed);
     let mut groups = groups.map(|group| {
-        let chosen = well.iter().enumerate().filter(|(place, _)| group >> place & 1 == 1);
+        let chosen = healthy.iter().enumerate().filter(|(index, _)| group >> index & 1 == 1);
         chosen.map(|(_, server)| *server).collect::<ServerSet>()
     });
-    groups.any(|group| group.iter().all(|from| group.iter().all(|to| reaches(world, from, to))))
+    groups.any(|group| group.iter().all(|from| group.iter().all(|to| is_link_healthy(world, from, to))))
 }
 
-fn is_well(server: &Server) -> bool {
+fn is_healthy(server: &Server) -> bool {
     let disk = server.disk();
     server.raft().is_some()
         && !server.paused()
@@ -95,10 +100,16 @@ fn is_well(server: &Server) -> bool {
         && disk.extra_latency() == Span::NONE
 }
 
-fn reaches(world: &World, from: ServerId, to: ServerId) -> bool {
-    let cut_off = world.disconnected();
-    !cut_off.contains(from)
-        && !cut_off.contains(to)
+fn is_link_healthy(world: &World, from: ServerId, to: ServerId) -> bool {
+    let disconnected = world.disconnected();
+    !disconnected.contains(from)
+        && !disconnected.contains(to)
         && !world.cut(from, to)
         && world.extra_latency(from, to) == Span::NONE
+}
+
+// Names from earlier releases.
+impl Breach {
+    #[doc(hidden)]
+    pub const PATIENCE: Micros = Self::LEADERLESS_TIMEOUT;
 }

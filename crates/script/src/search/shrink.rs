@@ -1,21 +1,23 @@
-//! From a run that breaks to a small one that breaks in the same way: fewer actions by delta debugging (Zeller and
-//! Hildebrandt's ddmin), then a simpler setup, then fewer actions again.
+//! Shrinking of a failing run to a smaller one with the same failure.
+//!
+//! Removes actions by delta debugging (Zeller and Hildebrandt's ddmin), then simplifies the setup, and
+//! repeats until nothing changes.
 
 use super::trial::Trial;
 use raftglass_raft::{CheckPrevLog, Options, UpToDate};
 use raftglass_sim::{ClientSettings, Dials, Setup};
 
-/// The most trials. It ends by itself much earlier.
-const MOST: usize = 3000;
+/// Maximum number of shrinking steps. Shrinking normally finishes much earlier.
+const MAX_STEPS: usize = 3000;
 
-/// Of longer lists no pairs are tried: there are too many.
-const MOST_PAIRED: usize = 40;
+/// Maximum number of actions for which pairs are removed, because the number of pairs grows quadratically.
+const MAX_ACTIONS_FOR_PAIRS: usize = 40;
 
-/// How something is made simpler about a setup.
-type Simpler = fn(&mut Setup);
+/// A function that simplifies one aspect of a setup.
+type Simplification = fn(&mut Setup);
 
-/// What is simpler about a setup: a usual value in place of each chosen one, and fewer servers.
-const SIMPLER: [Simpler; 24] = [
+/// The setup simplifications to try: resetting a setting to its default, or using fewer servers.
+const SIMPLIFICATIONS: [Simplification; 24] = [
     |setup| setup.rules.adopt_higher_term = true,
     |setup| setup.rules.ignore_old_replies = true,
     |setup| setup.rules.randomize_election_timeout = true,
@@ -42,136 +44,142 @@ const SIMPLER: [Simpler; 24] = [
     |setup| setup.dials.election_timeout = Dials::default().election_timeout,
 ];
 
-/// The first so many of them leave the times as they are.
-const BUT_TIMES: usize = 18;
+/// Number of leading entries of `SIMPLIFICATIONS` that leave the timing and network settings unchanged.
+const NON_TIMING_SIMPLIFICATIONS: usize = 18;
 
-/// Makes a trial smaller, one step at a time.
+/// Incrementally shrinks a failing [`Trial`] by removing actions and simplifying its setup.
 #[derive(Clone, Debug)]
 pub struct Shrinker {
     smallest: Trial,
-    simpler: &'static [Simpler],
-    next: Next,
-    /// Whether something has become smaller since the last time that all was tried.
-    smaller: bool,
-    tries: usize,
+    simplifications: &'static [Simplification],
+    next: Reduction,
+    /// Whether the trial has shrunk during the current pass.
+    made_progress: bool,
+    steps: usize,
 }
 
-/// What is left out next.
+/// The next reduction to try.
 #[derive(Clone, Copy, Debug)]
-enum Next {
-    /// So many actions, up to a place in the list.
+enum Reduction {
+    /// Remove the `count` actions before index `end`.
     Actions { count: usize, end: usize },
-    /// Two actions, the earlier of which stands right before a place: a fault and what mends it, for example.
+    /// Remove the two actions at `later` and `before - 1`, for example a fault and its repair.
     Pair { later: usize, before: usize },
-    /// One of [`SIMPLER`].
+    /// Apply the entry of [`SIMPLIFICATIONS`] with this index.
     Setup(usize),
 }
 
 impl Shrinker {
-    /// Begins with a trial that breaks.
+    /// Creates a shrinker for a failing trial.
     #[must_use]
     pub fn new(trial: Trial) -> Shrinker {
-        let next = Shrinker::halves(&trial);
-        Shrinker { smallest: trial, simpler: &SIMPLER, next, smaller: false, tries: 0 }
+        let next = Shrinker::first_reduction(&trial);
+        Shrinker { smallest: trial, simplifications: &SIMPLIFICATIONS, next, made_progress: false, steps: 0 }
     }
 
-    /// The same, but the times of messages, disks and timers stay as they are.
+    /// Keeps the timing and network settings (`Dials`) unchanged while shrinking.
     #[must_use]
     pub fn keeping_times(self) -> Shrinker {
-        Shrinker { simpler: SIMPLER.get(..BUT_TIMES).unwrap_or_default(), ..self }
+        Shrinker {
+            simplifications: SIMPLIFICATIONS.get(..NON_TIMING_SIMPLIFICATIONS).unwrap_or_default(),
+            ..self
+        }
     }
 
-    /// The smallest trial so far.
+    /// Returns the smallest failing trial found so far.
     #[must_use]
     pub fn smallest(&self) -> &Trial {
         &self.smallest
     }
 
-    /// Tries a smaller trial: `breaks` says what was really done in it up to where it breaks, if it does so in the same
-    /// way. `false` when there is nothing left to try.
-    pub fn advance(&mut self, breaks: impl FnOnce(&Trial) -> Option<Trial>) -> bool {
-        self.tries += 1;
-        if self.tries > MOST {
+    /// Tries the next reduction. Returns `false` when shrinking has finished.
+    ///
+    /// `reproduce` runs a candidate. If the candidate fails in the same way, it returns the actions that were
+    /// executed up to the failure, as a new trial.
+    pub fn advance(&mut self, reproduce: impl FnOnce(&Trial) -> Option<Trial>) -> bool {
+        self.steps += 1;
+        if self.steps > MAX_STEPS {
             return false;
         }
         match self.next {
-            Next::Actions { count, end } => self.drop_actions(count, end, breaks),
-            Next::Pair { later, before } => self.drop_pair(later, before, breaks),
-            Next::Setup(place) => match self.simpler.get(place) {
-                Some(simpler) => self.simplify(place, *simpler, breaks),
-                None if !self.smaller => return false,
+            Reduction::Actions { count, end } => self.drop_actions(count, end, reproduce),
+            Reduction::Pair { later, before } => self.drop_pair(later, before, reproduce),
+            Reduction::Setup(index) => match self.simplifications.get(index) {
+                Some(simplification) => self.simplify(index, *simplification, reproduce),
+                None if !self.made_progress => return false,
                 None => {
-                    self.smaller = false;
-                    self.next = Shrinker::halves(&self.smallest);
+                    self.made_progress = false;
+                    self.next = Shrinker::first_reduction(&self.smallest);
                 }
             },
         }
         true
     }
 
-    fn halves(trial: &Trial) -> Next {
+    fn first_reduction(trial: &Trial) -> Reduction {
         let end = trial.actions.len();
-        Next::Actions { count: end.div_ceil(2), end }
+        Reduction::Actions { count: end.div_ceil(2), end }
     }
 
-    /// Ever smaller pieces of the list are left out, each time from its end to its beginning.
-    fn drop_actions(&mut self, count: usize, end: usize, breaks: impl FnOnce(&Trial) -> Option<Trial>) {
+    /// Tries to remove one chunk of actions. Chunks are tried from the end of the list to its start, and then
+    /// their size is halved.
+    fn drop_actions(&mut self, count: usize, end: usize, reproduce: impl FnOnce(&Trial) -> Option<Trial>) {
         if end == 0 {
             let end = self.smallest.actions.len();
-            let again = Next::Actions { count: count.div_ceil(2), end };
+            let again = Reduction::Actions { count: count.div_ceil(2), end };
             let last = end.saturating_sub(1);
-            let pairs = if end <= MOST_PAIRED { last } else { 0 };
-            self.next = if count > 1 { again } else { Next::Pair { later: pairs, before: pairs } };
+            let pairs = if end <= MAX_ACTIONS_FOR_PAIRS { last } else { 0 };
+            self.next = if count > 1 { again } else { Reduction::Pair { later: pairs, before: pairs } };
             return;
         }
         let start = end.saturating_sub(count);
         let mut trial = self.smallest.clone();
         trial.actions.drain(start..end);
-        self.keep(breaks(&trial));
-        self.next = Next::Actions { count, end: start.min(self.smallest.actions.len()) };
+        self.keep(reproduce(&trial));
+        self.next = Reduction::Actions { count, end: start.min(self.smallest.actions.len()) };
     }
 
-    fn drop_pair(&mut self, later: usize, before: usize, breaks: impl FnOnce(&Trial) -> Option<Trial>) {
+    fn drop_pair(&mut self, later: usize, before: usize, reproduce: impl FnOnce(&Trial) -> Option<Trial>) {
         if later == 0 {
-            self.next = Next::Setup(0);
+            self.next = Reduction::Setup(0);
             return;
         }
         let Some(earlier) = before.checked_sub(1) else {
-            self.next = Next::Pair { later: later - 1, before: later - 1 };
+            self.next = Reduction::Pair { later: later - 1, before: later - 1 };
             return;
         };
         let mut trial = self.smallest.clone();
         trial.actions.remove(later);
         trial.actions.remove(earlier);
         let kept = self.smallest.actions.len();
-        self.keep(breaks(&trial));
+        self.keep(reproduce(&trial));
         let left = self.smallest.actions.len();
         let last = later.min(left.saturating_sub(1));
         self.next = if left < kept {
-            Next::Pair { later: last, before: last }
+            Reduction::Pair { later: last, before: last }
         } else {
-            Next::Pair { later, before: earlier }
+            Reduction::Pair { later, before: earlier }
         };
     }
 
     fn simplify(
         &mut self,
-        place: usize,
-        simpler: fn(&mut Setup),
-        breaks: impl FnOnce(&Trial) -> Option<Trial>,
+        index: usize,
+        simplification: fn(&mut Setup),
+        reproduce: impl FnOnce(&Trial) -> Option<Trial>,
     ) {
         let mut trial = self.smallest.clone();
-        simpler(&mut trial.setup);
+        simplification(&mut trial.setup);
         if trial.setup != self.smallest.setup {
-            self.keep(breaks(&trial));
+            self.keep(reproduce(&trial));
         }
-        self.next = Next::Setup(place + 1);
+        self.next = Reduction::Setup(index + 1);
     }
 
-    fn keep(&mut self, broken: Option<Trial>) {
-        if let Some(trial) = broken {
+    fn keep(&mut self, failing: Option<Trial>) {
+        if let Some(trial) = failing {
             self.smallest = trial;
-            self.smaller = true;
+            self.made_progress = true;
         }
     }
 }

@@ -1,41 +1,42 @@
-//! A question to many runs: in how many of them does a short script come to its end?
+//! Surveys, which run a short script with many seeds to count how often it succeeds.
 
 use crate::script::{Expected, FoundText, Header, Line, LineError, Runner, Script, ScriptError, WhyFailed};
 use raftglass_sim::{Micros, Setup, SetupError, World};
 use std::fmt;
 
-/// What many runs are asked: lines of a script, each of which has to come true.
+/// A survey question: script lines that are run with many seeds. The answer for a seed is yes if all lines
+/// succeed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
-    /// What the clusters are made from, with the first seed.
+    /// The cluster's setup, including the first seed.
     pub setup: Setup,
     steps: Vec<Line>,
 }
 
-/// What a run says.
+/// The result of running a [`Question`] with one seed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Answer {
-    /// All of it came true.
+    /// All lines succeeded.
     Yes,
-    /// Something did not.
+    /// An expectation was not met, or a wait timed out.
     No,
-    /// A line could not be carried out, such as a command for a server that had stopped.
+    /// A line could not be executed, such as a command for a stopped server.
     Impossible,
 }
 
-/// A run that was asked.
+/// The result of a survey for one seed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Sample {
-    /// Its seed.
+    /// The seed of the run.
     pub seed: u64,
-    /// What it says.
+    /// The result of the run.
     pub answer: Answer,
-    /// When that was known, in its virtual time.
+    /// Virtual time at which the result was known.
     pub at: Micros,
 }
 
 impl Answer {
-    /// All of them, each with its name.
+    /// All answers, each with its name in CSV and progress reports.
     pub const ALL: [(Answer, &'static str); 3] =
         [(Answer::Yes, "yes"), (Answer::No, "no"), (Answer::Impossible, "impossible")];
 
@@ -43,13 +44,13 @@ impl Answer {
         Answer::ALL.iter().find(|(answer, _)| *answer == self).map_or("", |(_, name)| name)
     }
 
-    pub(super) fn named(word: &str) -> Option<Answer> {
+    pub(super) fn from_name(word: &str) -> Option<Answer> {
         Answer::ALL.iter().find(|(_, name)| *name == word).map(|(answer, _)| *answer)
     }
 }
 
-/// What runs have said as a table for spreadsheets: a line with the names of the columns, and one for each run. Times are whole
-/// microseconds, which are read alike wherever a point or a comma is used in numbers.
+/// Formats survey results as CSV, with a header and one row per run. Times are whole microseconds, so they do
+/// not depend on the locale's decimal separator.
 #[must_use]
 pub fn csv(samples: &[Sample]) -> String {
     let row = |Sample { seed, answer, at }: &Sample| format!("{seed},{},{}\n", answer.name(), at.0);
@@ -64,10 +65,10 @@ impl fmt::Display for Question {
 }
 
 impl Question {
-    /// How many runs are asked if nothing else is said.
-    pub const USUAL: u64 = 1_000;
+    /// Default number of seeds in a survey.
+    pub const DEFAULT_RUNS: u64 = 1_000;
 
-    /// Questions to begin with.
+    /// Example questions.
     pub const EXAMPLES: [&'static str; 5] = [
         "wait until leader; expect any term >= 2",
         "wait 1s; expect no leader",
@@ -76,32 +77,32 @@ impl Question {
         "elect S1; propose S1 \"set x 5\"; wait until all key x 5 within 60ms",
     ];
 
-    /// The question that a text is, to clusters like this one: `elect S1; crash S1; wait until leader within 300ms`. Its
-    /// lines may be apart by semicolons. A first line with settings counts in the place of the cluster's.
+    /// Parses a question, such as `elect S1; crash S1; wait until leader within 300ms`. Lines may be
+    /// separated by semicolons. A setup line in `text` overrides `setup`.
     ///
     /// # Errors
-    /// All lines that are wrong, each with the first mistake in it; the first line of a text that asks nothing.
+    /// Returns the first error of each invalid line, or an error for line 1 if the text has no step or goal.
     pub fn parse(text: &str, setup: Setup) -> Result<Question, Vec<ScriptError>> {
-        let script = Script::parse(&lines_apart(text))?;
+        let script = Script::parse(&semicolons_to_newlines(text))?;
         if !script.lines.iter().any(|line| matches!(line, Line::Step { .. } | Line::Goal { .. })) {
-            return Err(vec![asks_nothing(text)]);
+            return Err(vec![empty_question_error(text)]);
         }
         let is_setup = |line: &Line| matches!(line, Line::Setup(_));
         let setup = if script.lines.iter().any(is_setup) { script.setup() } else { setup };
         Ok(Question { setup, steps: script.lines.into_iter().filter(|line| !is_setup(line)).collect() })
     }
 
-    /// The run with this seed as a script, which ends where its answer is known.
+    /// Returns the script that runs this question with `seed`.
     #[must_use]
     pub fn script(&self, seed: u64) -> Script {
         let header = Header { setup: Setup { seed, ..self.setup.clone() }, for_engine: false };
         Script { lines: [Line::Setup(header)].into_iter().chain(self.steps.iter().cloned()).collect() }
     }
 
-    /// Asks the run with this seed.
+    /// Runs the question with `seed`.
     ///
     /// # Errors
-    /// [`SetupError`] when no world can be made from the setup.
+    /// Returns a [`SetupError`] if the setup is invalid.
     pub fn ask(&self, seed: u64) -> Result<Sample, SetupError> {
         let script = self.script(seed);
         let mut world = World::new(script.setup())?;
@@ -120,19 +121,25 @@ impl Question {
     }
 }
 
-/// What is wrong with a text that is empty, or has comments and settings alone.
-fn asks_nothing(text: &str) -> ScriptError {
+/// Returns the error for a question without steps or goals.
+fn empty_question_error(text: &str) -> ScriptError {
     let found = text.trim().lines().next().map_or(FoundText::End, FoundText::text);
     ScriptError { line: 1, error: LineError { column: 1, found, expected: Expected::Step } }
 }
 
-/// A semicolon ends a line, but for those in quotes.
-fn lines_apart(text: &str) -> String {
+/// Replaces semicolons outside double quotes with newlines.
+fn semicolons_to_newlines(text: &str) -> String {
     let (mut quoted, mut escaped) = (false, false);
-    let apart = |letter| {
+    let convert = |letter| {
         quoted ^= letter == '"' && !escaped;
         escaped = letter == '\\' && !escaped;
         if letter == ';' && !quoted { '\n' } else { letter }
     };
-    text.chars().map(apart).collect()
+    text.chars().map(convert).collect()
+}
+
+// Names from earlier releases.
+impl Question {
+    #[doc(hidden)]
+    pub const USUAL: u64 = Self::DEFAULT_RUNS;
 }

@@ -1,95 +1,107 @@
-//! A run that is tried: some of the actions of another, at their places.
+//! Candidate runs for shrinking: a subset of another run's actions, replayed at their original positions.
 
 use super::breach::{self, Breach};
 use raftglass_sim::{Micros, Place, Placed, Setup, World};
 
-/// A run before it is run.
+/// A candidate run: a setup, a list of actions and an end time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Trial {
-    /// What its world is made from.
+    /// The cluster's setup.
     pub setup: Setup,
-    /// What is done. Each action has the place that it had in the run from which it comes.
+    /// The actions, each with its position in the original run.
     pub actions: Vec<Placed>,
-    /// When it ends.
+    /// Virtual time at which the run ends.
     pub until: Micros,
 }
 
 impl Trial {
-    /// The world at its end, or where `goes_on` says that it is over: it sees the world after each event and action. An
-    /// action that is not possible any more is left out. `None` for a setup from which no world can be made.
-    pub fn world(&self, goes_on: impl FnMut(&World) -> bool) -> Option<World> {
+    /// Runs the trial in a new cluster and returns that cluster, or `None` if the setup is invalid.
+    ///
+    /// `should_continue` is called at the start and after each event and action, and stops the run by
+    /// returning `false`. Rejected actions are skipped.
+    pub fn world(&self, should_continue: impl FnMut(&World) -> bool) -> Option<World> {
         let mut world = World::new(self.setup.clone()).ok()?;
-        self.play(&mut world, goes_on);
+        self.play(&mut world, should_continue);
         Some(world)
     }
 
-    /// The same in a world at its beginning.
-    pub fn play(&self, world: &mut World, mut goes_on: impl FnMut(&World) -> bool) {
-        let mut fine = goes_on(world);
+    /// Runs the trial like [`Trial::world`], but in the given cluster, which must be in its initial state.
+    pub fn play(&self, world: &mut World, mut should_continue: impl FnMut(&World) -> bool) {
+        let mut running = should_continue(world);
         for placed in &self.actions {
-            while fine && is_before(world, placed.place()) {
+            while running && has_event_before(world, placed.place()) {
                 world.step();
-                fine = goes_on(world);
+                running = should_continue(world);
             }
-            if !fine {
+            if !running {
                 return;
             }
             world.wait_until(placed.at);
             if world.act(placed.action.clone()).is_ok() {
-                fine = goes_on(world);
+                running = should_continue(world);
             }
         }
-        while fine && world.next_event_at().is_some_and(|at| at <= self.until) {
+        while running && world.next_event_at().is_some_and(|at| at <= self.until) {
             world.step();
-            fine = goes_on(world);
+            running = should_continue(world);
         }
-        if fine {
+        if running {
             world.wait_until(self.until);
         }
     }
 
-    /// What was really done in a world of this trial, up to where it has come.
+    /// Creates a trial from the setup, the executed actions and the current time of `world`.
     #[must_use]
-    pub fn as_done(world: &World) -> Trial {
+    pub fn from_world(world: &World) -> Trial {
         let actions = world.record().actions().iter().cloned().collect();
         Trial { setup: world.setup().clone(), actions, until: world.now().max(Micros(1)) }
     }
 
-    /// The trial up to where it breaks, if it does so in this way.
-    pub(super) fn breaks_like(&self, breach: Breach) -> Option<Trial> {
+    /// Runs the trial. If it fails with `breach`, returns it truncated at the failure.
+    pub(super) fn reproduce(&self, breach: Breach) -> Option<Trial> {
         if breach == Breach::NoLeader {
             return self.ends_without_leader();
         }
-        let mut broken = false;
+        let mut violated = false;
         let world = self.world(|world| {
-            broken = Breach::of(world) == Some(breach);
-            !broken
+            violated = Breach::of(world) == Some(breach);
+            !violated
         })?;
-        broken.then(|| Trial::as_done(&world))
+        violated.then(|| Trial::from_world(&world))
     }
 
-    /// The trial up to its last action, if nobody leads after that.
+    /// Returns the trial truncated at its last action, if no leader is elected after that although one is
+    /// due.
     fn ends_without_leader(&self) -> Option<Trial> {
         let until = self.actions.last().map_or(Micros::ZERO, |placed| placed.at);
         let mut world = Trial { until, ..self.clone() }.world(|_| true)?;
-        let trial = Trial::as_done(&world);
+        let trial = Trial::from_world(&world);
         stays_without_leader(&mut world).then_some(trial)
     }
 }
 
-/// Whether there is a next event, and it comes before this place.
-fn is_before(world: &World, place: Place) -> bool {
+/// Returns whether the next event comes before `place`.
+fn has_event_before(world: &World, place: Place) -> bool {
     let next = world.next_event_at();
     next.is_some_and(|at| at < place.at || at == place.at && world.events() < place.events)
 }
 
-/// Whether a leader is due, and nobody leads for as long as that may take at most.
+/// Runs `world` for up to `Breach::LEADERLESS_TIMEOUT`, and returns whether a leader was due but none was
+/// elected.
 pub(super) fn stays_without_leader(world: &mut World) -> bool {
-    let until = world.now().plus(Breach::PATIENCE);
-    let mut waits = breach::leader_is_due(world);
-    while waits && world.next_event_at().is_some_and(|at| at <= until) {
+    let until = world.now().plus(Breach::LEADERLESS_TIMEOUT);
+    let mut leaderless = breach::leader_is_due(world);
+    while leaderless && world.next_event_at().is_some_and(|at| at <= until) {
         world.step();
-        waits = !breach::leads(world);
+        leaderless = !breach::has_leader(world);
     }
-    waits
+    leaderless
+}
+
+// Names from earlier releases.
+impl Trial {
+    #[doc(hidden)]
+    pub fn as_done(world: &World) -> Trial {
+        Self::from_world(world)
+    }
 }

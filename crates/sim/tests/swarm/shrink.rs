@@ -21,7 +21,7 @@ pub struct Shrunk {
 pub fn shrink(plan: &Plan, wanted: Failure) -> Shrunk {
     let mut plan = plan.clone();
     let first = run::run(&plan);
-    let mut trial = Trial::as_done(&first.world);
+    let mut trial = Trial::from_world(&first.world);
     match wanted {
         // The violation may occur during recovery, so the recovery actions are included.
         Failure::Broken(invariant) => {

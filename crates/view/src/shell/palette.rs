@@ -6,7 +6,7 @@
 mod search;
 
 use raftglass_node::kv;
-use raftglass_script::script::{Line, Offer, Script, ScriptError, Sort, Surroundings, complete};
+use raftglass_script::script::{CompletionContext, Line, Offer, OfferKind, Script, ScriptError, complete};
 use raftglass_text::finding::lesson;
 use raftglass_text::lessons::Lesson;
 use raftglass_text::palette::command_explained;
@@ -90,7 +90,7 @@ const HISTORY_LIMIT: usize = 50;
 
 impl Palette {
     #[must_use]
-    pub fn new(names: &[CommandName], history: Vec<String>, around: &Surroundings) -> Palette {
+    pub fn new(names: &[CommandName], history: Vec<String>, around: &CompletionContext) -> Palette {
         let mut palette = Palette {
             line: String::new(),
             cursor: 0,
@@ -159,13 +159,13 @@ impl Palette {
         self.whole || !self.rows.is_empty() && !self.related
     }
 
-    pub fn typed(&mut self, line: String, cursor: usize, around: &Surroundings) {
+    pub fn typed(&mut self, line: String, cursor: usize, around: &CompletionContext) {
         self.recalled = None;
         self.set_line(line, cursor, around);
     }
 
     /// Parses the line and lists its rows again, for a world that may have changed. Keeps the active row.
-    pub fn refresh(&mut self, around: &Surroundings) {
+    pub fn refresh(&mut self, around: &CompletionContext) {
         let chosen = self.active.and_then(|active| self.rows.get(active)).cloned();
         self.whole = false;
         self.error = None;
@@ -179,12 +179,12 @@ impl Palette {
         self.active = kept.or(self.default_row());
     }
 
-    fn set_line(&mut self, line: String, cursor: usize, around: &Surroundings) {
+    fn set_line(&mut self, line: String, cursor: usize, around: &CompletionContext) {
         (self.line, self.cursor, self.active) = (line, cursor, None);
         self.refresh(around);
     }
 
-    fn update_rows(&mut self, around: &Surroundings) {
+    fn update_rows(&mut self, around: &CompletionContext) {
         let query = self.line.trim();
         let found = self.index.find(query);
         let offers = complete(&self.line, self.cursor, around);
@@ -206,13 +206,13 @@ impl Palette {
     }
 
     /// Script verbs found by their descriptions and synonyms: “kill” and “kill S1” find `crash`.
-    fn verbs_by_meaning(&self, query: &str, around: &Surroundings) -> Vec<Offer> {
+    fn verbs_by_meaning(&self, query: &str, around: &CompletionContext) -> Vec<Offer> {
         let (query, end) = match query.split_once(' ') {
             Some((first, server)) if is_server(server) => (first, first.len()),
             _ => (query, self.line.len()),
         };
         let matches = |offer: &Offer| {
-            let Sort::Command(word) = offer.sort else { return false };
+            let OfferKind::Command(word) = offer.sort else { return false };
             matches_all_words(query, [word, palette_synonyms::for_line(word), command_explained(word)])
         };
         let all = complete("", 0, around).into_iter().filter(matches);
@@ -220,7 +220,7 @@ impl Palette {
     }
 
     /// One row down, or to a newer line of the history.
-    pub fn down(&mut self, around: &Surroundings) -> KeyResult {
+    pub fn down(&mut self, around: &CompletionContext) -> KeyResult {
         if let Some(recalled) = self.recalled {
             let younger = (recalled + 1 < self.history.len()).then_some(recalled + 1);
             return self.recall(younger, around);
@@ -231,7 +231,7 @@ impl Palette {
     }
 
     /// One row up, or to an older line: the history begins above an empty line.
-    pub fn up(&mut self, around: &Surroundings) -> KeyResult {
+    pub fn up(&mut self, around: &CompletionContext) -> KeyResult {
         self.active = match (self.recalled, self.active) {
             (Some(0), _) => return KeyResult::Nothing,
             (Some(recalled), _) => return self.recall(Some(recalled - 1), around),
@@ -250,7 +250,7 @@ impl Palette {
         (!self.whole && !self.rows.is_empty()).then_some(0)
     }
 
-    fn recall(&mut self, place: Option<usize>, around: &Surroundings) -> KeyResult {
+    fn recall(&mut self, place: Option<usize>, around: &CompletionContext) -> KeyResult {
         let line = place.and_then(|place| self.history.get(place)).cloned().unwrap_or_default();
         let end = line.len();
         self.set_line(line, end, around);
@@ -259,7 +259,7 @@ impl Palette {
     }
 
     /// Takes the active row, or runs the line.
-    pub fn enter(&mut self, around: &Surroundings) -> KeyResult {
+    pub fn enter(&mut self, around: &CompletionContext) -> KeyResult {
         match self.active {
             Some(row) => self.take(row, around),
             None if self.whole => {
@@ -275,11 +275,11 @@ impl Palette {
     }
 
     /// Takes the active row, or the first one.
-    pub fn tab(&mut self, around: &Surroundings) -> KeyResult {
+    pub fn tab(&mut self, around: &CompletionContext) -> KeyResult {
         self.take(self.active.unwrap_or(0), around)
     }
 
-    pub fn take(&mut self, row: usize, around: &Surroundings) -> KeyResult {
+    pub fn take(&mut self, row: usize, around: &CompletionContext) -> KeyResult {
         match self.rows.get(row).cloned() {
             None => KeyResult::Nothing,
             Some(Row::Page(number)) => KeyResult::Page(number),

@@ -47,7 +47,7 @@ fn recover_if_abandoned(id: &RunId, run: &RunState) {
     let mut found = is_exam_question(world);
     spawn_local(async move {
         for mark in progress_storage::progress().read_so_far() {
-            let led_here = |script: Script| script.led_to(mark.step, &record);
+            let led_here = |script: Script| script.is_prefix_of(mark.step, &record);
             found = found || orders::fetch_script(&mark.lesson.path()).await.is_ok_and(led_here);
         }
         if found {

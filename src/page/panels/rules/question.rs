@@ -6,7 +6,7 @@ use crate::page::message::Msg;
 use crate::page::message::panels::{ExportFormat, QuestionMsg, RulesMsg};
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::part::{on_enter, on_event};
-use raftglass_script::script::{Script, ScriptError, Surroundings, complete};
+use raftglass_script::script::{CompletionContext, Script, ScriptError, complete};
 use raftglass_script::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
 use raftglass_sim::{Setup, SetupError, Span};
 use raftglass_text::{impossible, rules as words, scripts};
@@ -60,7 +60,7 @@ impl QuestionForm {
         SAVED_FORM.with_borrow(Clone::clone)
     }
 
-    pub fn set_text(&mut self, text: &str, surroundings: &Surroundings) {
+    pub fn set_text(&mut self, text: &str, surroundings: &CompletionContext) {
         text.clone_into(&mut self.text);
         (self.error, self.running) = (None, None);
         // Only the last statement is completed.
@@ -87,7 +87,7 @@ impl QuestionForm {
                 let on = on.clone();
                 let listener =
                     move |generation, _, report| on.emit(QuestionMsg::Report(generation, report).into());
-                workers.start(&Goal::Answers(question.clone()), Question::USUAL, listener);
+                workers.start(&Goal::Answers(question.clone()), Question::DEFAULT_RUNS, listener);
                 let (text, question) = (self.text.clone(), Rc::new(question));
                 self.running = Some(Survey { text, question, samples: Vec::new() });
             }
@@ -110,7 +110,7 @@ impl QuestionForm {
         {
             survey.samples.extend(samples);
             survey.samples.sort_unstable();
-            if survey.samples.len() as u64 >= Question::USUAL {
+            if survey.samples.len() as u64 >= Question::DEFAULT_RUNS {
                 self.stop();
             }
         }
@@ -245,7 +245,7 @@ impl QuestionForm {
             }
             (Some(QuestionError::Setup(error)), ..) => html! { <p class="failed">{ impossible(error) }</p> },
             (None, Some(running), _) => {
-                html! { <p>{ words::asked(running.samples.len(), Question::USUAL) }</p> }
+                html! { <p>{ words::asked(running.samples.len(), Question::DEFAULT_RUNS) }</p> }
             }
             (None, None, Some(last)) => html! { <p>{ words::answered(&last.samples) }</p> },
             (None, None, None) => Html::default(),

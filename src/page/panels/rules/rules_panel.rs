@@ -11,7 +11,7 @@ use crate::page::widgets::buttons::Button;
 use crate::page::widgets::cited::cited;
 use crate::page::widgets::download;
 use crate::page::widgets::part::{Part, on_click, part};
-use raftglass_script::script::{Script, Surroundings};
+use raftglass_script::script::{CompletionContext, Script};
 use raftglass_script::search::{Breach, Goal, Search};
 use raftglass_sim::{Invariant, Setup, World};
 use raftglass_text::promises::rules_off;
@@ -72,7 +72,7 @@ impl RulesPanel {
         let on = on.clone();
         let listener =
             move |generation, worker, report| on.emit(RulesMsg::Report(generation, worker, report).into());
-        self.search_workers.start(&Goal::Breach(setup), Search::USUAL, listener);
+        self.search_workers.start(&Goal::Breach(setup), Search::DEFAULT_RUNS, listener);
         self.model.progress = Some(Progress::new(self.search_workers.count()));
     }
 
@@ -102,7 +102,7 @@ impl RulesPanel {
         }
         match msg {
             QuestionMsg::Typed(text) => {
-                question.set_text(text, &Surroundings::of(context.run.session.world()))
+                question.set_text(text, &CompletionContext::of(context.run.session.world()))
             }
             QuestionMsg::Timeouts(from, to) => question.set_timeouts(*from, *to),
             QuestionMsg::Ask => {

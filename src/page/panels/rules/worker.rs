@@ -6,7 +6,7 @@
 use crate::page::browser::pause;
 use crate::page::browser::worker::{self, Worker};
 use crate::page::dom::clock::clock;
-use raftglass_script::search::{Goal, Order, SearchProgress};
+use raftglass_script::search::{Goal, SearchProgress, SearchRequest};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -36,7 +36,7 @@ impl Workers {
         let start = |index| {
             let listener = listener.clone();
             let listener: Listener = Rc::new(move |report| listener(generation, index as usize, report));
-            Job::start(Order { goal: goal.clone(), share: (index, count), runs }, &listener)
+            Job::start(SearchRequest { goal: goal.clone(), share: (index, count), runs }, &listener)
         };
         self.jobs = (0..count).map(start).collect();
     }
@@ -63,7 +63,7 @@ struct Job {
 }
 
 impl Job {
-    fn start(order: Order, listener: &Listener) -> Job {
+    fn start(order: SearchRequest, listener: &Listener) -> Job {
         let in_page = Rc::new(Cell::new(false));
         let (on_report, fallback) = (listener.clone(), (order.clone(), listener.clone(), in_page.clone()));
         let on_message = move |message: JsValue| {
@@ -87,7 +87,7 @@ impl Drop for Job {
 }
 
 /// Searches in time slices on the main thread, until `in_page` is set to false.
-fn search_in_page(order: Order, listener: Listener, in_page: Rc<Cell<bool>>) {
+fn search_in_page(order: SearchRequest, listener: Listener, in_page: Rc<Cell<bool>>) {
     in_page.set(true);
     let Ok(mut work) = order.begin() else { return };
     spawn_local(async move {
@@ -95,7 +95,7 @@ fn search_in_page(order: Order, listener: Listener, in_page: Rc<Cell<bool>>) {
             let end = clock() + SLICE;
             while clock() < end {
                 let Some(report) = work.advance() else { continue };
-                let finished = report.are_last();
+                let finished = report.is_final();
                 listener(report);
                 if finished {
                     return;
@@ -108,8 +108,8 @@ fn search_in_page(order: Order, listener: Listener, in_page: Rc<Cell<bool>>) {
 
 /// The entry point in a worker: searches, and posts reports to the page.
 pub fn serve() {
-    let order = worker::order().and_then(|order| Order::parse(&order));
-    if let Some(work) = order.and_then(|order: Order| order.begin().ok()) {
+    let order = worker::order().and_then(|order| SearchRequest::parse(&order));
+    if let Some(work) = order.and_then(|order: SearchRequest| order.begin().ok()) {
         work.finish(|report| worker::tell_page(&report.to_string().into()));
     }
 }

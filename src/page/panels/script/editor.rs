@@ -97,7 +97,7 @@ impl Editor {
     /// The first errors: as many as are shown.
     fn errors(&self) -> &[ScriptError] {
         let all = self.parsed.as_ref().err().map(Vec::as_slice).unwrap_or_default();
-        all.get(..Script::MOST_MISTAKES).unwrap_or(all)
+        all.get(..Script::MAX_REPORTED_ERRORS).unwrap_or(all)
     }
 
     fn set_text(&mut self, text: String) {
@@ -262,7 +262,7 @@ impl Editor {
                     <ol aria-label={words::MISTAKES}>{ for errors.iter().enumerate().map(item) }</ol>
                 }
                 if !self.unitless.is_empty() {
-                    <ul aria-label={words::UNITS}>{ for self.unitless.iter().take(Script::MOST_MISTAKES).enumerate().map(unit) }</ul>
+                    <ul aria-label={words::UNITS}>{ for self.unitless.iter().take(Script::MAX_REPORTED_ERRORS).enumerate().map(unit) }</ul>
                 }
             </div>
         }

@@ -1,7 +1,7 @@
 //! The `expectation` event: each `expect` line of a script, and whether it was met.
 
 use super::channel::{Channel, Failure};
-use raftglass_script::script::{Line, Performance, PerformanceState, Step};
+use raftglass_script::script::{Line, PlayerState, ScriptPlayer, Step};
 use raftglass_text::scripts as words;
 use serde::Serialize;
 use std::sync::Arc;
@@ -30,7 +30,7 @@ struct ExpectationEvent {
 }
 
 impl Expectations {
-    pub fn see(&mut self, performance: &Performance, channel: &Channel) {
+    pub fn see(&mut self, performance: &ScriptPlayer, channel: &Channel) {
         let lines = performance.lines();
         if !self.lines.as_ref().is_some_and(|known| Arc::ptr_eq(known, lines)) {
             *self = Expectations { lines: Some(lines.clone()), met: 0, failed: false };
@@ -41,7 +41,7 @@ impl Expectations {
                 .emit("expectation", &ExpectationEvent { line: line + 1, expected, met: true, text: None });
         }
         self.met = met;
-        if let PerformanceState::Failed(failure) = performance.standing()
+        if let PlayerState::Failed(failure) = performance.state()
             && !std::mem::replace(&mut self.failed, true)
         {
             let text = words::failure(failure);

@@ -7,7 +7,7 @@ use crate::page::dom::clock::clock;
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::timeline::Timeline;
 use crate::page::tools::palette::performing::{LineState, RunningLines};
-use raftglass_script::script::{Line, Performance, Script, ScriptError};
+use raftglass_script::script::{Line, Script, ScriptError, ScriptPlayer};
 use raftglass_sim::Micros;
 use std::collections::VecDeque;
 use std::mem;
@@ -28,7 +28,7 @@ pub struct PendingCalls {
     waiting: VecDeque<(u64, Script)>,
     done: Vec<CallResult>,
     /// Lines that are all done, until somebody has looked at what they have expected.
-    over: Vec<Performance>,
+    over: Vec<ScriptPlayer>,
     /// Whether the next slice of a seek is scheduled.
     asked: bool,
     /// Whether lines wait for the run's own script.
@@ -96,7 +96,7 @@ impl PendingCalls {
     }
 
     /// Shows the lines that are under way, and those that have ended since.
-    pub fn performances(&mut self, mut see: impl FnMut(&Performance)) {
+    pub fn performances(&mut self, mut see: impl FnMut(&ScriptPlayer)) {
         self.over.drain(..).for_each(|performance| see(&performance));
         if let Some(ActiveCall::Lines { performing, .. }) = &self.active {
             see(performing.performance());

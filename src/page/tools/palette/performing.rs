@@ -3,11 +3,11 @@
 use crate::page::context::RunState;
 use crate::page::timeline::Timeline;
 use raftglass_run::{Pace, Refused};
-use raftglass_script::script::{Failure, Performance, PerformanceState, Script, Stage, WhyFailed};
+use raftglass_script::script::{Failure, PlayerState, Script, ScriptPlayer, Stage, WhyFailed};
 use raftglass_sim::{Action, Micros, Place, World};
 
 pub struct RunningLines {
-    performance: Performance,
+    performance: ScriptPlayer,
     pace: Pace,
     played: bool,
     /// Where its last step left the run.
@@ -55,7 +55,7 @@ impl Stage for OnTimeline<'_, '_> {
 impl RunningLines {
     pub fn new(line: &Script, run: &RunState) -> RunningLines {
         RunningLines {
-            performance: Performance::new(line),
+            performance: ScriptPlayer::new(line),
             pace: Pace::default(),
             played: run.playback.playing,
             place: Place::of(run.session.world()),
@@ -67,13 +67,13 @@ impl RunningLines {
         self.played
     }
 
-    pub fn performance(&self) -> &Performance {
+    pub fn performance(&self) -> &ScriptPlayer {
         &self.performance
     }
 
     /// Continues after a note or a violation; `false` if the script has ended.
     pub fn go_on(&mut self) -> bool {
-        self.performance.go_on();
+        self.performance.resume();
         !self.performance.is_over()
     }
 
@@ -99,9 +99,9 @@ impl RunningLines {
         // It stops once, where its line begins.
         while self.performance.watch(moment, &mut OnTimeline { run, timeline }) {}
         self.place = Place::of(run.session.world());
-        match self.performance.standing() {
-            PerformanceState::Going => LineState::Going,
-            PerformanceState::Failed(failure) => LineState::Failed(failure.clone()),
+        match self.performance.state() {
+            PlayerState::Going => LineState::Going,
+            PlayerState::Failed(failure) => LineState::Failed(failure.clone()),
             _ => LineState::Done,
         }
     }

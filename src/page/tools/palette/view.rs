@@ -8,7 +8,7 @@ use crate::page::message::Msg;
 use crate::page::message::tools::PaletteMsg;
 use crate::page::widgets::buttons::close_button;
 use crate::page::widgets::icons::{self, icon};
-use raftglass_script::script::{Offer, Sort, Surroundings};
+use raftglass_script::script::{CompletionContext, Offer, OfferKind};
 use raftglass_text::{palette as text, scripts as words};
 use raftglass_view::shell::palette::{KeyResult, Palette, Row, byte_at};
 use std::cell::RefCell;
@@ -27,7 +27,7 @@ thread_local! {
 #[derive(Properties)]
 pub struct Props {
     /// The servers and messages that completion offers.
-    pub around: Rc<Surroundings>,
+    pub around: Rc<CompletionContext>,
     pub commands: Rc<[PageCommand]>,
     /// The initial text of the input.
     pub line: AttrValue,
@@ -55,7 +55,7 @@ pub enum Change {
     /// The new line, and the cursor in UTF-16 units.
     Typed(String, usize),
     /// A key was pressed: the method that handles it.
-    Key(fn(&mut Palette, &Surroundings) -> KeyResult),
+    Key(fn(&mut Palette, &CompletionContext) -> KeyResult),
     RowClicked(usize),
 }
 
@@ -228,12 +228,12 @@ impl PaletteView {
 
 fn description(offer: &Offer) -> &'static str {
     match offer.sort {
-        Sort::Command(word) => text::command_explained(word),
-        Sort::Word(word) => text::word_explained(word),
-        Sort::Setting(name) => text::setting_explained(name),
-        Sort::Server(_) => text::A_SERVER.say(),
-        Sort::Message => text::ON_ITS_WAY.say(),
-        Sort::Value => text::FOR_EXAMPLE.say(),
+        OfferKind::Command(word) => text::command_explained(word),
+        OfferKind::Word(word) => text::word_explained(word),
+        OfferKind::Setting(name) => text::setting_explained(name),
+        OfferKind::Server(_) => text::A_SERVER.say(),
+        OfferKind::Message => text::ON_ITS_WAY.say(),
+        OfferKind::Value => text::FOR_EXAMPLE.say(),
     }
 }
 

@@ -1,68 +1,68 @@
-//! Values that fit where many would: some usual ones, and those that matter now.
+//! Example values for autocompletion: common values, and values taken from the simulated cluster.
 
-use super::Surroundings;
-use crate::script::error::Expected;
+use super::CompletionContext;
+use crate::script::line_error::Expected;
 use crate::script::quote;
 use crate::script::setup::value_of;
 
-/// For one place of a line.
+/// Generates example values for one position in a line.
 pub(super) struct Examples<'a> {
     pub(super) before: &'a str,
-    pub(super) begun: &'a str,
-    pub(super) around: &'a Surroundings,
+    pub(super) prefix: &'a str,
+    pub(super) context: &'a CompletionContext,
 }
 
-const LENGTHS: [&str; 5] = ["10ms", "50ms", "150ms", "500ms", "2s"];
+const DURATIONS: [&str; 5] = ["10ms", "50ms", "150ms", "500ms", "2s"];
 const RANGES: [&str; 4] = ["5..15ms", "20..50ms", "150..300ms", "0..0ms"];
 const UNITS: [&str; 3] = ["ms", "s", "us"];
 const OPERATORS: [&str; 5] = [">=", "<=", "!=", ">", "<"];
 
 impl Examples<'_> {
-    /// Examples of what fits; none for what is a word.
-    pub(super) fn of(&self, expected: Expected) -> Vec<String> {
+    /// Returns example values for `expected`. The result is empty for keywords.
+    pub(super) fn for_expected(&self, expected: Expected) -> Vec<String> {
         match expected {
             Expected::Number { before, min, max } => self.numbers(before, min, max),
-            Expected::Duration => self.with_present(self.lengths()),
-            Expected::Range => self.with_present(self.ranges()),
+            Expected::Duration => self.with_current_value(self.durations()),
+            Expected::Range => self.with_current_value(self.ranges()),
             Expected::Quoted => self.quoted(),
             Expected::Text => self.texts(),
             Expected::Entry => entries(1),
             Expected::EntryOfTerm { min } => entries(min),
-            Expected::Wait => [self.lengths(), vec!["3 events".to_owned()]].concat(),
+            Expected::Wait => [self.durations(), vec!["3 events".to_owned()]].concat(),
             Expected::Comparison => {
-                let signs = OPERATORS.iter().map(|sign| (*sign).to_owned());
-                self.numbers("", 0, u64::MAX).into_iter().chain(signs).collect()
+                let operators = OPERATORS.iter().map(|operator| (*operator).to_owned());
+                self.numbers("", 0, u64::MAX).into_iter().chain(operators).collect()
             }
             _ => Vec::new(),
         }
     }
 
     fn numbers(&self, before: &str, min: u64, max: u64) -> Vec<String> {
-        let fitting = self.around.numbers.iter().filter(|number| (min.max(1)..=max).contains(*number));
-        let numbers = fitting.map(|number| format!("{before}{number}")).collect();
-        if before.is_empty() { self.with_present(numbers) } else { numbers }
+        let in_range = self.context.numbers.iter().filter(|number| (min.max(1)..=max).contains(*number));
+        let numbers = in_range.map(|number| format!("{before}{number}")).collect();
+        if before.is_empty() { self.with_current_value(numbers) } else { numbers }
     }
 
-    /// What a setting is now comes first.
-    fn with_present(&self, values: Vec<String>) -> Vec<String> {
+    /// Prepends the current value if a setting or dial is being completed.
+    fn with_current_value(&self, values: Vec<String>) -> Vec<String> {
         let name = self.before.rsplit(' ').next().and_then(|word| word.strip_suffix('='));
         let dial = self.before.trim().strip_prefix("dial ");
-        let present = name.or(dial).and_then(|name| value_of(name, &self.around.setup));
-        present.into_iter().chain(values).collect()
+        let current = name.or(dial).and_then(|name| value_of(name, &self.context.setup));
+        current.into_iter().chain(values).collect()
     }
 
-    /// Where digits stand already, they get their unit.
-    fn lengths(&self) -> Vec<String> {
-        if is_number(self.begun) { with_units(self.begun) } else { LENGTHS.map(str::to_owned).to_vec() }
+    /// Returns the typed digits with each unit, or common durations if no number has been typed.
+    fn durations(&self) -> Vec<String> {
+        if is_number(self.prefix) { with_units(self.prefix) } else { DURATIONS.map(str::to_owned).to_vec() }
     }
 
     fn ranges(&self) -> Vec<String> {
-        let (least, most) = self.begun.split_once("..").unwrap_or((self.begun, ""));
-        match (is_number(least), is_number(most)) {
-            (true, true) => with_units(self.begun),
-            (true, false) if most.is_empty() => {
-                let double = least.parse::<u64>().unwrap_or(0).saturating_mul(2);
-                vec![format!("{least}..{double}ms")]
+        let (min, max) = self.prefix.split_once("..").unwrap_or((self.prefix, ""));
+        match (is_number(min), is_number(max)) {
+            (true, true) => with_units(self.prefix),
+            (true, false) if max.is_empty() => {
+                let double = min.parse::<u64>().unwrap_or(0).saturating_mul(2);
+                vec![format!("{min}..{double}ms")]
             }
             _ => RANGES.map(str::to_owned).to_vec(),
         }
@@ -80,7 +80,7 @@ impl Examples<'_> {
             quote::write(text, &mut quoted);
             quoted
         };
-        texts.iter().map(quote).chain(self.closed()).collect()
+        texts.iter().map(quote).chain(self.closed_string()).collect()
     }
 
     fn commands(&self) -> Vec<String> {
@@ -88,9 +88,9 @@ impl Examples<'_> {
         ["set x 5".to_owned(), format!("get {key}"), "incr n".to_owned(), format!("del {key}")].to_vec()
     }
 
-    /// One at least.
+    /// Returns the known keys, or `x` if there are none.
     fn keys(&self) -> Vec<String> {
-        let keys: Vec<String> = self.around.keys.iter().cloned().collect();
+        let keys: Vec<String> = self.context.keys.iter().cloned().collect();
         if keys.is_empty() { vec!["x".to_owned()] } else { keys }
     }
 
@@ -102,14 +102,14 @@ impl Examples<'_> {
             Some("mark") => vec!["here".to_owned()],
             _ => vec!["5".to_owned()],
         };
-        texts.iter().map(|text| quote::Text(text).to_string()).chain(self.closed()).collect()
+        texts.iter().map(|text| quote::Text(text).to_string()).chain(self.closed_string()).collect()
     }
 
-    /// What has been begun in quotes, with the closing one.
-    fn closed(&self) -> Option<String> {
-        let open = self.begun.starts_with('"') && quote::read(self.begun).is_err();
-        let closed = format!("{}\"", self.begun);
-        (open && self.begun.len() > 1 && quote::read(&closed).is_ok()).then_some(closed)
+    /// Returns the prefix with a closing quote, if it is an unterminated string.
+    fn closed_string(&self) -> Option<String> {
+        let open = self.prefix.starts_with('"') && quote::read(self.prefix).is_err();
+        let closed = format!("{}\"", self.prefix);
+        (open && self.prefix.len() > 1 && quote::read(&closed).is_ok()).then_some(closed)
     }
 }
 

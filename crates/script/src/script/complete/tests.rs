@@ -1,26 +1,26 @@
 use super::*;
-use crate::script::error::FoundText;
+use crate::script::line_error::FoundText;
 use crate::script::{LineError, Script, run};
 use proptest::prelude::*;
 
-const HANDBOOK: &str = include_str!("../../../../../docs/script.md");
+const SCRIPT_DOCS: &str = include_str!("../../../../../docs/script.md");
 
-/// Three servers, the first leads and has just sent something.
-fn around() -> Surroundings {
+/// Returns the context of a three-server cluster whose leader S1 has messages in flight.
+fn context() -> CompletionContext {
     let script = Script::parse("raftglass servers=3\nelect S1\npropose S1 \"set x 5\"").unwrap();
     let mut world = run(&script).unwrap();
     while world.in_flight().count() < 2 {
         world.step();
     }
-    Surroundings::of(&world)
+    CompletionContext::of(&world)
 }
 
-fn texts(line: &str) -> Vec<String> {
-    complete(line, line.len(), &around()).into_iter().map(|offer| offer.text).collect()
+fn completions(line: &str) -> Vec<String> {
+    complete(line, line.len(), &context()).into_iter().map(|offer| offer.text).collect()
 }
 
-/// Whether a line is one of the language, or what one begins with.
-fn is_taken(line: &str) -> Result<(), LineError> {
+/// Checks that `line` is a valid script line or a prefix of one.
+fn check_valid_prefix(line: &str) -> Result<(), LineError> {
     match Script::parse(line) {
         Ok(_) => Ok(()),
         Err(errors) if errors[0].error.found == FoundText::End => Ok(()),
@@ -28,104 +28,108 @@ fn is_taken(line: &str) -> Result<(), LineError> {
     }
 }
 
-/// What the line is after an offer was taken.
-fn with(line: &str, offer: &Offer) -> String {
+/// Returns `line` with the completion applied.
+fn apply(line: &str, offer: &Offer) -> String {
     format!("{}{}{}", &line[..offer.place.start], offer.text, offer.space())
 }
 
 #[test]
-fn an_empty_line_is_offered_all_that_lines_begin_with() {
-    let offered = texts("");
+fn empty_line_offers_all_commands() {
+    let offered = completions("");
     for word in ["elect", "crash", "partition", "wait", "expect", "raftglass"] {
         assert!(offered.iter().any(|text| text == word), "{word} is not among {offered:?}");
     }
 }
 
 #[test]
-fn what_is_begun_is_completed_in_either_case() {
-    assert_eq!(texts("cra"), ["crash"]);
-    assert_eq!(texts("crash s"), ["S1", "S2", "S3"]);
-    assert_eq!(texts("expect S1 com"), ["commit"]);
-    assert_eq!(texts("expect S1 commit"), ["commit"]);
-    assert_eq!(texts("raftglass bac"), ["backtracking="]);
-    assert_eq!(texts("raftglass backtracking=one"), ["one-by-one"]);
-    assert_eq!(texts("wait 30"), ["30ms", "30s", "30us"]);
-    assert_eq!(texts("slow S1 S2 20.."), ["20..40ms"]);
-    assert_eq!(texts("elect S2 "), ["within"]);
-    assert_eq!(texts("propose S1 \"set yellow"), ["\"set yellow\""]);
+fn completes_prefix_ignoring_case() {
+    assert_eq!(completions("cra"), ["crash"]);
+    assert_eq!(completions("crash s"), ["S1", "S2", "S3"]);
+    assert_eq!(completions("expect S1 com"), ["commit"]);
+    assert_eq!(completions("expect S1 commit"), ["commit"]);
+    assert_eq!(completions("raftglass bac"), ["backtracking="]);
+    assert_eq!(completions("raftglass backtracking=one"), ["one-by-one"]);
+    assert_eq!(completions("wait 30"), ["30ms", "30s", "30us"]);
+    assert_eq!(completions("slow S1 S2 20.."), ["20..40ms"]);
+    assert_eq!(completions("elect S2 "), ["within"]);
+    assert_eq!(completions("propose S1 \"set yellow"), ["\"set yellow\""]);
 }
 
 #[test]
-fn a_setting_is_offered_once_and_with_what_it_is_now_first() {
-    assert!(texts("raftglass ").contains(&"seed=".to_owned()));
-    assert!(!texts("raftglass seed=7 ").contains(&"seed=".to_owned()));
-    assert_eq!(texts("raftglass heartbeat=")[0], "50ms");
-    assert_eq!(texts("dial latency ")[0], "5..15ms");
+fn offers_setting_once_with_current_value_first() {
+    assert!(completions("raftglass ").contains(&"seed=".to_owned()));
+    assert!(!completions("raftglass seed=7 ").contains(&"seed=".to_owned()));
+    assert_eq!(completions("raftglass heartbeat=")[0], "50ms");
+    assert_eq!(completions("dial latency ")[0], "5..15ms");
 }
 
 #[test]
-fn a_comparison_is_a_word_and_no_setting() {
-    assert_eq!(texts("expect S1 term >="), [">="]);
+fn comparison_operator_is_not_treated_as_setting() {
+    assert_eq!(completions("expect S1 term >="), [">="]);
     let line = "expect S1 term >=";
-    assert_eq!(with(line, &complete(line, line.len(), &around())[0]), "expect S1 term >= ");
-    assert!(texts("expect S1 term >= ").contains(&"1".to_owned()));
-    let setting = &complete("raftglass se", 12, &around())[0];
-    assert_eq!(with("raftglass se", setting), "raftglass seed=");
+    assert_eq!(apply(line, &complete(line, line.len(), &context())[0]), "expect S1 term >= ");
+    assert!(completions("expect S1 term >= ").contains(&"1".to_owned()));
+    let setting = &complete("raftglass se", 12, &context())[0];
+    assert_eq!(apply("raftglass se", setting), "raftglass seed=");
 }
 
 #[test]
-fn messages_on_their_way_are_offered_by_name() {
-    let around = around();
+fn offers_messages_in_flight_by_name() {
+    let context = context();
     for verb in ["drop", "hold", "release", "duplicate"] {
         let line = format!("{verb} ");
-        let offers = complete(&line, line.len(), &around);
-        assert_eq!(offers[0].sort, Sort::Message);
-        assert_eq!(offers[0].text, around.messages[0]);
-        let begun = format!("{line}{}", &around.messages[0][..around.messages[0].len() - 2]);
-        assert_eq!(with(&begun, &complete(&begun, begun.len(), &around)[0]), with(&line, &offers[0]));
+        let offers = complete(&line, line.len(), &context);
+        assert_eq!(offers[0].sort, OfferKind::Message);
+        assert_eq!(offers[0].text, context.messages[0]);
+        let partial = format!("{line}{}", &context.messages[0][..context.messages[0].len() - 2]);
+        assert_eq!(
+            apply(&partial, &complete(&partial, partial.len(), &context)[0]),
+            apply(&line, &offers[0])
+        );
     }
 }
 
 #[test]
-fn only_what_stands_before_the_cursor_counts() {
+fn ignores_text_after_cursor() {
     let line = "cra S2";
-    assert_eq!(complete(line, 3, &around())[0].place, 0..3);
-    assert_eq!(complete("é", 1, &around()), []);
+    assert_eq!(complete(line, 3, &context())[0].place, 0..3);
+    assert_eq!(complete("é", 1, &context()), []);
 }
 
-/// Every command of the handbook can be written by completion: wherever a word begins, it is offered, or an example of
-/// what else would fit there.
+/// At the start of each word of each command in `docs/script.md`, completion offers that word or an example
+/// value of the same kind.
 #[test]
-fn each_line_of_the_handbook_is_led_to() {
-    let blocks = HANDBOOK.split("```raftglass\n").skip(1).filter_map(|block| block.split("```").next());
+fn completes_every_documented_line() {
+    let blocks = SCRIPT_DOCS.split("```raftglass\n").skip(1).filter_map(|block| block.split("```").next());
     let lines: Vec<&str> = blocks.flat_map(str::lines).filter(|line| is_command(line)).collect();
     assert!(lines.len() > 90, "{} lines", lines.len());
-    let around = around();
+    let context = context();
     for line in lines {
-        for start in starts(line) {
-            let offers = complete(line, start, &around);
+        for start in word_starts(line) {
+            let offers = complete(line, start, &context);
             let rest = &line[start..];
             let word = rest.split([' ', '=']).next().unwrap_or_default();
             let same_name = |text: &str| text.split_once('=').is_some_and(|(name, _)| name == word);
             let exact = offers.iter().any(|offer| rest.starts_with(&offer.text) || same_name(&offer.text));
-            let like = offers.iter().any(|offer| matches!(offer.sort, Sort::Value | Sort::Server(_)));
+            let has_example =
+                offers.iter().any(|offer| matches!(offer.sort, OfferKind::Value | OfferKind::Server(_)));
             let is_word = word.len() > 2 && word.chars().all(|c| c.is_ascii_lowercase() || c == '-');
             let named = ["here", "x", "ok", "a"].contains(&word) || line.starts_with("mark");
-            assert!(exact || (like && (!is_word || named)), "`{line}` at {start}: {offers:?}");
+            assert!(exact || (has_example && (!is_word || named)), "`{line}` at {start}: {offers:?}");
         }
     }
 }
 
 fn is_command(line: &str) -> bool {
-    // What is said to readers is no command.
-    let said = ["answer ", "goal ", "forbid ", "hint "];
+    // Skip text for readers: comments, notes, questions and challenge lines.
+    let keywords = ["answer ", "goal ", "forbid ", "hint "];
     !line.is_empty()
         && !line.starts_with(['/', '>', '?', '+', '-', '@'])
-        && !said.iter().any(|word| line.starts_with(word))
+        && !keywords.iter().any(|word| line.starts_with(word))
 }
 
-/// Where its words begin, texts in quotes as one.
-fn starts(line: &str) -> Vec<usize> {
+/// Returns the byte offset of each word, treating a quoted string as one word.
+fn word_starts(line: &str) -> Vec<usize> {
     let mut quoted = false;
     let mut starts = vec![0];
     for (at, character) in line.char_indices() {
@@ -138,29 +142,29 @@ fn starts(line: &str) -> Vec<usize> {
 }
 
 proptest! {
-    /// Whoever takes one offer after the other is always on the way to a line of the language.
+    /// Any sequence of accepted completions is a prefix of a valid line.
     #[test]
-    fn every_offer_leads_to_what_the_parser_takes(choices in prop::collection::vec(any::<prop::sample::Index>(), 1..12)) {
-        let around = around();
+    fn every_completion_is_a_valid_prefix(choices in prop::collection::vec(any::<prop::sample::Index>(), 1..12)) {
+        let context = context();
         let mut line = String::new();
         for choice in choices {
-            let offers = complete(&line, line.len(), &around);
+            let offers = complete(&line, line.len(), &context);
             for offer in &offers {
-                let longer = with(&line, offer);
-                prop_assert_eq!(is_taken(&longer), Ok(()), "{} with {:?}", line, offer);
+                let longer = apply(&line, offer);
+                prop_assert_eq!(check_valid_prefix(&longer), Ok(()), "{} with {:?}", line, offer);
             }
             if offers.is_empty() {
-                // Nothing fits, so all is said.
+                // Without further completions, the line must be complete.
                 prop_assert!(Script::parse(&line).is_ok(), "{}", line);
                 break;
             }
-            line = with(&line, &offers[choice.index(offers.len())]);
+            line = apply(&line, &offers[choice.index(offers.len())]);
         }
     }
 
     #[test]
-    fn any_line_at_any_place_is_offered_something_or_nothing(line in any::<String>(), cursor in 0..64_usize) {
-        for offer in complete(&line, cursor, &around()) {
+    fn completion_range_is_valid_for_any_input(line in any::<String>(), cursor in 0..64_usize) {
+        for offer in complete(&line, cursor, &context()) {
             prop_assert!(offer.place.end == cursor && line.is_char_boundary(offer.place.start));
         }
     }

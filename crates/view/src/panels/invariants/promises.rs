@@ -72,7 +72,7 @@ impl Highlight {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftglass_script::script::{Performance, Script};
+    use raftglass_script::script::{Script, ScriptPlayer};
 
     const SCRIPT: &str = include_str!("../../../../../tests/scripts/figure_8_without_its_rule.raft");
 
@@ -82,7 +82,7 @@ mod tests {
         let mut world = script.world().unwrap();
         let mut promises = SafetyStatus::default();
         assert!(!promises.refresh(&world));
-        let mut performance = Performance::new(&script);
+        let mut performance = ScriptPlayer::new(&script);
         let mut news = 0;
         while performance.run(1, &mut world) {
             news += usize::from(promises.refresh(&world));
@@ -100,7 +100,7 @@ mod tests {
     fn the_pointer_is_at_the_gravest_of_the_last_event() {
         let script = Script::parse(SCRIPT).unwrap();
         let mut world = script.world().unwrap();
-        let mut performance = Performance::new(&script);
+        let mut performance = ScriptPlayer::new(&script);
         while world.violations().is_empty() {
             assert!(performance.run(1, &mut world));
         }

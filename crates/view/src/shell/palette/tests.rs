@@ -1,8 +1,8 @@
 use super::*;
 use raftglass_sim::{Setup, World};
 
-fn around() -> Surroundings {
-    Surroundings::of(&World::new(Setup::new(1, 3)).expect("a world"))
+fn around() -> CompletionContext {
+    CompletionContext::of(&World::new(Setup::new(1, 3)).expect("a world"))
 }
 
 fn palette() -> Palette {

@@ -1,6 +1,6 @@
-//! The text form of records: what is printed can be read again, and what cannot be read is explained.
+//! Tests of line, setup and record parsing: round trips, error positions and lenient spelling.
 
-use crate::any::{any_placed, any_record, any_setup};
+use crate::strategies::{any_placed, any_record, any_setup};
 use proptest::prelude::*;
 use raftglass_raft::UpToDate;
 use raftglass_script::script::{self, Expected, FoundText, LineError, Script};
@@ -8,49 +8,50 @@ use raftglass_sim::{Micros, Setup, Span};
 
 proptest! {
     #[test]
-    fn actions_are_read_as_they_were_printed(placed in any_placed()) {
+    fn actions_round_trip(placed in any_placed()) {
         let line = script::print_line(&placed);
         prop_assert!(!line.contains(['\n', '\r']), "{line:?} is one line");
         prop_assert_eq!(script::parse_line(&line), Ok(placed));
     }
 
     #[test]
-    fn setups_are_read_as_they_were_printed(setup in any_setup()) {
+    fn setups_round_trip(setup in any_setup()) {
         prop_assert_eq!(script::parse_setup(&script::print_setup(&setup)), Ok(setup));
     }
 
     #[test]
-    fn records_are_read_as_they_were_printed(record in any_record()) {
+    fn records_round_trip(record in any_record()) {
         prop_assert_eq!(script::parse(&script::print(&record)), Ok(record));
     }
 
     #[test]
-    fn any_line_is_read_or_explained_within_it(line in any::<String>()) {
+    fn arbitrary_line_parses_or_has_valid_error_position(line in any::<String>()) {
         for result in [script::parse_line(&line).map(|_| ()), script::parse_setup(&line).map(|_| ())] {
             if let Err(error) = result {
-                explained(&line, &error)?;
+                check_error_position(&line, &error)?;
             }
         }
     }
 
     #[test]
-    fn a_line_with_a_mistake_is_explained_within_it(
+    fn mutated_line_parses_or_has_valid_error_position(
         placed in any_placed(),
         at in any::<prop::sample::Index>(),
-        with in any::<char>(),
+        replacement in any::<char>(),
     ) {
         let mut characters: Vec<char> = script::print_line(&placed).chars().collect();
-        let place = at.index(characters.len());
-        characters[place] = with;
+        let index = at.index(characters.len());
+        characters[index] = replacement;
         let line: String = characters.into_iter().collect();
         if let Err(error) = script::parse_line(&line) {
-            explained(&line, &error)?;
+            check_error_position(&line, &error)?;
         }
     }
 }
 
-/// The column is one of the line's, or the one after it; what was found stands there.
-fn explained(line: &str, error: &LineError) -> Result<(), TestCaseError> {
+/// Checks that the error's column is in the line or just past its end, and that the found text is at that
+/// column.
+fn check_error_position(line: &str, error: &LineError) -> Result<(), TestCaseError> {
     prop_assert!(error.column >= 1);
     let rest: String = line.chars().skip(error.column - 1).collect();
     match &error.found {
@@ -61,45 +62,50 @@ fn explained(line: &str, error: &LineError) -> Result<(), TestCaseError> {
 }
 
 #[track_caller]
-fn fails(line: &str, column: usize, found: &str, expected: &str) {
+fn assert_parse_error(line: &str, column: usize, found: &str, expected: &str) {
     let error = script::parse_line(line).unwrap_err();
     assert_eq!(error.column, column, "{error}");
     assert_eq!(error.found, if found.is_empty() { FoundText::End } else { FoundText::Text(found.into()) });
-    let sentence = error.to_string();
-    assert!(sentence.ends_with(&format!(", expected {expected}")), "{sentence}");
+    let message = error.to_string();
+    assert!(message.ends_with(&format!(", expected {expected}")), "{message}");
 }
 
 #[test]
-fn mistakes_are_named_with_column_found_and_expected() {
-    fails("", 1, "", "@NUMBER from 0 to 18446744073709551615");
-    fails("12 #3 crash S1", 1, "12", "@NUMBER from 0 to 18446744073709551615");
-    fails("@1 #x crash S1", 4, "#x", "#NUMBER from 0 to 18446744073709551615");
-    fails("@1 #+2 crash S1", 4, "#+2", "#NUMBER from 0 to 18446744073709551615");
-    fails(
+fn errors_report_column_found_and_expected() {
+    assert_parse_error("", 1, "", "@NUMBER from 0 to 18446744073709551615");
+    assert_parse_error("12 #3 crash S1", 1, "12", "@NUMBER from 0 to 18446744073709551615");
+    assert_parse_error("@1 #x crash S1", 4, "#x", "#NUMBER from 0 to 18446744073709551615");
+    assert_parse_error("@1 #+2 crash S1", 4, "#+2", "#NUMBER from 0 to 18446744073709551615");
+    assert_parse_error(
         "@1 #2 crush S1",
         7,
         "crush",
         "propose, timeout, crash, restart, reload, reload-all, drop, disconnect, connect, ask, cut, heal, heal-all, partition, slow, duplicate, hold, release, pause, resume, freeze, thaw, timer, transfer, read, dial, disk",
     );
-    fails("@1 #2 crash", 12, "", "a server like S1");
-    fails("@1 #2 crash S0", 13, "S0", "a server like S1");
-    fails("@1 #2 crash 1", 13, "1", "a server like S1");
-    fails("@1 #2 crash S1 now", 16, "now", "the end of the line");
-    fails("@1 #2 propose S1 set", 18, "set", "a text in double quotes");
-    fails("@1 #2 propose S1 \"set", 22, "", "a closing double quote");
-    fails("@1 #2 propose S1 \"é\\q\"", 20, "\\q\"", r#"one of \\ \" \n \r \t \u{HEX}"#);
-    fails("@1 #2 propose S1 \"x\"y", 21, "y", "a space");
+    assert_parse_error("@1 #2 crash", 12, "", "a server like S1");
+    assert_parse_error("@1 #2 crash S0", 13, "S0", "a server like S1");
+    assert_parse_error("@1 #2 crash 1", 13, "1", "a server like S1");
+    assert_parse_error("@1 #2 crash S1 now", 16, "now", "the end of the line");
+    assert_parse_error("@1 #2 propose S1 set", 18, "set", "a text in double quotes");
+    assert_parse_error("@1 #2 propose S1 \"set", 22, "", "a closing double quote");
+    assert_parse_error("@1 #2 propose S1 \"é\\q\"", 20, "\\q\"", r#"one of \\ \" \n \r \t \u{HEX}"#);
+    assert_parse_error("@1 #2 propose S1 \"x\"y", 21, "y", "a space");
     let verbs = "set, remove, wipe, repair, fill, free, fail, fake-fsync, real-fsync, slow";
-    fails("@1 #2 disk S1 shred", 15, "shred", verbs);
-    fails("@1 #2 partition", 16, "", "a server like S1");
-    fails("@1 #2 partition S1 | | S2", 22, "|", "a server like S1");
-    fails("@1 #2 slow S1 S2 5", 18, "5", "two durations like 150..300ms");
-    fails("@1 #2 dial lag 5", 12, "lag", "election-timeout, heartbeat, latency, disk, loss, duplication");
-    fails("@1 #2 drop 7", 12, "7", "mNUMBER from 0 to 18446744073709551615");
+    assert_parse_error("@1 #2 disk S1 shred", 15, "shred", verbs);
+    assert_parse_error("@1 #2 partition", 16, "", "a server like S1");
+    assert_parse_error("@1 #2 partition S1 | | S2", 22, "|", "a server like S1");
+    assert_parse_error("@1 #2 slow S1 S2 5", 18, "5", "two durations like 150..300ms");
+    assert_parse_error(
+        "@1 #2 dial lag 5",
+        12,
+        "lag",
+        "election-timeout, heartbeat, latency, disk, loss, duplication",
+    );
+    assert_parse_error("@1 #2 drop 7", 12, "7", "mNUMBER from 0 to 18446744073709551615");
 }
 
 #[test]
-fn a_setup_names_what_matters_and_the_rest_is_as_on_the_page() {
+fn setup_applies_defaults_and_rejects_invalid_settings() {
     let setup = script::parse_setup("raftglass servers=3 engine=1 seed=7").unwrap();
     assert_eq!(setup, Setup::new(7, 3));
     let parse = |line: &str| script::parse_setup(line).unwrap_err();
@@ -117,20 +123,20 @@ fn a_setup_names_what_matters_and_the_rest_is_as_on_the_page() {
     assert_eq!((range.column, range.expected), (19, Expected::Range));
 }
 
-/// Raft's rules go without saying; one that is off stands in the line.
+/// Enabled rules are omitted from the setup line, and disabled rules are printed.
 #[test]
-fn a_rule_that_is_off_is_named() {
+fn prints_only_disabled_rules() {
     let mut setup = Setup::new(7, 3);
-    let usual = script::print_setup(&setup);
+    let default_line = script::print_setup(&setup);
     setup.rules.up_to_date = UpToDate::LengthOnly;
     setup.rules.adopt_higher_term = false;
-    let said = " adopt-higher-term=off up-to-date=length-only";
-    assert_eq!(script::print_setup(&setup), format!("{usual}{said}"));
-    assert!(!usual.contains("on-conflict"), "{usual}");
+    let suffix = " adopt-higher-term=off up-to-date=length-only";
+    assert_eq!(script::print_setup(&setup), format!("{default_line}{suffix}"));
+    assert!(!default_line.contains("on-conflict"), "{default_line}");
 }
 
 #[test]
-fn a_text_names_the_line_that_is_wrong() {
+fn record_error_reports_line_number() {
     let text = "// the first run\nraftglass engine=1 seed=7 servers=3\n\n@1 #0 crash S1\n@1 #0 boil S1\n";
     let error = script::parse(text).unwrap_err();
     assert_eq!((error.line, error.error.column), (5, 7));
@@ -140,7 +146,7 @@ fn a_text_names_the_line_that_is_wrong() {
 }
 
 #[test]
-fn lengths_of_time_have_units() {
+fn parses_and_prints_duration_units() {
     let latency = |text: &str| {
         let line = format!("raftglass engine=1 seed=7 servers=5 latency={text}");
         script::parse_setup(&line).map(|setup| setup.dials.latency)
@@ -155,11 +161,11 @@ fn lengths_of_time_have_units() {
     assert!(printed.contains("election-timeout=150..300ms heartbeat=50ms latency=5..15ms"), "{printed}");
 }
 
-/// The same commands as people type and paste them, each beside what it means.
+/// Each pair is a line as it may be typed or pasted, and its canonical form.
 #[test]
-fn a_line_is_read_as_it_was_meant_where_it_can_mean_one_thing() {
-    for (typed, meant) in [
-        // Case, and the signs that join the parts of a word.
+fn corrects_unambiguous_spelling_variants() {
+    for (typed, canonical) in [
+        // Case, hyphens and underscores.
         ("Crash s1", "crash S1"),
         ("RELOAD_ALL", "reload-all"),
         ("Wait Until s2 Leader Within 2s", "wait until S2 leader within 2s"),
@@ -195,7 +201,7 @@ fn a_line_is_read_as_it_was_meant_where_it_can_mean_one_thing() {
         ("propose S1 `set x 5`", "propose S1 \"set x 5\""),
         ("propose S1 set x 5", "propose S1 \"set x 5\""),
         ("Ask C1 set x \"a b\"", "ask c1 \"set x \\\"a b\\\"\""),
-        // Lengths of time.
+        // Durations.
         ("wait 150 ms", "wait 150ms"),
         ("wait 150　ＭＳ", "wait 150ms"),
         ("elect S1 within 2 s", "elect S1 within 2s"),
@@ -208,7 +214,7 @@ fn a_line_is_read_as_it_was_meant_where_it_can_mean_one_thing() {
             "raftglass servers = 3 seed: 7 noop off heartbeat=20 ms",
             "raftglass seed=7 servers=3 noop=off heartbeat=20ms",
         ),
-        // Spaces that are none, and those that nobody sees.
+        // Unusual and invisible whitespace.
         ("crash\u{a0}S1\u{3000}", "crash S1"),
         ("\u{feff}crash\tS1\t", "crash S1"),
         ("crash\u{2009}S1\u{200b}", "crash S1"),
@@ -223,17 +229,17 @@ fn a_line_is_read_as_it_was_meant_where_it_can_mean_one_thing() {
         ("12: crash S1", "crash S1"),
         ("    12\tcrash S1", "crash S1"),
         ("crash S1;", "crash S1"),
-        // Accents that are characters of their own.
+        // Combining accents.
         ("expect S1 key cafe\u{301} 5", "expect S1 key \"cafe\u{301}\" 5"),
     ] {
         let read = Script::parse(typed).map(|script| script.to_string());
-        assert_eq!(read, Ok(format!("{meant}\n")), "{typed}");
+        assert_eq!(read, Ok(format!("{canonical}\n")), "{typed}");
     }
 }
 
-/// What somebody has to say is nobody's to correct.
+/// Lenient parsing must not change strings, notes or comments.
 #[test]
-fn texts_stay_as_they_are() {
+fn free_text_is_not_corrected() {
     for line in [
         "propose S1 \"SET x ５\"",
         "propose S1 \"set x “a”\u{200b}　b\"",
@@ -251,7 +257,7 @@ fn texts_stay_as_they_are() {
 }
 
 #[test]
-fn a_mistake_is_told_at_its_place_in_what_was_typed() {
+fn error_column_refers_to_original_line() {
     for (line, column, found) in [
         ("Crash s1 now", 10, "now"),
         ("Crash server1", 7, "server1"),
@@ -270,7 +276,7 @@ fn a_mistake_is_told_at_its_place_in_what_was_typed() {
 }
 
 #[test]
-fn a_length_without_a_unit_means_what_it_did_and_is_pointed_out() {
+fn unitless_duration_is_microseconds_and_is_reported() {
     let text = "raftglass heartbeat=50000 latency=5..15ms\n\nwait until leader within 2000\nWait ２０００\nwait 0\nwait 3 events\nwait 5 ms\nslow S1 S2 5..10\n@100 #3 crash S1\nexpect S1 term 5";
     let script = Script::parse(text).unwrap();
     assert_eq!(script.lines[2].to_string(), "wait until leader within 2ms");
@@ -286,7 +292,7 @@ fn a_length_without_a_unit_means_what_it_did_and_is_pointed_out() {
 }
 
 #[test]
-fn lines_end_where_editors_end_them() {
+fn accepts_all_line_terminators() {
     let expected = Script::parse("// why\nelect S1\npropose S1 \"a\"\n").unwrap();
     for end in ["\r\n", "\r", "\u{2028}", "\u{2029}", "\u{b}"] {
         assert_eq!(
@@ -295,7 +301,8 @@ fn lines_end_where_editors_end_them() {
             "{end:?}"
         );
     }
-    // In quotes it is a part of the text, and printed so that no editor takes it for an end.
+    // A line separator inside quotes is part of the string, and is escaped so that editors do not treat it as
+    // a line break.
     let line = Script::parse("propose S1 \"a\u{2028}b\"").unwrap().to_string();
     assert_eq!(line, "propose S1 \"a\\u{2028}b\"\n");
     assert_eq!(Script::parse(&line), Script::parse("propose S1 \"a\u{2028}b\""));

@@ -1,17 +1,17 @@
-//! The page about the language: each of its examples is a script, and no command is missing.
+//! Checks that every example in `docs/script.md` is a valid script, and that every command has an example.
 
 use raftglass_script::script::{self, Expected, Line, Script};
 
-const PAGE: &str = include_str!("../../../../docs/script.md");
+const SCRIPT_DOCS: &str = include_str!("../../../../docs/script.md");
 
 fn examples() -> Vec<&'static str> {
-    let blocks = PAGE.split("```raftglass\n").skip(1);
+    let blocks = SCRIPT_DOCS.split("```raftglass\n").skip(1);
     blocks.map(|block| block.split("```").next().unwrap_or_default()).collect()
 }
 
 #[test]
-fn figure_8_in_ten_lines_does_what_it_says() {
-    let (_, section) = PAGE.split_once("## Figure 8 in ten lines").expect("its section");
+fn figure_8_example_violates_safety_only_without_its_rule() {
+    let (_, section) = SCRIPT_DOCS.split_once("## Figure 8 in ten lines").expect("its section");
     let (_, figure_8) = section.split_once("```raftglass\n").expect("a script");
     let figure_8 = figure_8.split("```").next().unwrap_or_default();
     assert_eq!(figure_8.lines().count(), 10);
@@ -19,11 +19,11 @@ fn figure_8_in_ten_lines_does_what_it_says() {
     script::run(&whole).unwrap();
     let with_its_rule = figure_8.replace(" commit-only-current-term=off", "");
     let world = script::run(&Script::parse(&with_its_rule).unwrap());
-    assert!(world.is_err(), "with §5.4.2 nothing is broken");
+    assert!(world.is_err(), "with §5.4.2 no invariant is violated");
 }
 
 #[test]
-fn each_example_is_a_script_in_the_one_form() {
+fn each_example_parses_and_is_canonical() {
     assert!(examples().len() > 10);
     for example in examples() {
         let script = Script::parse(example).unwrap_or_else(|errors| panic!("{errors:?}\n{example}"));

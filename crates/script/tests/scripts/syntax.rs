@@ -1,25 +1,25 @@
-//! The text of scripts: what is printed reads back as the same, and all mistakes are named at once.
+//! Tests of script syntax: printed scripts round-trip, and all errors are reported at once.
 
 use proptest::prelude::*;
 use raftglass_input as typed;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{Index, Kind, ServerId, Term};
 use raftglass_script::script::{
-    Asker, Being, Comparison, Condition, DiskState, Event, Fact, Fate, Header, Line, LogEntry, MessageName,
-    MessageVerb, Number, Operator, Pattern, PeerNumber, Script, ServerSelector, Step, Wait,
+    Asker, ClientOutcome, Comparison, Condition, DiskState, Event, Fact, Header, Line, LogEntry, MessageName,
+    MessageVerb, Number, Operator, Pattern, PeerNumber, Script, ServerSelector, ServerStatus, Step, Wait,
 };
 use raftglass_sim::{Action, Invariant, Micros, Place, Setup};
 
 fn any_server() -> impl Strategy<Value = ServerId> {
-    (1..=ServerId::MAX).prop_filter_map("from 1 on", ServerId::new)
+    (1..=ServerId::MAX).prop_filter_map("server IDs start at 1", ServerId::new)
 }
 
 fn any_text() -> impl Strategy<Value = String> {
     prop_oneof![any::<String>(), "[a-z0-9=_.-]{1,8}", Just("none".to_owned()), Just("noop".to_owned())]
 }
 
-/// What can stand to the end of a line.
-fn any_speech() -> impl Strategy<Value = String> {
+/// Generates free text for comments, notes, questions and answers.
+fn any_free_text() -> impl Strategy<Value = String> {
     "[ -~\t é→]{0,30}"
 }
 
@@ -55,11 +55,17 @@ fn any_log() -> impl Strategy<Value = Vec<LogEntry>> {
 }
 
 fn any_fact() -> impl Strategy<Value = Fact> {
-    let beings = vec![Being::Follower, Being::Candidate, Being::Leader, Being::Running, Being::Stopped];
+    let statuses = vec![
+        ServerStatus::Follower,
+        ServerStatus::Candidate,
+        ServerStatus::Leader,
+        ServerStatus::Running,
+        ServerStatus::Stopped,
+    ];
     let numbers = vec![Number::Term, Number::Commit, Number::Applied, Number::Last, Number::Durable];
     let peers = vec![PeerNumber::Match, PeerNumber::Next];
     prop_oneof![
-        proptest::sample::select(beings).prop_map(Fact::Is),
+        proptest::sample::select(statuses).prop_map(Fact::Is),
         (proptest::sample::select(numbers), any_comparison()).prop_map(|(n, c)| Fact::Number(n, c)),
         proptest::option::of(any_server()).prop_map(Fact::Vote),
         proptest::option::of(any_server()).prop_map(Fact::Follows),
@@ -71,19 +77,19 @@ fn any_fact() -> impl Strategy<Value = Fact> {
     ]
 }
 
-fn any_asked() -> impl Strategy<Value = Condition> {
+fn any_client_condition() -> impl Strategy<Value = Condition> {
     let asker = prop_oneof![
         any::<u64>().prop_map(|number| Asker::Client(ClientId(number))),
         Just(Asker::Read),
         Just(Asker::Request),
     ];
-    let fate = prop_oneof![
-        Just(Fate::Waits),
-        any_text().prop_map(Fate::Answered),
-        Just(Fate::Lost),
-        Just(Fate::Unknown),
+    let outcome = prop_oneof![
+        Just(ClientOutcome::Waits),
+        any_text().prop_map(ClientOutcome::Answered),
+        Just(ClientOutcome::Lost),
+        Just(ClientOutcome::Unknown),
     ];
-    (asker, fate).prop_map(|(asker, fate)| Condition::Asked(asker, fate))
+    (asker, outcome).prop_map(|(asker, outcome)| Condition::Asked(asker, outcome))
 }
 
 fn any_condition() -> impl Strategy<Value = Condition> {
@@ -92,7 +98,7 @@ fn any_condition() -> impl Strategy<Value = Condition> {
 }
 
 fn any_one_condition() -> impl Strategy<Value = Condition> {
-    let who = prop_oneof![
+    let selector = prop_oneof![
         any_server().prop_map(ServerSelector::One),
         proptest::sample::select(vec![
             ServerSelector::All,
@@ -104,10 +110,10 @@ fn any_one_condition() -> impl Strategy<Value = Condition> {
     ];
     let invariant = proptest::sample::select(Invariant::ALL.to_vec());
     prop_oneof![
-        (who, any_fact()).prop_map(|(who, fact)| Condition::Servers(who, fact)),
+        (selector, any_fact()).prop_map(|(selector, fact)| Condition::Servers(selector, fact)),
         any::<bool>().prop_map(Condition::Leader),
         (any_pattern(), any_comparison()).prop_map(|(p, c)| Condition::Messages(p, c)),
-        any_asked(),
+        any_client_condition(),
         Just(Condition::InvariantsHold),
         (invariant, proptest::option::of(any_server()))
             .prop_map(|(i, server)| Condition::Violated(i, server)),
@@ -167,9 +173,9 @@ fn any_line() -> impl Strategy<Value = Line> {
     let place = (any::<u64>(), any::<u64>()).prop_map(|(at, events)| Place { at: Micros(at), events });
     prop_oneof![
         1 => Just(Line::Empty),
-        1 => any_speech().prop_map(Line::Comment),
-        1 => any_speech().prop_map(Line::Prose),
-        1 => any_speech().prop_map(Line::Question),
+        1 => any_free_text().prop_map(Line::Comment),
+        1 => any_free_text().prop_map(Line::Prose),
+        1 => any_free_text().prop_map(Line::Question),
         1 => (any_text(), any_condition()).prop_map(|(text, when)| Line::Goal { text, when }),
         1 => proptest::sample::subsequence(vec!["crash", "disk", "reload-all"], 1..=3).prop_map(Line::Forbid),
         1 => any_text().prop_map(Line::Hint),
@@ -182,10 +188,10 @@ fn any_script() -> impl Strategy<Value = Script> {
         Line::Setup(Header { setup: Setup::new(seed, servers), for_engine })
     });
     let answers = prop_oneof![
-        (any::<bool>(), any_speech()).prop_map(|(right, text)| Line::Answer { right, text }),
+        (any::<bool>(), any_free_text()).prop_map(|(right, text)| Line::Answer { right, text }),
         (any_text(), any_condition()).prop_map(|(text, when)| Line::Guess { text, when }),
     ];
-    let question = (any_speech(), proptest::collection::vec(answers, 0..3))
+    let question = (any_free_text(), proptest::collection::vec(answers, 0..3))
         .prop_map(|(text, answers)| [vec![Line::Question(text)], answers].concat());
     (proptest::option::of(header), question, proptest::collection::vec(any_line(), 0..10)).prop_map(
         |(header, question, lines)| Script {
@@ -196,13 +202,13 @@ fn any_script() -> impl Strategy<Value = Script> {
 
 proptest! {
     #[test]
-    fn scripts_are_read_as_they_were_printed(script in any_script()) {
+    fn scripts_round_trip(script in any_script()) {
         let text = script.to_string();
         prop_assert_eq!(Script::parse(&text), Ok(script), "{}", text);
     }
 
     #[test]
-    fn any_text_is_read_or_explained_line_by_line(text in "([ -~éa-zS1-9@#:>?+\n\"]{0,60}\n){0,4}") {
+    fn arbitrary_text_parses_or_has_errors_in_line_order(text in "([ -~éa-zS1-9@#:>?+\n\"]{0,60}\n){0,4}") {
         match Script::parse(&text) {
             Ok(script) => {
                 let printed = script.to_string();
@@ -218,15 +224,15 @@ proptest! {
     }
 
     #[test]
-    fn a_script_with_a_mistake_is_read_or_explained(
+    fn mutated_script_parses_or_has_valid_errors(
         script in any_script(),
         at in any::<prop::sample::Index>(),
-        with in any::<char>(),
+        replacement in any::<char>(),
     ) {
         let mut characters: Vec<char> = script.to_string().chars().collect();
         if !characters.is_empty() {
             let place = at.index(characters.len());
-            characters[place] = with;
+            characters[place] = replacement;
         }
         let text: String = characters.into_iter().collect();
         for error in Script::parse(&text).err().unwrap_or_default() {
@@ -237,7 +243,7 @@ proptest! {
 }
 
 #[test]
-fn all_mistakes_are_named_at_once() {
+fn reports_all_errors_at_once() {
     let text = "raftglass servers=3 colour=red
 elect S1
 wait until S1 chief
@@ -249,13 +255,14 @@ raftglass servers=3
 disk S1 holds term 1 log 2:a
 ";
     let errors = Script::parse(text).expect_err("there are mistakes");
-    let named: Vec<(usize, usize)> = errors.iter().map(|error| (error.line, error.error.column)).collect();
-    assert_eq!(named, [(1, 21), (3, 15), (4, 19), (5, 22), (6, 6), (7, 1), (8, 1), (9, 20)]);
+    let positions: Vec<(usize, usize)> =
+        errors.iter().map(|error| (error.line, error.error.column)).collect();
+    assert_eq!(positions, [(1, 21), (3, 15), (4, 19), (5, 22), (6, 6), (7, 1), (8, 1), (9, 20)]);
     assert_eq!(errors[2].to_string(), "line 4, column 19: found `1:b`, expected an entry of term 2 or later");
 }
 
 #[test]
-fn the_printed_form_is_the_shortest() {
+fn prints_shortest_canonical_form() {
     let text = "  raftglass   seed=1 servers=3 heartbeat=50000
 wait   until S1 commit = 2   within 10s
 elect S1 within 10000ms

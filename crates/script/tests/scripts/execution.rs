@@ -1,4 +1,4 @@
-//! Scripts at work: what each step does, and how a script ends that cannot go on.
+//! Tests of script execution: the effect of each step, and the reported failures.
 
 use raftglass_script::script::{self, Failure, Script, WhyFailed};
 use raftglass_sim::{Micros, World};
@@ -8,21 +8,21 @@ fn script(text: &str) -> Script {
 }
 
 #[track_caller]
-fn runs(text: &str) -> World {
+fn run_ok(text: &str) -> World {
     script::run(&script(text)).unwrap_or_else(|failure| panic!("{failure}"))
 }
 
 #[track_caller]
-fn fails(text: &str) -> Failure {
+fn run_err(text: &str) -> Failure {
     match script::run(&script(text)) {
-        Ok(world) => panic!("it came to its end at {}", world.now()),
+        Ok(world) => panic!("the script unexpectedly succeeded at {}", world.now()),
         Err(failure) => failure,
     }
 }
 
 #[test]
 fn figure_8_in_a_few_lines() {
-    let world = runs(
+    let world = run_ok(
         "// Figure 8 (a) to (d): an entry on a majority is replaced
 raftglass seed=8 servers=5 noop=off
 disk S1 holds log 1:a
@@ -61,18 +61,18 @@ expect invariants hold
 }
 
 #[test]
-fn a_wait_lets_exactly_so_much_time_pass() {
-    let world = runs("wait 50ms\nwait 1s\n");
+fn wait_advances_by_exact_time_or_event_count() {
+    let world = run_ok("wait 50ms\nwait 1s\n");
     assert_eq!(world.now(), Micros(1_050_000));
-    let world = runs("raftglass servers=3\nwait 7 events\n");
+    let world = run_ok("raftglass servers=3\nwait 7 events\n");
     assert_eq!(world.events(), 7);
 }
 
 #[test]
-fn a_condition_is_waited_for_within_its_bound() {
-    let world = runs("wait until leader\nexpect any leader\nexpect majority term >= 1\n");
+fn wait_until_succeeds_or_times_out() {
+    let world = run_ok("wait until leader\nexpect any leader\nexpect majority term >= 1\n");
     assert!(world.now() < Micros::from_millis(2_000));
-    let failure = fails("crash S1\nwait until S1 leader within 300ms\n");
+    let failure = run_err("crash S1\nwait until S1 leader within 300ms\n");
     assert_eq!((failure.line, failure.place.at), (2, Micros::from_millis(300)));
     assert!(
         failure.to_string().ends_with("`wait until S1 leader within 300ms` timed out; found `S1 stopped`")
@@ -80,17 +80,17 @@ fn a_condition_is_waited_for_within_its_bound() {
 }
 
 #[test]
-fn an_expectation_that_is_not_met_says_what_is_there() {
-    let failure = fails("raftglass servers=3\nelect S1\nexpect all follower\n");
+fn unmet_expectation_reports_actual_state() {
+    let failure = run_err("raftglass servers=3\nelect S1\nexpect all follower\n");
     assert_eq!(failure.line, 3);
-    let sentence = failure.to_string();
+    let message = failure.to_string();
     let end = "expected `all follower`, found `S1 leader`, `S2 follower`, `S3 follower`";
-    assert!(sentence.ends_with(end), "{sentence}");
+    assert!(message.ends_with(end), "{message}");
 }
 
 #[test]
-fn a_message_is_named_by_what_it_is() {
-    runs(
+fn selects_message_by_contents() {
+    run_ok(
         "raftglass servers=3 noop=off
 elect S1
 wait 40ms
@@ -104,21 +104,21 @@ expect S2 last 0
 wait until all log 1:\"set x 5\"
 ",
     );
-    let failure = fails("raftglass servers=3\nelect S1\ndrop RequestVote S2 S3\n");
+    let failure = run_err("raftglass servers=3\nelect S1\ndrop RequestVote S2 S3\n");
     assert!(matches!(failure.why, WhyFailed::NoSuchMessage { .. }), "{failure}");
-    let sentence = failure.to_string();
+    let message = failure.to_string();
     assert!(
-        sentence.ends_with("`AppendEntries S1 S2 term=1 prev=0`, `AppendEntries S1 S3 term=1 prev=0`"),
-        "{sentence}"
+        message.ends_with("`AppendEntries S1 S2 term=1 prev=0`, `AppendEntries S1 S3 term=1 prev=0`"),
+        "{message}"
     );
 }
 
 #[test]
-fn a_run_is_a_script_that_leads_to_the_same_world() {
-    let world = runs(
+fn script_of_record_reproduces_run() {
+    let world = run_ok(
         "raftglass servers=3\nelect S2\npropose S2 \"set x 5\"\nwait 100ms\ncrash S2\nwait until leader\n",
     );
     let text = format!("{}wait until any leader\n", Script::of(world.record()));
-    let again = runs(&text);
+    let again = run_ok(&text);
     assert_eq!(again.running_digest(), world.running_digest(), "{text}");
 }

@@ -1,8 +1,8 @@
-//! Whether a condition is true of a world, and what is true instead.
+//! Evaluation of conditions against a simulated cluster, and reporting of the actual state.
 
-use super::client_results::{Asker, Fate};
+use super::client_results::{Asker, ClientOutcome};
 use super::comparison::Comparison;
-use super::condition::{Being, Condition, Fact, Number, PeerNumber, ServerSelector};
+use super::condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
 use super::entries::LogEntry;
 use super::message::Pattern;
 use raftglass_node::kv::ClientId;
@@ -10,43 +10,47 @@ use raftglass_raft::{Index, Kind, Log, Role, ServerId};
 use raftglass_sim::{ClientStep, MessageSummary, Server, World};
 use std::collections::BTreeMap;
 
-/// What of the past conditions speak of.
+/// Data about the past of a run that conditions need: message counts and client outcomes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tally {
-    /// How many messages of each kind were sent, from whom to whom.
-    sent: BTreeMap<(Kind, ServerId, ServerId), Counted>,
-    /// What has become of each client's last command.
-    clients: BTreeMap<ClientId, Fate>,
+pub(super) struct RunStats {
+    /// Number of messages sent since the last mark, by kind, sender and receiver.
+    sent: BTreeMap<(Kind, ServerId, ServerId), MessageCount>,
+    /// The outcome of each client's last command.
+    clients: BTreeMap<ClientId, ClientOutcome>,
 }
 
 #[derive(Clone, Debug)]
-struct Counted {
+struct MessageCount {
     trip: MessageSummary,
     count: u64,
 }
 
-impl Tally {
-    pub(super) fn add(&mut self, trip: MessageSummary) {
-        let counted =
-            self.sent.entry((trip.kind, trip.from, trip.to)).or_insert_with(|| Counted { trip, count: 0 });
+impl RunStats {
+    /// Counts a sent message.
+    pub(super) fn record_sent(&mut self, trip: MessageSummary) {
+        let counted = self
+            .sent
+            .entry((trip.kind, trip.from, trip.to))
+            .or_insert_with(|| MessageCount { trip, count: 0 });
         counted.count += 1;
     }
 
-    pub(super) fn client(&mut self, client: ClientId, step: &ClientStep) {
-        if let Some(fate) = Fate::after(step) {
-            self.clients.insert(client, fate);
+    /// Updates the outcome of a client's last command after `step`.
+    pub(super) fn record_client_step(&mut self, client: ClientId, step: &ClientStep) {
+        if let Some(outcome) = ClientOutcome::from_step(step) {
+            self.clients.insert(client, outcome);
         }
     }
 
-    /// Messages are counted anew from here on.
+    /// Resets the message counts.
     pub(super) fn mark(&mut self) {
         self.sent.clear();
     }
 
-    fn fate(&self, asker: Asker, world: &World) -> Option<Fate> {
+    fn outcome(&self, asker: Asker, world: &World) -> Option<ClientOutcome> {
         match asker {
             Asker::Client(client) => self.clients.get(&client).cloned(),
-            asker => asker.found(world),
+            asker => asker.last_outcome(world),
         }
     }
 
@@ -56,61 +60,64 @@ impl Tally {
 }
 
 impl Condition {
-    /// Whether it is true.
-    pub(super) fn holds(&self, world: &World, tally: &Tally) -> bool {
+    /// Returns whether the condition is true.
+    pub(super) fn holds(&self, world: &World, stats: &RunStats) -> bool {
         match self {
-            Condition::Servers(who, fact) => who.are(world, |server| fact.holds(server)),
-            Condition::Leader(some) => leads(world) == *some,
-            Condition::Messages(pattern, comparison) => comparison.holds(tally.count(pattern)),
-            Condition::Asked(asker, fate) => tally.fate(*asker, world).as_ref() == Some(fate),
+            Condition::Servers(selector, fact) => selector.satisfy(world, |server| fact.holds(server)),
+            Condition::Leader(expected) => has_leader(world) == *expected,
+            Condition::Messages(pattern, comparison) => comparison.holds(stats.count(pattern)),
+            Condition::Asked(asker, outcome) => stats.outcome(*asker, world).as_ref() == Some(outcome),
             Condition::InvariantsHold => world.violations().is_empty(),
             Condition::Violated(invariant, server) => world.violations().iter().any(|violation| {
                 violation.invariant == *invariant && server.is_none_or(|server| server == violation.server)
             }),
-            Condition::And(all) => all.iter().all(|condition| condition.holds(world, tally)),
+            Condition::And(all) => all.iter().all(|condition| condition.holds(world, stats)),
         }
     }
 
-    /// The first part of it that is not true.
-    pub(super) fn unmet(&self, world: &World, tally: &Tally) -> &Condition {
+    /// Returns the first false part of a conjunction, or the condition itself.
+    pub(super) fn unmet(&self, world: &World, stats: &RunStats) -> &Condition {
         match self {
             Condition::And(all) => {
-                let unmet = all.iter().find(|condition| !condition.holds(world, tally));
-                unmet.map_or(self, |condition| condition.unmet(world, tally))
+                let unmet = all.iter().find(|condition| !condition.holds(world, stats));
+                unmet.map_or(self, |condition| condition.unmet(world, stats))
             }
             condition => condition,
         }
     }
 
-    /// What speaks against it, in the same words: of servers only those that do.
-    pub(super) fn contradicted(&self, world: &World, tally: &Tally) -> Vec<Condition> {
-        let Condition::Servers(who, fact) = self else { return self.observed(world, tally) };
-        let about = world.servers().filter(|server| who.is_about(server));
-        let against = about.filter(|server| fact.holds(server) == (*who == ServerSelector::None));
-        against
+    /// Returns the actual state like `observed`, but only for the servers that contradict the condition.
+    pub(super) fn counterexamples(&self, world: &World, stats: &RunStats) -> Vec<Condition> {
+        let Condition::Servers(selector, fact) = self else { return self.observed(world, stats) };
+        let selected = world.servers().filter(|server| selector.selects(server));
+        let contradicting =
+            selected.filter(|server| fact.holds(server) == (*selector == ServerSelector::None));
+        contradicting
             .map(|server| Condition::Servers(ServerSelector::One(server.id()), fact.observed(server)))
             .collect()
     }
 
-    /// What is true instead, in the same words: one statement for each server that it is about.
-    pub(super) fn observed(&self, world: &World, tally: &Tally) -> Vec<Condition> {
+    /// Returns the actual state, expressed as conditions of the same kind: one for each selected server.
+    pub(super) fn observed(&self, world: &World, stats: &RunStats) -> Vec<Condition> {
         match self {
-            Condition::Servers(who, fact) => {
-                let about = world.servers().filter(|server| who.may_be(server.id()));
-                about
+            Condition::Servers(selector, fact) => {
+                let selected = world.servers().filter(|server| selector.includes(server.id()));
+                selected
                     .map(|server| Condition::Servers(ServerSelector::One(server.id()), fact.observed(server)))
                     .collect()
             }
-            Condition::Leader(some) => vec![Condition::Leader(!some)],
+            Condition::Leader(expected) => vec![Condition::Leader(!expected)],
             Condition::Messages(pattern, _) => {
-                vec![Condition::Messages(*pattern, Comparison::exactly(tally.count(pattern)))]
+                vec![Condition::Messages(*pattern, Comparison::exactly(stats.count(pattern)))]
             }
-            Condition::Asked(asker, _) => {
-                tally.fate(*asker, world).map(|fate| Condition::Asked(*asker, fate)).into_iter().collect()
-            }
+            Condition::Asked(asker, _) => stats
+                .outcome(*asker, world)
+                .map(|outcome| Condition::Asked(*asker, outcome))
+                .into_iter()
+                .collect(),
             Condition::And(all) => {
-                let open = all.iter().filter(|condition| !condition.holds(world, tally));
-                open.flat_map(|condition| condition.observed(world, tally)).collect()
+                let unmet = all.iter().filter(|condition| !condition.holds(world, stats));
+                unmet.flat_map(|condition| condition.observed(world, stats)).collect()
             }
             Condition::InvariantsHold | Condition::Violated(..) if world.violations().is_empty() => {
                 vec![Condition::InvariantsHold]
@@ -123,22 +130,22 @@ impl Condition {
     }
 }
 
-/// Whether a running server leads in the newest term that a running server knows.
-fn leads(world: &World) -> bool {
+/// Returns whether a running server is the leader in the highest term of any running server.
+fn has_leader(world: &World) -> bool {
     let running = || world.servers().filter_map(Server::raft);
     let newest = running().map(|raft| raft.term()).max();
     running().any(|raft| matches!(raft.role(), Role::Leader(_)) && Some(raft.term()) == newest)
 }
 
 impl ServerSelector {
-    fn are(self, world: &World, is: impl Fn(&Server) -> bool) -> bool {
-        let count = || world.servers().filter(|server| is(server)).count();
+    fn satisfy(self, world: &World, predicate: impl Fn(&Server) -> bool) -> bool {
+        let count = || world.servers().filter(|server| predicate(server)).count();
         match self {
-            ServerSelector::One(id) => world.server(id).is_some_and(is),
+            ServerSelector::One(id) => world.server(id).is_some_and(predicate),
             ServerSelector::All => count() == world.servers().len(),
             ServerSelector::Running => {
                 let running = || world.servers().filter(|server| server.running().is_some());
-                running().next().is_some() && running().all(is)
+                running().next().is_some() && running().all(predicate)
             }
             ServerSelector::Majority => count() >= world.members().majority(),
             ServerSelector::Any => count() > 0,
@@ -146,22 +153,22 @@ impl ServerSelector {
         }
     }
 
-    pub(super) fn may_be(self, server: ServerId) -> bool {
+    pub(super) fn includes(self, server: ServerId) -> bool {
         match self {
             ServerSelector::One(one) => one == server,
             _ => true,
         }
     }
 
-    fn is_about(self, server: &Server) -> bool {
-        self.may_be(server.id()) && (self != ServerSelector::Running || server.running().is_some())
+    fn selects(self, server: &Server) -> bool {
+        self.includes(server.id()) && (self != ServerSelector::Running || server.running().is_some())
     }
 }
 
 impl Fact {
     fn holds(&self, server: &Server) -> bool {
         match self {
-            Fact::Is(being) => being.is(server),
+            Fact::Is(status) => status.matches(server),
             Fact::Number(number, comparison) => {
                 number.of(server).is_some_and(|found| comparison.holds(found))
             }
@@ -170,13 +177,13 @@ impl Fact {
             }
             Fact::Vote(vote) => voted_for(server) == *vote,
             Fact::Follows(leader) => server.raft().is_some_and(|raft| raft.leader() == *leader),
-            Fact::Log(entries) => same(log(server), entries),
+            Fact::Log(entries) => log_equals(log(server), entries),
             Fact::Has(entry) => entries(log(server)).contains(entry),
             Fact::Key { key, value } => server.kv().is_some_and(|kv| kv.get(key) == value.as_deref()),
         }
     }
 
-    /// The same about what is there; that the server is as it is where there is no such thing.
+    /// Returns the server's actual value as a fact of the same kind, or its status if it has no such value.
     fn observed(&self, server: &Server) -> Fact {
         let observed = match self {
             Fact::Is(_) => None,
@@ -193,24 +200,24 @@ impl Fact {
                 server.kv().map(|kv| Fact::Key { key: key.clone(), value: kv.get(key).map(str::to_owned) })
             }
         };
-        observed.unwrap_or(Fact::Is(Being::of(server)))
+        observed.unwrap_or(Fact::Is(ServerStatus::of(server)))
     }
 }
 
-impl Being {
-    fn of(server: &Server) -> Being {
+impl ServerStatus {
+    fn of(server: &Server) -> ServerStatus {
         match server.raft().map(raftglass_raft::Raft::role) {
-            None => Being::Stopped,
-            Some(Role::Follower(_)) => Being::Follower,
-            Some(Role::Candidate(_)) => Being::Candidate,
-            Some(Role::Leader(_)) => Being::Leader,
+            None => ServerStatus::Stopped,
+            Some(Role::Follower(_)) => ServerStatus::Follower,
+            Some(Role::Candidate(_)) => ServerStatus::Candidate,
+            Some(Role::Leader(_)) => ServerStatus::Leader,
         }
     }
 
-    fn is(self, server: &Server) -> bool {
+    fn matches(self, server: &Server) -> bool {
         match self {
-            Being::Running => server.running().is_some(),
-            being => Being::of(server) == being,
+            ServerStatus::Running => server.running().is_some(),
+            status => ServerStatus::of(server) == status,
         }
     }
 }
@@ -244,12 +251,12 @@ pub(super) fn voted_for(server: &Server) -> Option<ServerId> {
     server.raft().map_or(server.disk().durable().vote(), |raft| raft.voted_for())
 }
 
-/// What a server has in memory, or else on its disk.
+/// Returns the server's in-memory log, or the log on its disk if it is stopped.
 fn log(server: &Server) -> &Log {
     server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
 }
 
-fn same(log: &Log, entries: &[LogEntry]) -> bool {
+fn log_equals(log: &Log, entries: &[LogEntry]) -> bool {
     let found = log.iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry));
     log.last_index().0 == entries.len() as u64 && found.eq(entries.iter().cloned())
 }

@@ -1,16 +1,17 @@
-//! One line for a message, a server, a change: the notation of traces.
+//! One-line formats for messages and server states in script traces.
 
 use raftglass_raft::{AppendReply, Body, DurableId, EntryId, Index, Message, Raft, Role, ServerId, Term};
 use raftglass_sim::{LossReason, Server, State, StopReason};
 use std::fmt;
 
-/// `S1@2 → S3 AppendEntries prev=1@1 [2@1 3@2] commit=1`: sender and its term, receiver, kind, fields.
+/// Displays a message as `S1@2 → S3 AppendEntries prev=1@1 [2@1 3@2] commit=1`: sender and term, receiver,
+/// kind, fields.
 pub(super) struct SentMessage<'a>(pub(super) &'a Message);
 
-/// `S1@2 ⇸ S3 AppendEntries …, disconnected`: it did not arrive, and why.
+/// Displays a lost message and the reason, as in `S1@2 ⇸ S3 AppendEntries …, cut off`.
 pub(super) struct LostMessage<'a>(pub(super) &'a Message, pub(super) LossReason);
 
-/// `S1@2 leader`: a server, its term, its role.
+/// Displays a server's ID, term and role, as in `S1@2 leader`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct ServerLine {
     pub(super) server: ServerId,
@@ -18,14 +19,14 @@ pub(super) struct ServerLine {
     pub(super) role: &'static str,
 }
 
-/// `S1@2 leader vote=S1 last=3@2 commit=3 applied=3 match={S2:3 S3:1}`: all that a server is.
+/// Displays a server's state, as in `S1@2 leader vote=S1 last=3@2 commit=3 applied=3 match={S2:3 S3:1}`.
 pub(super) struct Status<'a>(pub(super) &'a Server);
 
 impl fmt::Display for SentMessage<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Message { from, to, term, body } = self.0;
         write!(f, "{from}@{term} → {to} {}", body.kind().name())?;
-        fields(body, f)
+        write_fields(body, f)
     }
 }
 
@@ -33,7 +34,7 @@ impl fmt::Display for LostMessage<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Message { from, to, term, body } = self.0;
         write!(f, "{from}@{term} ⇸ {to} {}", body.kind().name())?;
-        fields(body, f)?;
+        write_fields(body, f)?;
         f.write_str(match self.1 {
             LossReason::Chance => ", lost",
             LossReason::Disconnected => ", cut off",
@@ -45,7 +46,7 @@ impl fmt::Display for LostMessage<'_> {
     }
 }
 
-fn fields(body: &Body, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+fn write_fields(body: &Body, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match body {
         Body::RequestVote { last_log } | Body::PreVote { last_log } => write!(f, " last={last_log}"),
         Body::RequestVoteReply { vote_granted } | Body::PreVoteReply { vote_granted } => {
@@ -59,13 +60,13 @@ fn fields(body: &Body, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             }
             write!(f, "] commit={leader_commit}")
         }
-        Body::AppendEntriesReply(reply) => append_reply(reply, f),
+        Body::AppendEntriesReply(reply) => write_append_reply(reply, f),
         Body::TimeoutNow => Ok(()),
         Body::ConfirmTerm { read } | Body::ConfirmTermReply { read } => write!(f, " read={}", read.0),
     }
 }
 
-fn append_reply(reply: &AppendReply, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+fn write_append_reply(reply: &AppendReply, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     match reply {
         AppendReply::Matched { match_index } => write!(f, " match={match_index}"),
         AppendReply::Mismatch { prev_log_index, conflict_term: Some(term), first_index } => {
@@ -104,9 +105,11 @@ impl fmt::Display for Status<'_> {
         let server = self.0;
         ServerLine::of(server).fmt(f)?;
         let durable = server.disk().durable().id();
-        let Some(raft) = server.raft() else { return write!(f, " {}", OnDisk(durable.vote, durable.last)) };
-        write!(f, " {}", OnDisk(raft.voted_for(), raft.log().last()))?;
-        if raft.durable() != raft_wants(raft) {
+        let Some(raft) = server.raft() else {
+            return write!(f, " {}", VoteAndLastEntry(durable.vote, durable.last));
+        };
+        write!(f, " {}", VoteAndLastEntry(raft.voted_for(), raft.log().last()))?;
+        if raft.durable() != in_memory_id(raft) {
             write!(f, " durable={}", raft.durable().last)?;
         }
         write!(f, " commit={} applied={}", raft.commit_index(), raft.last_applied())?;
@@ -124,13 +127,14 @@ impl fmt::Display for Status<'_> {
     }
 }
 
-fn raft_wants(raft: &Raft) -> DurableId {
+/// Returns the ID of the in-memory term, vote and log, which may not be durable yet.
+fn in_memory_id(raft: &Raft) -> DurableId {
     DurableId { term: raft.term(), vote: raft.voted_for(), last: raft.log().last() }
 }
 
-struct OnDisk(Option<ServerId>, EntryId);
+struct VoteAndLastEntry(Option<ServerId>, EntryId);
 
-impl fmt::Display for OnDisk {
+impl fmt::Display for VoteAndLastEntry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(vote) = self.0 {
             write!(f, "vote={vote} ")?;

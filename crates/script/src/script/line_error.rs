@@ -1,94 +1,94 @@
-//! What is wrong with a line, as data.
+//! Structured syntax errors for a single script line.
 
 use std::fmt;
 
-/// A mistake in a line.
+/// A syntax error in one script line.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct LineError {
-    /// Where, in characters from 1 on.
+    /// One-based column of the error, in characters.
     pub column: usize,
-    /// What is there.
+    /// The input found at that column.
     pub found: FoundText,
-    /// What would fit.
+    /// The input that the parser expected.
     pub expected: Expected,
 }
 
-/// What is there.
+/// The input found at the position of a syntax error.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum FoundText {
-    /// The line ends.
+    /// The end of the line.
     End,
-    /// These characters; at most [`FoundText::LONGEST`] of them.
+    /// The offending text, truncated to [`FoundText::MAX_CHARS`] characters.
     Text(String),
 }
 
 impl FoundText {
-    /// The most characters that are quoted.
-    pub const LONGEST: usize = 40;
+    /// Maximum number of characters quoted in an error.
+    pub const MAX_CHARS: usize = 40;
 
     pub(crate) fn text(text: &str) -> FoundText {
         if text.is_empty() {
             FoundText::End
         } else {
-            FoundText::Text(text.chars().take(FoundText::LONGEST).collect())
+            FoundText::Text(text.chars().take(FoundText::MAX_CHARS).collect())
         }
     }
 }
 
-/// What would fit.
+/// The input that the parser expects at a position in a line.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Expected {
-    /// One of these words.
+    /// Any keyword from this list.
     OneOf(&'static [&'static str]),
-    /// A number from `min` to `max`, after what `before` says.
+    /// A number from `min` to `max`, with the prefix `before`.
     Number {
-        /// What comes right before its digits, for example `@`.
+        /// The prefix directly before the digits, for example `@`.
         before: &'static str,
-        /// The least.
+        /// The smallest allowed value.
         min: u64,
-        /// The most.
+        /// The largest allowed value.
         max: u64,
     },
-    /// A length of time: a number with its unit.
+    /// A duration, such as `50ms`.
     Duration,
-    /// Two lengths of time with `..` between.
+    /// A range of durations, such as `150..300ms`.
     Range,
     /// A server: S1 to S63.
     Server,
-    /// A text in double quotes.
+    /// A string in double quotes.
     Quoted,
-    /// The end of a text in double quotes.
+    /// The closing quote of a string.
     ClosingQuote,
-    /// One of the escapes of a text in quotes.
+    /// A valid escape sequence in a quoted string.
     Escape,
-    /// A plain word, or a text in double quotes.
+    /// A plain word, or a string in double quotes.
     Text,
-    /// This word.
+    /// Exactly this keyword.
     Word(&'static str),
     /// A log entry: its term, a colon, its command.
     Entry,
-    /// A log entry of this term at least: along a log, terms never fall.
+    /// A log entry whose term is at least `min`, because terms never decrease along a log.
     EntryOfTerm {
-        /// The term of the entry before.
+        /// The term of the previous entry.
         min: u64,
     },
-    /// What can be waited for.
+    /// The argument of `wait`: a duration, an event count, `until …` or `for …`.
     Wait,
-    /// A number, or how it compares and then a number.
+    /// A number, optionally preceded by a comparison operator.
     Comparison,
     /// Text without control characters.
     PlainText,
-    /// The line that names the set-up, once and before all that is done.
+    /// Any line other than a setup, which may appear only once and only before all steps.
     SetupFirst,
-    /// A question or another answer, right before an answer.
+    /// A question or another answer on the line before this answer.
     Question,
-    /// A line that does, waits for or expects something.
+    /// A step: an action, a wait or an expectation.
     Step,
     /// A setting: `name=value`.
     Setting,
-    /// This setting, which is missing or stands there twice.
+    /// Exactly one occurrence of this setting, which is missing or duplicated.
     Once(&'static str),
-    /// A space before what comes next.
+    /// A space before the next token.
     Space,
     /// The end of the line.
     End,
@@ -139,3 +139,9 @@ impl fmt::Display for Expected {
 }
 
 impl std::error::Error for LineError {}
+
+// Names from earlier releases.
+impl FoundText {
+    #[doc(hidden)]
+    pub const LONGEST: usize = Self::MAX_CHARS;
+}

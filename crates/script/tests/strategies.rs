@@ -1,4 +1,4 @@
-//! Any action, any set-up, any record: what can be written down, whether it is possible or not.
+//! Proptest strategies for arbitrary actions, setups and records, including ones that a cluster would reject.
 
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
@@ -9,10 +9,11 @@ use raftglass_sim::{
 };
 
 pub fn any_server() -> impl Strategy<Value = ServerId> {
-    (1..=ServerId::MAX).prop_filter_map("from 1 on", ServerId::new)
+    (1..=ServerId::MAX).prop_filter_map("server IDs start at 1", ServerId::new)
 }
 
-/// The number of a kind of action. The compiler asks for a new one here: it also belongs into [`any_action`].
+/// Returns the index of an action's variant. The match is exhaustive, as a reminder to add each new variant
+/// to [`any_action`].
 fn kind(action: &Action) -> usize {
     match action {
         Action::Propose { .. } => 0,
@@ -54,7 +55,7 @@ fn kind(action: &Action) -> usize {
 }
 
 #[test]
-fn every_kind_of_action_is_tried() {
+fn any_action_generates_every_variant() {
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let mut tried = std::collections::BTreeSet::new();
     for _ in 0..5_000 {

@@ -1,12 +1,12 @@
-//! Lengths of time as people write them: `1.5 s`, `0,5s`, `5–15 ms`, `2 seconds`.
+//! Lenient parsing of durations, such as `1.5 s`, `0,5s`, `5–15 ms` and `2 seconds`.
 
 use raftglass_input::half_width;
 use raftglass_sim::Micros;
 
-/// What stands between the two ends of a range.
-const BETWEEN: [&str; 5] = ["...", "…", "..", "-", "~"];
+/// Accepted separators between the two ends of a range.
+const RANGE_SEPARATORS: [&str; 5] = ["...", "…", "..", "-", "~"];
 
-/// The microseconds of a unit.
+/// Returns the number of microseconds in the unit `name`, or `None` if the unit is unknown.
 pub(super) fn unit(name: &str) -> Option<u64> {
     let name: String = name.chars().map(half_width).map(|letter| letter.to_ascii_lowercase()).collect();
     Some(match name.trim_end_matches(['.', ',', ';']) {
@@ -17,55 +17,57 @@ pub(super) fn unit(name: &str) -> Option<u64> {
     })
 }
 
-/// A moment or a length of time with its unit, as people write it in scripts: `200ms`, `1.5 s`. Only 0 needs none.
+/// Parses a duration or a virtual time, such as `200ms` or `1.5 s`. The unit is required, except for `0`.
 #[must_use]
 pub fn time(text: &str) -> Option<Micros> {
-    let (number, name) = split(text.trim());
+    let (number, name) = split_number(text.trim());
     if name.trim().is_empty() {
         return (number == "0").then_some(Micros::ZERO);
     }
     micros(number, unit(name.trim())?).map(Micros)
 }
 
-/// A length with its unit, as the language has it. A number without one is as it is.
-pub(super) fn length(text: &str) -> Option<String> {
-    let (number, name) = split(text);
-    if name.is_empty() && is_whole(number) {
+/// Rewrites a duration in canonical syntax, in microseconds. An integer without a unit is returned unchanged.
+pub(super) fn normalize_duration(text: &str) -> Option<String> {
+    let (number, name) = split_number(text);
+    if name.is_empty() && is_integer(number) {
         return Some(text.to_owned());
     }
     Some(format!("{}us", micros(number, unit(name)?)?))
 }
 
-/// Two lengths, of which the second has a unit.
-pub(super) fn range(text: &str) -> Option<String> {
-    let (least, most) = BETWEEN.iter().find_map(|between| text.split_once(between))?;
-    let ((least, own), (most, name)) = (split(least), split(most));
-    let common = unit(name)?;
-    let own = if own.is_empty() { common } else { unit(own)? };
-    Some(format!("{}us..{}us", micros(least, own)?, micros(most, common)?))
+/// Rewrites a range of durations in canonical syntax. The upper end must have a unit, which is the default
+/// for the lower end.
+pub(super) fn normalize_range(text: &str) -> Option<String> {
+    let (min, max) = RANGE_SEPARATORS.iter().find_map(|separator| text.split_once(separator))?;
+    let ((min, min_unit), (max, name)) = (split_number(min), split_number(max));
+    let max_unit = unit(name)?;
+    let min_unit = if min_unit.is_empty() { max_unit } else { unit(min_unit)? };
+    Some(format!("{}us..{}us", micros(min, min_unit)?, micros(max, max_unit)?))
 }
 
-fn split(text: &str) -> (&str, &str) {
+fn split_number(text: &str) -> (&str, &str) {
     let end = text.find(|letter: char| !(letter.is_ascii_digit() || matches!(letter, '.' | ',')));
     text.split_at(end.unwrap_or(text.len()))
 }
 
-fn is_whole(number: &str) -> bool {
+fn is_integer(number: &str) -> bool {
     !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit())
 }
 
-/// A decimal number of a unit, if it is a whole number of microseconds.
+/// Converts a decimal `number` of `unit`s to microseconds. Returns `None` if the number is invalid or
+/// ambiguous, or the result is not an integer.
 fn micros(number: &str, unit: u64) -> Option<u64> {
-    let (whole, part) = number.split_once(['.', ',']).unwrap_or((number, ""));
-    if !is_whole(whole) || !(part.is_empty() || is_whole(part)) || number.ends_with(['.', ',']) {
+    let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
+    if !is_integer(whole) || !(fraction.is_empty() || is_integer(fraction)) || number.ends_with(['.', ',']) {
         return None;
     }
-    // `1,500 ms` is one and a half to some, and a thousand times as much to others.
-    if part.len() == 3 && !whole.starts_with('0') {
+    // `1,500 ms` is ambiguous: 1.5 ms or 1500 ms, depending on the locale.
+    if fraction.len() == 3 && !whole.starts_with('0') {
         return None;
     }
-    let scale = 10_u64.checked_pow(u32::try_from(part.len()).ok()?)?;
-    let rest = if part.is_empty() { 0 } else { part.parse::<u64>().ok()?.checked_mul(unit)? };
+    let scale = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+    let rest = if fraction.is_empty() { 0 } else { fraction.parse::<u64>().ok()?.checked_mul(unit)? };
     let whole = whole.parse::<u64>().ok()?.checked_mul(unit)?;
     (rest % scale == 0).then(|| whole.checked_add(rest / scale))?
 }
@@ -75,8 +77,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lengths_are_exact_or_none() {
-        for (text, found) in [
+    fn normalizes_only_exact_durations() {
+        for (text, expected) in [
             ("1.5s", Some("1500000us")),
             ("0,5s", Some("500000us")),
             ("2Seconds", Some("2000000us")),
@@ -94,13 +96,13 @@ mod tests {
             ("5min", None),
             ("99999999999999999999s", None),
         ] {
-            assert_eq!(length(text).as_deref(), found, "{text}");
+            assert_eq!(normalize_duration(text).as_deref(), expected, "{text}");
         }
     }
 
     #[test]
-    fn moments_have_a_unit() {
-        for (text, found) in [
+    fn time_requires_unit() {
+        for (text, expected) in [
             ("200ms", Some(200_000)),
             (" 1.5 s ", Some(1_500_000)),
             ("0", Some(0)),
@@ -110,13 +112,13 @@ mod tests {
             ("-1s", None),
             ("soon", None),
         ] {
-            assert_eq!(time(text), found.map(Micros), "{text}");
+            assert_eq!(time(text), expected.map(Micros), "{text}");
         }
     }
 
     #[test]
-    fn ranges_have_their_unit_at_the_end() {
-        for (text, found) in [
+    fn range_requires_unit_on_upper_end() {
+        for (text, expected) in [
             ("5-15ms", Some("5000us..15000us")),
             ("5ms...1.5s", Some("5000us..1500000us")),
             ("150~300毫秒", Some("150000us..300000us")),
@@ -124,7 +126,7 @@ mod tests {
             ("5..15h", None),
             ("5ms", None),
         ] {
-            assert_eq!(range(text).as_deref(), found, "{text}");
+            assert_eq!(normalize_range(text).as_deref(), expected, "{text}");
         }
     }
 }

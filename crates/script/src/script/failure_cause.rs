@@ -1,0 +1,101 @@
+//! Detection of likely causes of a script failure, such as a timer that was restarted unexpectedly.
+
+use super::failure::WhyFailed;
+use super::message::MessageName;
+use raftglass_raft::{Role, ServerId, Timer};
+use raftglass_sim::{Action, Armed, Happening, HappeningKind, Server, World};
+
+/// A likely explanation of why a script line failed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cause {
+    /// A line set an election timer, but a message restarted the timer before it fired.
+    TimerRestarted {
+        /// One-based number of the line that set the timer.
+        line: usize,
+        /// The server whose timer was restarted.
+        server: ServerId,
+        /// The sender of the message.
+        from: ServerId,
+    },
+    /// A line selected a heartbeat, although a later matching message carries entries and was probably
+    /// intended.
+    HeartbeatTaken {
+        /// One-based number of the line that selected the heartbeat.
+        line: usize,
+        /// The `nth=` value that would select the message with the entries.
+        nth: u32,
+    },
+    /// With [`pre_vote`](raftglass_raft::Options::pre_vote), a follower still refuses pre-votes although its
+    /// leader is silent, because its own election timer has not fired.
+    StillFollows {
+        /// The follower.
+        server: ServerId,
+        /// The leader that the server still follows.
+        leader: ServerId,
+    },
+}
+
+/// Tracks possible failure causes while a script runs.
+#[derive(Clone, Debug, Default)]
+pub(super) struct CauseTracker {
+    /// Election timers that the script set and that are still running, each with its one-based line number.
+    timers: Vec<(usize, ServerId, Armed)>,
+    /// The most recent cause that was detected during the run and cannot be derived from the current state.
+    latest: Option<Cause>,
+}
+
+impl CauseTracker {
+    /// Records that `line` executed `action`, and starts tracking the election timer if the action set one.
+    pub(super) fn on_action(&mut self, line: usize, action: &Action, world: &World) {
+        let Action::SetTimer { server, .. } = *action else { return };
+        let target = world.server(server);
+        let is_non_leader =
+            target.and_then(Server::raft).is_some_and(|raft| !matches!(raft.role(), Role::Leader(_)));
+        self.timers.retain(|(_, other, _)| *other != server);
+        let timer = target.and_then(Server::election_timer).filter(|_| is_non_leader);
+        self.timers.extend(timer.map(|timer| (line, server, timer)));
+    }
+
+    /// Checks whether the message that `line` is about to act on is a heartbeat followed by entries.
+    pub(super) fn on_message_selected(&mut self, line: usize, name: &MessageName, world: &World) {
+        if let Some(nth) = name.entries_after_heartbeat(world) {
+            self.latest = Some(Cause::HeartbeatTaken { line, nth });
+        }
+    }
+
+    /// Updates the tracked timers for an event. `world` must be the state directly after the event.
+    pub(super) fn observe(&mut self, happening: &Happening, world: &World) {
+        match happening.what {
+            HappeningKind::Delivered(trip) => {
+                let Some(timer) = world.server(trip.to).and_then(Server::election_timer) else { return };
+                let restarted = |(_, server, set): &(usize, ServerId, Armed)| {
+                    *server == trip.to && *set != timer && timer.since == happening.at
+                };
+                if let Some(at) = self.timers.iter().position(restarted) {
+                    let (line, server, _) = self.timers.remove(at);
+                    self.latest = Some(Cause::TimerRestarted { line, server, from: trip.from });
+                }
+            }
+            HappeningKind::Fired { server, timer: Timer::Election } | HappeningKind::Crashed { server } => {
+                self.timers.retain(|(_, other, _)| *other != server);
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the likely cause of a timed-out wait or an unmet expectation, if one is known.
+    pub(super) fn explain(&self, why: &WhyFailed, world: &World) -> Option<Cause> {
+        let is_condition_failure = matches!(why, WhyFailed::TooLate { .. } | WhyFailed::Unmet { .. });
+        still_follows(world).or(self.latest).filter(|_| is_condition_failure)
+    }
+}
+
+fn still_follows(world: &World) -> Option<Cause> {
+    let max_silence = world.dials().heartbeat.plus(world.dials().heartbeat);
+    let mut servers = world.servers().filter(|_| world.setup().options.pre_vote);
+    servers.find_map(|server| {
+        let leader = server.raft()?.leader().filter(|leader| *leader != server.id())?;
+        let is_silent = world.now().since(server.election_timer()?.since) > max_silence;
+        is_silent.then_some(Cause::StillFollows { server: server.id(), leader })
+    })
+}

@@ -1,0 +1,220 @@
+//! Interactive playback of a script, with pauses for notes, questions and invariant violations.
+
+use super::answers::JudgedAnswer;
+use super::failure::Failure;
+use super::lines::{Line, Script};
+use super::runner::{NextStep, Runner};
+use super::stage::Stage;
+use super::step::Step;
+use raftglass_sim::Micros;
+use std::ops::Range;
+use std::sync::Arc;
+
+/// Plays a script on a [`Stage`] at a pace that the caller controls.
+///
+/// [`ScriptPlayer::watch`] advances in virtual time and stops at each step, note and question.
+/// [`ScriptPlayer::run`] skips notes and questions, and pauses only for a violated invariant.
+#[derive(Clone, Debug)]
+pub struct ScriptPlayer {
+    lines: Arc<[Line]>,
+    runner: Runner,
+    state: PlayerState,
+    /// Zero-based index of the current or most recent line.
+    line: usize,
+    /// Number of leading lines whose expectations are included in `met`.
+    counted: usize,
+    met: usize,
+    expectations: usize,
+}
+
+/// The playback state of a [`ScriptPlayer`].
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum PlayerState {
+    /// The script is running.
+    Going,
+    /// Paused to show the notes in this range of line indices, until [`ScriptPlayer::resume`] is called.
+    Speaks(Range<usize>),
+    /// Paused at a question, until [`ScriptPlayer::resume`] is called.
+    Asks {
+        /// Zero-based index of the question's line.
+        question: usize,
+        /// Line indices of the answers.
+        answers: Range<usize>,
+    },
+    /// Paused because an invariant was violated, until [`ScriptPlayer::resume`] is called.
+    Broken,
+    /// A line failed, which ended the script.
+    Failed(Failure),
+    /// The script finished successfully.
+    Done,
+}
+
+impl ScriptPlayer {
+    /// Creates a player at the start of `script`.
+    #[must_use]
+    pub fn new(script: &Script) -> ScriptPlayer {
+        let lines: Arc<[Line]> = script.lines.as_slice().into();
+        let expectations = lines.iter().filter(|line| is_expectation(line)).count();
+        let runner = Runner::new(script);
+        ScriptPlayer { lines, runner, state: PlayerState::Going, line: 0, counted: 0, met: 0, expectations }
+    }
+
+    /// Returns the script's lines.
+    #[must_use]
+    pub fn lines(&self) -> &Arc<[Line]> {
+        &self.lines
+    }
+
+    /// Returns the playback state.
+    #[must_use]
+    pub fn state(&self) -> &PlayerState {
+        &self.state
+    }
+
+    /// Returns the zero-based index of the current or most recent line.
+    #[must_use]
+    pub fn line(&self) -> usize {
+        self.line
+    }
+
+    /// Returns the number of `expect` lines that have passed, and their total number.
+    #[must_use]
+    pub fn expectations(&self) -> (usize, usize) {
+        (self.met, self.expectations)
+    }
+
+    /// Returns the results for the answers of the most recently evaluated question.
+    #[must_use]
+    pub fn judged(&self) -> &[JudgedAnswer] {
+        self.runner.judged()
+    }
+
+    /// Returns whether the script has finished or failed.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        matches!(self.state, PlayerState::Failed(_) | PlayerState::Done)
+    }
+
+    /// Continues after a note, a question or a violated invariant.
+    pub fn resume(&mut self) {
+        if !self.is_over() {
+            self.state = PlayerState::Going;
+        }
+    }
+
+    /// Plays up to the virtual time `deadline`, or until the player pauses or the script ends.
+    ///
+    /// Also stops just before executing each step that has no fixed position. Returns `true` only in that
+    /// case.
+    pub fn watch(&mut self, deadline: Micros, stage: &mut impl Stage) -> bool {
+        while let Some(next) = self.advance(deadline, stage) {
+            match next {
+                NextStep::Begin(line) if !self.has_position(line) => return true,
+                NextStep::Say(line) => self.pause_for_narration(line, stage),
+                NextStep::Pass(until) | NextStep::SetClock(until)
+                    if until > deadline && has_reached(deadline, stage) =>
+                {
+                    return false;
+                }
+                _ => {}
+            }
+        }
+        false
+    }
+
+    /// Advances by at most `steps` steps, each an event, an action or a line, without pausing for notes or
+    /// questions. Returns `false` if the player has paused or the script has ended.
+    pub fn run(&mut self, steps: u64, stage: &mut impl Stage) -> bool {
+        (0..steps).all(|_| self.advance(Micros(u64::MAX), stage).is_some())
+    }
+
+    /// Advances by one step, pausing at a note or a question. Returns `false` if the player could not advance
+    /// or the script has ended.
+    pub fn step(&mut self, stage: &mut impl Stage) -> bool {
+        let next = self.advance(Micros(u64::MAX), stage);
+        if let Some(NextStep::Say(line)) = next {
+            self.pause_for_narration(line, stage);
+        }
+        next.is_some()
+    }
+
+    /// Executes the next step without passing `deadline`. Returns `None` if the player is paused or the
+    /// script has ended.
+    fn advance(&mut self, deadline: Micros, stage: &mut impl Stage) -> Option<NextStep> {
+        if self.state == PlayerState::Going && stage.holds_still() {
+            self.state = PlayerState::Broken;
+        }
+        if self.state != PlayerState::Going {
+            return None;
+        }
+        let next = self.runner.advance_within(deadline, stage);
+        self.count_expectations();
+        match &next {
+            Ok(NextStep::Begin(line) | NextStep::Say(line)) => self.line = *line,
+            Ok(NextStep::Done) => self.state = PlayerState::Done,
+            Err(failure) => {
+                self.line = failure.line.saturating_sub(1);
+                self.state = PlayerState::Failed(failure.clone());
+            }
+            Ok(_) => {}
+        }
+        next.ok().filter(|next| *next != NextStep::Done)
+    }
+
+    /// Consumes the paragraph, or the question and its answers, that starts at line `first`, and pauses to
+    /// show it.
+    fn pause_for_narration(&mut self, first: usize, stage: &mut impl Stage) {
+        let is_question = matches!(self.lines.get(first), Some(Line::Question(_)));
+        let belongs = |line: &Line| match line {
+            Line::Prose(_) => !is_question,
+            Line::Answer { .. } | Line::Guess { .. } => is_question,
+            _ => false,
+        };
+        while self.lines.get(self.runner.line()).is_some_and(belongs) {
+            // Notes and answers cannot fail.
+            if self.runner.next(stage.world()).is_err() {
+                break;
+            }
+        }
+        let end = self.runner.line();
+        self.state = if is_question {
+            PlayerState::Asks { question: first, answers: first + 1..end }
+        } else {
+            PlayerState::Speaks(first..end)
+        };
+    }
+
+    fn count_expectations(&mut self) {
+        let done = self.runner.line();
+        let passed = self.lines.get(self.counted..done).unwrap_or_default();
+        self.met += passed.iter().filter(|line| is_expectation(line)).count();
+        self.counted = done;
+    }
+
+    fn has_position(&self, line: usize) -> bool {
+        matches!(self.lines.get(line), Some(Line::Step { place: Some(_), .. }))
+    }
+}
+
+fn is_expectation(line: &Line) -> bool {
+    matches!(line, Line::Step { step: Step::Expect(_), .. })
+}
+
+/// Returns whether the clock has reached `deadline` and no event is due at or before it.
+fn has_reached(deadline: Micros, stage: &impl Stage) -> bool {
+    let world = stage.world();
+    world.now() >= deadline && world.next_event_at().is_none_or(|at| at > deadline)
+}
+
+// Names from earlier releases.
+impl ScriptPlayer {
+    #[doc(hidden)]
+    pub fn standing(&self) -> &PlayerState {
+        self.state()
+    }
+
+    #[doc(hidden)]
+    pub fn go_on(&mut self) {
+        self.resume()
+    }
+}
