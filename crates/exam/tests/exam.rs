@@ -2,7 +2,7 @@
 
 use raftglass_exam::{Exam, gift, key, sheets};
 use raftglass_practice::{
-    Answer, Answers, Claim, Happens, Kind, Level, Name, Prompt, Question, Seed, Statement,
+    Answer, Answers, Claim, Kind, Level, Name, Prompt, Question, Seed, Statement, StoryEvent,
 };
 use raftglass_text::practice as words;
 use std::collections::BTreeMap;
@@ -64,7 +64,7 @@ fn a_story_has_to_be_read() {
     }
     for question in questions(Kind::Applied, Level::Hard, 30) {
         assert!(
-            question.story.iter().any(|event| matches!(event, Happens::Restarts(_))),
+            question.story.iter().any(|event| matches!(event, StoryEvent::Restarts(_))),
             "{}",
             question.name
         );

@@ -1,5 +1,6 @@
-//! Servers that hear each other at once, or not at all, and whose disks are done at once: the algorithm without time and
-//! without chance. What they say depends on nothing but the rules of the paper, so that a question stays as it is.
+//! A minimal cluster without time or randomness: messages are delivered immediately or dropped, and disk
+//! writes complete immediately. Its behavior depends only on the rules of the paper, which keeps generated
+//! questions stable.
 
 use raftglass_raft::{
     Apply, Body, Durable, EntryId, Index, Message, Options, Output, Raft, Role, Rules, ServerId, ServerSet,
@@ -7,21 +8,21 @@ use raftglass_raft::{
 };
 use std::collections::VecDeque;
 
-/// Some servers, at a moment at which nothing is on its way.
+/// A cluster of Raft servers. No message is in flight between two method calls.
 #[derive(Clone, Debug)]
 pub(super) struct Cluster {
     members: ServerSet,
     servers: Vec<Member>,
-    /// These hear each other, and the others hear each other. S1 is one of them.
+    /// The side of the partition that contains S1. All other servers form the second side.
     side: ServerSet,
-    /// The terms of all entries that were ever committed, from index 1 on.
+    /// Terms of all entries that were ever committed, starting at index 1.
     committed: Vec<Term>,
-    /// Which server has applied which entry, in this order.
+    /// Every application of an entry by a server, in order.
     applied: Vec<(ServerId, EntryId)>,
     options: Options,
     rules: Rules,
-    /// Whose messages are noted.
-    listener: Option<ServerId>,
+    /// Server whose incoming messages are recorded in `inbox`.
+    recorded_server: Option<ServerId>,
     inbox: Vec<HandledMessage>,
 }
 
@@ -29,12 +30,12 @@ pub(super) struct Cluster {
 struct Member {
     id: ServerId,
     disk: Durable,
-    /// `None` while it is down.
+    /// `None` while the server is down.
     raft: Option<Raft>,
     output: Output,
 }
 
-/// A message that a server was handed, and what it did.
+/// A delivered message, with the receiver's reply and its state before and after.
 #[derive(Clone, Debug)]
 pub(super) struct HandledMessage {
     pub(super) message: Message,
@@ -43,27 +44,31 @@ pub(super) struct HandledMessage {
     pub(super) reply: Option<Body>,
 }
 
-/// What came of an election.
+/// Result of an election campaign.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Election {
-    /// Who has voted for the candidate, itself included.
+    /// Servers that voted for the candidate, including itself.
     pub(super) votes: ServerSet,
-    /// Whether it leads.
+    /// Whether the candidate became leader.
     pub(super) won: bool,
-    /// How often its timer had to run out.
-    pub(super) tries: usize,
-    /// The term of the last try.
+    /// Number of election timeouts that the campaign took.
+    pub(super) attempts: usize,
+    /// Term of the last attempt.
     pub(super) term: Term,
 }
 
 impl Cluster {
-    /// Servers that have just started with these disks, from S1 on.
-    pub(super) fn of(disks: impl Iterator<Item = Durable>, options: Options) -> Cluster {
-        Cluster::changed(disks, options, Rules::default())
+    /// Starts one server from each disk, numbered from S1.
+    pub(super) fn new(disks: impl Iterator<Item = Durable>, options: Options) -> Cluster {
+        Cluster::with_rules(disks, options, Rules::default())
     }
 
-    /// The same with other rules than the paper's.
-    pub(super) fn changed(disks: impl Iterator<Item = Durable>, options: Options, rules: Rules) -> Cluster {
+    /// Starts one server from each disk, with `rules` instead of the paper's.
+    pub(super) fn with_rules(
+        disks: impl Iterator<Item = Durable>,
+        options: Options,
+        rules: Rules,
+    ) -> Cluster {
         let disks: Vec<Durable> = disks.collect();
         let members = ServerSet::up_to(u8::try_from(disks.len()).unwrap_or(u8::MAX));
         let member = |(id, disk)| Member { id, disk, raft: None, output: Output::default() };
@@ -76,7 +81,7 @@ impl Cluster {
             applied: Vec::new(),
             options,
             rules,
-            listener: None,
+            recorded_server: None,
             inbox: Vec::new(),
         };
         members.iter().for_each(|id| cluster.restart(id));
@@ -87,42 +92,42 @@ impl Cluster {
         self.members
     }
 
-    /// A server that runs.
+    /// Returns a server's Raft state, or `None` if it is down.
     pub(super) fn raft(&self, id: ServerId) -> Option<&Raft> {
         self.servers.get(id.position())?.raft.as_ref()
     }
 
-    /// What a server's disk holds.
+    /// Returns a server's durable state.
     pub(super) fn disk(&self, id: ServerId) -> Option<&Durable> {
         self.servers.get(id.position()).map(|member| &member.disk)
     }
 
-    pub(super) fn leads(&self, id: ServerId) -> bool {
+    pub(super) fn is_leader(&self, id: ServerId) -> bool {
         self.raft(id).is_some_and(|raft| matches!(raft.role(), Role::Leader(_)))
     }
 
-    /// How many entries were ever committed.
+    /// Returns the highest index that was ever committed.
     pub(super) fn committed(&self) -> Index {
         Index(self.committed.len() as u64)
     }
 
-    /// Which server has applied which entry, each time that it did.
+    /// Returns every application of an entry by a server, in order.
     pub(super) fn applied(&self) -> &[(ServerId, EntryId)] {
         &self.applied
     }
 
-    /// All leaders send heartbeats until these change nothing.
+    /// Makes all leaders send heartbeats until no term, log or commitIndex changes.
     pub(super) fn send_heartbeats(&mut self) {
-        // Where a rule is off they may do so for ever.
-        const MOST: usize = 20;
+        // With a changed rule, the state may never converge.
+        const MAX_DELIVERIES: usize = 20;
         let state = |cluster: &Cluster| -> Vec<(Term, EntryId, Index)> {
             let running = cluster.servers.iter().filter_map(|member| member.raft.as_ref());
             running.map(|raft| (raft.term(), raft.log().last(), raft.commit_index())).collect()
         };
-        for _ in 0..MOST {
+        for _ in 0..MAX_DELIVERIES {
             let before = state(self);
             for id in self.members.iter() {
-                if self.leads(id) {
+                if self.is_leader(id) {
                     self.time_out(id);
                 }
             }
@@ -145,67 +150,69 @@ impl Cluster {
         }
     }
 
-    /// Whether the network has no partition.
-    pub(super) fn is_whole(&self) -> bool {
+    /// Returns whether the network has no partition.
+    pub(super) fn is_fully_connected(&self) -> bool {
         self.side == self.members
     }
 
-    /// All servers restart, with other options.
+    /// Returns a new cluster that starts from the same disks with `options`.
     pub(super) fn restarted(&self, options: Options) -> Cluster {
-        Cluster::of(self.servers.iter().map(|member| member.disk.clone()), options)
+        Cluster::new(self.servers.iter().map(|member| member.disk.clone()), options)
     }
 
-    /// Partitions the network into these servers and the rest; `false` if nothing changes.
+    /// Partitions the network into `side` and the rest. Returns `false` if nothing changes.
     pub(super) fn partition(&mut self, side: ServerSet) -> bool {
         let has_first = self.members.iter().next().is_some_and(|first| side.contains(first));
         let side = self.members.iter().filter(|server| side.contains(*server) == has_first).collect();
         std::mem::replace(&mut self.side, side) != side
     }
 
-    /// Whether two servers hear each other while both run.
-    pub(super) fn hears(&self, from: ServerId, to: ServerId) -> bool {
+    /// Returns whether two servers are on the same side of the partition.
+    pub(super) fn can_reach(&self, from: ServerId, to: ServerId) -> bool {
         self.side.contains(from) == self.side.contains(to)
     }
 
-    /// A server's own timer runs out: a leader sends heartbeats, another server starts an election.
+    /// Fires a server's timer: a leader sends heartbeats, any other server starts an election.
     pub(super) fn time_out(&mut self, id: ServerId) {
-        let timer = if self.leads(id) { Timer::Heartbeat } else { Timer::Election };
+        let timer = if self.is_leader(id) { Timer::Heartbeat } else { Timer::Election };
         self.call(id, |raft, output| raft.timeout(timer, output));
     }
 
-    /// A client sends a server a command; `false` if it does not take it.
+    /// Submits a client command to a server. Returns whether it was accepted.
     pub(super) fn propose(&mut self, id: ServerId, command: &str) -> bool {
         self.call(id, |raft, output| raft.propose(command.as_bytes(), output).is_ok()).unwrap_or(false)
     }
 
-    /// A server stands for election until it wins, or until more tries change nothing: nobody is in a newer term, and
-    /// nobody has given the vote of this one to another. Who refuses then does so for its log, which only a leader changes.
+    /// Starts elections on `candidate` until it wins or further attempts cannot help. That is the case when
+    /// no reachable server is in a newer term or has voted for another candidate: any remaining refusal is
+    /// due to the log, which only a leader changes.
     pub(super) fn campaign(&mut self, candidate: ServerId) -> Election {
-        let mut tries = 0;
+        let mut attempts = 0;
         loop {
             self.time_out(candidate);
-            tries += 1;
+            attempts += 1;
             let term = self.raft(candidate).map(Raft::term).unwrap_or_default();
-            let heard = || {
-                let heard = self.servers.iter().filter(|member| self.hears(candidate, member.id));
-                heard.filter_map(|member| member.raft.as_ref())
+            let reachable = || {
+                let reachable = self.servers.iter().filter(|member| self.can_reach(candidate, member.id));
+                reachable.filter_map(|member| member.raft.as_ref())
             };
-            let votes: ServerSet = heard()
+            let votes: ServerSet = reachable()
                 .filter(|raft| raft.term() == term && raft.voted_for() == Some(candidate))
                 .map(Raft::id)
                 .collect();
-            let is_last = |raft: &Raft| {
+            let is_final = |raft: &Raft| {
                 raft.term() == term && raft.voted_for().is_none_or(|voted_for| voted_for == candidate)
             };
-            let won = self.leads(candidate);
-            if won || self.raft(candidate).is_none() || heard().all(is_last) {
-                return Election { votes, won, tries, term };
+            let won = self.is_leader(candidate);
+            if won || self.raft(candidate).is_none() || reachable().all(is_final) {
+                return Election { votes, won, attempts, term };
             }
         }
     }
 
-    /// Whether something may be wrong that Raft rules out. It is a first look: the simulator's safety check decides.
-    pub(super) fn is_suspicious(&self) -> bool {
+    /// Returns whether a safety property appears to be violated. This is a quick estimate; the simulator's
+    /// safety check is authoritative.
+    pub(super) fn may_violate_safety(&self) -> bool {
         let running = || self.servers.iter().filter_map(|member| member.raft.as_ref());
         let terms = |raft: &Raft, to: Index| -> Vec<Term> {
             raft.log().iter_from(Index(1)).take(to.0 as usize).map(|(_, entry)| entry.term).collect()
@@ -235,64 +242,66 @@ impl Cluster {
             || running().any(mismatched)
     }
 
-    /// What a server's disk holds from now on, while it is down.
+    /// Replaces the durable state of a server that is down.
     pub(super) fn set_disk(&mut self, id: ServerId, durable: Durable) {
         if let Some(member) = self.servers.get_mut(id.position()) {
             member.disk = durable;
         }
     }
 
-    /// Calls a server, and lets all messages that follow from it arrive.
+    /// Calls a server and delivers all resulting messages. Returns `None` if the server is down.
     fn call<T>(&mut self, id: ServerId, call: impl FnOnce(&mut Raft, &mut Output) -> T) -> Option<T> {
         let Member { raft, output, .. } = self.servers.get_mut(id.position())?;
         let result = call(raft.as_mut()?, output);
-        let mut mail = VecDeque::new();
-        self.carry_out(id, &mut mail);
-        self.deliver_all(mail);
+        let mut queue = VecDeque::new();
+        self.process_output(id, &mut queue);
+        self.deliver_all(queue);
         Some(result)
     }
 
-    /// Delivers messages, and those that follow from them. What comes to somebody who does not hear its sender is lost.
-    fn deliver_all(&mut self, mut mail: VecDeque<Message>) {
-        // Servers that follow other rules may answer each other for ever.
-        const MOST: usize = 2_000;
-        for _ in 0..MOST {
-            let Some(message) = mail.pop_front() else { return };
-            let (from, to, before) = (message.from, message.to, mail.len());
+    /// Delivers `queue` and all resulting messages. Messages that cross the partition or go to a crashed
+    /// server are dropped.
+    fn deliver_all(&mut self, mut queue: VecDeque<Message>) {
+        // With changed rules, servers may reply to each other forever.
+        const MAX_DELIVERIES: usize = 2_000;
+        for _ in 0..MAX_DELIVERIES {
+            let Some(message) = queue.pop_front() else { return };
+            let (from, to, before) = (message.from, message.to, queue.len());
             let Some(Member { raft: Some(raft), output, .. }) = self.servers.get_mut(to.position()) else {
                 continue;
             };
             if self.side.contains(from) != self.side.contains(to) {
                 continue;
             }
-            let noted = (self.listener == Some(to)).then(|| (message.clone(), raft.clone()));
+            let recorded = (self.recorded_server == Some(to)).then(|| (message.clone(), raft.clone()));
             raft.receive(message, output);
-            self.carry_out(to, &mut mail);
-            if let (Some((message, raft)), Some(after)) = (noted, self.raft(to).cloned()) {
-                let reply = mail.iter().skip(before).find(|reply| reply.to == from);
+            self.process_output(to, &mut queue);
+            if let (Some((message, raft)), Some(after)) = (recorded, self.raft(to).cloned()) {
+                let reply = queue.iter().skip(before).find(|reply| reply.to == from);
                 let reply = reply.map(|reply| reply.body.clone());
                 self.inbox.push(HandledMessage { message, before: raft, after, reply });
             }
         }
     }
 
-    /// Starts to record the messages delivered to this server.
+    /// Starts recording the messages delivered to `to`, and discards earlier recordings.
     pub(super) fn record_inbox(&mut self, to: ServerId) {
-        (self.listener, self.inbox) = (Some(to), Vec::new());
+        (self.recorded_server, self.inbox) = (Some(to), Vec::new());
     }
 
-    /// The recorded messages, oldest first.
+    /// Returns the recorded messages, oldest first.
     pub(super) fn inbox(&self) -> &[HandledMessage] {
         &self.inbox
     }
 
-    /// A copy of a message arrives that was on its way for longer.
-    pub(super) fn hand_over(&mut self, copy: Message) {
+    /// Delivers a delayed copy of a message.
+    pub(super) fn deliver(&mut self, copy: Message) {
         self.deliver_all(VecDeque::from([copy]));
     }
 
-    /// Carries out a server's output, as its host would.
-    fn carry_out(&mut self, id: ServerId, mail: &mut VecDeque<Message>) {
+    /// Completes a server's writes, queues its messages, and records the entries that it applied and
+    /// committed.
+    fn process_output(&mut self, id: ServerId, queue: &mut VecDeque<Message>) {
         let Some(Member { disk, raft: Some(raft), output, .. }) = self.servers.get_mut(id.position()) else {
             return;
         };
@@ -300,7 +309,7 @@ impl Cluster {
             output.complete_writes(disk);
             raft.written(disk, output);
         }
-        output.release(disk, |message| mail.push_back(message));
+        output.release(disk, |message| queue.push_back(message));
         output.timers.clear();
         let applies = output.applies.drain(..);
         let entry = |apply: Apply| (id, EntryId { term: apply.entry.term, index: apply.index });

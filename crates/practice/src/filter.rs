@@ -1,58 +1,61 @@
-//! A filter for questions, as URLs name it: `elected`, `elected-2`, `elected-2-71`, and `elected*5` for five of them.
+//! Question filters and their form in URLs: `elected`, `elected-2`, `elected-2-71`, or `elected*5` for five
+//! questions.
 
-use super::name::{Kind, Level, Name, Seed};
+use super::question_name::{Kind, Level, Name, Seed};
 use super::series::Series;
-use super::study::Study;
+use super::user_study::Study;
 use std::fmt;
 use std::str::FromStr;
 
-/// Which questions somebody wants: all, those of a kind, those of a level of it, or one.
+/// Selects questions by kind, level and seed, and sets the length of a series.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct QuestionFilter {
-    /// What they are about; `None` for anything.
+    /// Kind of the questions, or `None` for any kind.
     pub kind: Option<Kind>,
-    /// How hard they are; `None` for what suits the learner.
+    /// Difficulty of the questions, or `None` to adapt it to the learner.
     pub level: Option<Level>,
-    /// Which one; `None` for any.
+    /// Seed of a specific question, or `None` for any seed.
     pub seed: Option<Seed>,
-    /// How many there are in a series; `None` for as many as usual.
+    /// Number of questions in the series, or `None` for the default.
     pub questions: Option<usize>,
 }
 
-/// Why there is no such question.
+/// Error from parsing a question filter or setting its seed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum FilterError {
-    /// No kind has this name.
+    /// The text has an unknown kind, or an invalid level, seed or count.
     NoKind(String),
-    /// It is of a newer version.
+    /// The seed belongs to a newer version of the generator.
     NewerSeed(u64),
 }
 
 impl QuestionFilter {
-    /// The one question that is wanted; `None` if others fit, too.
+    /// Returns the name of the selected question, or `None` unless kind, level and seed are all set.
     #[must_use]
     pub fn name(self) -> Option<Name> {
         Some(Name { kind: self.kind?, level: self.level?, seed: self.seed? })
     }
 
-    /// How many questions a series has: one, if it is asked for by its name.
+    /// Returns the number of questions in the series. A filter that names a single question defaults to one.
     #[must_use]
     pub fn length(self) -> usize {
-        let usual = if self.kind == Some(Kind::Study) { Study::ALL.len() } else { Series::USUAL };
-        self.questions.unwrap_or(if self.name().is_some() { 1 } else { usual })
+        let default_length =
+            if self.kind == Some(Kind::Study) { Study::ALL.len() } else { Series::DEFAULT_QUESTIONS };
+        self.questions.unwrap_or(if self.name().is_some() { 1 } else { default_length })
     }
 
-    /// What is wanted after these questions: others like them, or the next one of the user study.
+    /// Returns the filter for the question that follows `series`. The seed is cleared or, for the user study,
+    /// set to that of its next question.
     #[must_use]
     pub fn after(self, series: &Series) -> QuestionFilter {
         let next = || Seed::new((series.given().count() % Study::ALL.len()) as u64);
         QuestionFilter { seed: if self.kind == Some(Kind::Study) { next() } else { None }, ..self }
     }
 
-    /// The same with the seed that stands elsewhere, unless there is one already.
+    /// Returns the filter with `seed` as its seed, unless it already has one.
     ///
     /// # Errors
-    /// [`FilterError::NewerSeed`].
+    /// Returns [`FilterError::NewerSeed`] if `seed` belongs to a newer version of the generator.
     pub fn with_seed(self, seed: Option<u64>) -> Result<QuestionFilter, FilterError> {
         let seed = match (self.seed, seed) {
             (None, Some(number)) => Some(Seed::new(number).ok_or(FilterError::NewerSeed(number))?),
@@ -79,17 +82,17 @@ impl FromStr for QuestionFilter {
     fn from_str(text: &str) -> Result<QuestionFilter, FilterError> {
         let text = text.trim().to_ascii_lowercase();
         let no_kind = || FilterError::NoKind(text.clone());
-        let (about, questions) = match text.split_once('*') {
-            Some((about, count)) => {
-                let count = count.parse().ok().filter(|count| (1..=Series::MOST).contains(count));
-                (about, Some(count.ok_or_else(no_kind)?))
+        let (name_part, questions) = match text.split_once('*') {
+            Some((name_part, count)) => {
+                let count = count.parse().ok().filter(|count| (1..=Series::MAX_QUESTIONS).contains(count));
+                (name_part, Some(count.ok_or_else(no_kind)?))
             }
             None => (&*text, None),
         };
-        if about.is_empty() {
+        if name_part.is_empty() {
             return Ok(QuestionFilter { questions, ..QuestionFilter::default() });
         }
-        let mut parts = about.splitn(3, '-');
+        let mut parts = name_part.splitn(3, '-');
         let kind = parts.next().and_then(Kind::named).ok_or_else(no_kind)?;
         let level =
             parts.next().map(|level| level.parse().ok().and_then(Level::numbered).ok_or_else(no_kind));
@@ -100,7 +103,7 @@ impl FromStr for QuestionFilter {
 }
 
 impl fmt::Display for QuestionFilter {
-    /// As an address has it.
+    /// Formats the filter as in a URL, for example `elected-2*5`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let QuestionFilter { kind, level, seed, questions } = self;
         kind.iter().try_for_each(|kind| f.write_str(kind.name()))?;
@@ -115,18 +118,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_name_of_a_question_and_its_beginning_are_read() {
-        let wanted = |text: &str| text.parse::<QuestionFilter>();
+    fn parses_full_and_partial_question_names() {
+        let parse = |text: &str| text.parse::<QuestionFilter>();
         let elected = QuestionFilter { kind: Some(Kind::Elected), ..QuestionFilter::default() };
         let hard = QuestionFilter { level: Some(Level::Hard), ..elected };
-        assert_eq!(wanted(""), Ok(QuestionFilter::default()));
-        assert_eq!(wanted("Elected "), Ok(elected));
-        assert_eq!(wanted("elected-3"), Ok(hard));
-        assert_eq!(wanted("elected-3-71"), Ok(QuestionFilter { seed: Seed::new(71), ..hard }));
-        assert_eq!(wanted("elected-3*5"), Ok(QuestionFilter { questions: Some(5), ..hard }));
-        assert_eq!(wanted("*5"), Ok(QuestionFilter { questions: Some(5), ..QuestionFilter::default() }));
+        assert_eq!(parse(""), Ok(QuestionFilter::default()));
+        assert_eq!(parse("Elected "), Ok(elected));
+        assert_eq!(parse("elected-3"), Ok(hard));
+        assert_eq!(parse("elected-3-71"), Ok(QuestionFilter { seed: Seed::new(71), ..hard }));
+        assert_eq!(parse("elected-3*5"), Ok(QuestionFilter { questions: Some(5), ..hard }));
+        assert_eq!(parse("*5"), Ok(QuestionFilter { questions: Some(5), ..QuestionFilter::default() }));
         for text in ["", "elected", "elected-3-71", "elected-3*5", "*5"] {
-            assert_eq!(wanted(text).map(|wanted| wanted.to_string()), Ok(text.to_owned()));
+            assert_eq!(parse(text).map(|filter| filter.to_string()), Ok(text.to_owned()));
         }
         assert_eq!(elected.with_seed(Some(71)), Ok(QuestionFilter { seed: Seed::new(71), ..elected }));
         for text in [
@@ -141,8 +144,8 @@ mod tests {
             "*",
             "elected*x",
         ] {
-            assert_eq!(wanted(text), Err(FilterError::NoKind(text.to_owned())));
+            assert_eq!(parse(text), Err(FilterError::NoKind(text.to_owned())));
         }
-        assert_eq!(wanted(&format!("elected-1-{}", Seed::LIMIT)), Err(FilterError::NewerSeed(Seed::LIMIT)));
+        assert_eq!(parse(&format!("elected-1-{}", Seed::LIMIT)), Err(FilterError::NewerSeed(Seed::LIMIT)));
     }
 }

@@ -2,58 +2,58 @@
 
 use super::filter::QuestionFilter;
 use super::misconception::Misconception;
-use super::name::{Kind, Level};
 use super::question::{Answer, Question};
+use super::question_name::{Kind, Level};
 use raftglass_sim::Generator;
 use std::fmt;
 
-/// How the last questions of somebody went. Remembered is what was misunderstood, not the question.
+/// A learner's progress: recent results for each kind of question, and misconceptions to review.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Learner {
-    /// Those kinds of which something was asked.
-    kinds: Vec<Skill>,
-    back: Vec<Due>,
+    /// Results for each kind that the learner has answered.
+    skills: Vec<Skill>,
+    reviews: Vec<Review>,
 }
 
-/// How questions of one kind went.
+/// A learner's recent results for one kind of question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Skill {
-    /// The kind.
+    /// Kind of question that the results are for.
     pub kind: Kind,
-    /// How hard the next one is.
+    /// Difficulty of the next question of this kind.
     pub level: Level,
-    /// Whether the last answers were right, the newest last.
+    /// Whether each recent answer was correct, oldest first.
     pub last: Vec<bool>,
 }
 
-/// A misconception that comes back.
+/// A misconception that is scheduled for review.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Due {
-    why: Misconception,
+struct Review {
+    misconception: Misconception,
     kind: Kind,
     level: Level,
-    /// After so many other answers.
-    after: u32,
-    /// How many those were at first.
-    gap: u32,
+    /// Number of answers that remain until the review is due.
+    remaining: u32,
+    /// Initial value of `remaining`.
+    interval: u32,
 }
 
-/// What the next question is about.
+/// Requirements for a learner's next question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NextQuestion {
-    /// Its kind.
+    /// Kind of the question.
     pub kind: Kind,
-    /// How hard it is.
+    /// Difficulty of the question.
     pub level: Level,
-    /// Somebody who believes this has to get it wrong.
+    /// Misconception to review. It must lead to a wrong answer to the question.
     pub about: Option<Misconception>,
 }
 
 impl Skill {
-    /// So many answers are remembered.
-    pub const MOST: usize = 5;
+    /// Maximum number of recent answers kept for each kind.
+    pub const MAX_ANSWERS: usize = 5;
 
-    /// How many of them were right.
+    /// Returns the number of correct answers among the recent ones.
     #[must_use]
     pub fn right(&self) -> usize {
         self.last.iter().filter(|right| **right).count()
@@ -61,10 +61,11 @@ impl Skill {
 }
 
 impl Learner {
-    /// A misconception comes back after so many other questions, and once more after so many if it is overcome by then.
-    const GAPS: [u32; 2] = [3, 8];
+    /// Number of other questions before the first review of a misconception, and between passing that and the
+    /// second review.
+    const REVIEW_INTERVALS: [u32; 2] = [3, 8];
 
-    /// What was remembered; of words that say nothing today, nothing.
+    /// Parses the format that `Display` writes. Unrecognized words are ignored.
     #[must_use]
     pub fn read(text: &str) -> Learner {
         let mut learner = Learner::default();
@@ -72,24 +73,26 @@ impl Learner {
             let parts: Vec<&str> = word.split('~').collect();
             let level = |text: &str| text.parse().ok().and_then(Level::numbered);
             match parts[..] {
-                [kind, hard, last] => {
-                    let skill = Kind::named(kind).zip(level(hard)).map(|(kind, level)| {
-                        let last = last.chars().map(|sign| sign == '1').take(Skill::MOST).collect();
+                [kind, level_text, last] => {
+                    let skill = Kind::named(kind).zip(level(level_text)).map(|(kind, level)| {
+                        let last = last.chars().map(|digit| digit == '1').take(Skill::MAX_ANSWERS).collect();
                         Skill { kind, level, last }
                     });
-                    learner.kinds.extend(skill.filter(|skill| learner.skill(skill.kind).is_none()));
+                    learner.skills.extend(skill.filter(|skill| learner.skill(skill.kind).is_none()));
                 }
-                [why, kind, hard, after, gap] => {
-                    let due = || {
-                        Some(Due {
-                            why: Misconception::named(why)?,
+                [misconception, kind, level_text, remaining, interval] => {
+                    let review = || {
+                        Some(Review {
+                            misconception: Misconception::named(misconception)?,
                             kind: Kind::named(kind)?,
-                            level: level(hard)?,
-                            after: after.parse().ok()?,
-                            gap: gap.parse().ok()?,
+                            level: level(level_text)?,
+                            remaining: remaining.parse().ok()?,
+                            interval: interval.parse().ok()?,
                         })
                     };
-                    learner.back.extend(due().filter(|due| learner.back.iter().all(|it| it.why != due.why)));
+                    learner.reviews.extend(review().filter(|review| {
+                        learner.reviews.iter().all(|known| known.misconception != review.misconception)
+                    }));
                 }
                 _ => {}
             }
@@ -97,75 +100,84 @@ impl Learner {
         learner
     }
 
-    /// Takes in what was answered elsewhere. Nothing that was answered here is lost.
+    /// Merges in progress made elsewhere. For each kind, the longer answer history is kept, or this learner's
+    /// if they are equally long. Missing reviews are added.
     pub fn merge(&mut self, other: &Learner) {
-        for skill in &other.kinds {
-            match self.kinds.iter_mut().find(|known| known.kind == skill.kind) {
+        for skill in &other.skills {
+            match self.skills.iter_mut().find(|known| known.kind == skill.kind) {
                 Some(known) if known.last.len() < skill.last.len() => *known = skill.clone(),
                 Some(_) => {}
-                None => self.kinds.push(skill.clone()),
+                None => self.skills.push(skill.clone()),
             }
         }
-        for due in &other.back {
-            if self.back.iter().all(|known| known.why != due.why) {
-                self.back.push(*due);
+        for review in &other.reviews {
+            if self.reviews.iter().all(|known| known.misconception != review.misconception) {
+                self.reviews.push(*review);
             }
         }
     }
 
-    /// How questions of a kind went; `None` if there were none.
+    /// Returns the results for a kind, or `None` if no question of that kind was answered.
     #[must_use]
     pub fn skill(&self, kind: Kind) -> Option<&Skill> {
-        self.kinds.iter().find(|skill| skill.kind == kind)
+        self.skills.iter().find(|skill| skill.kind == kind)
     }
 
-    /// The kind of which somebody is least sure; `None` while nothing was wrong.
+    /// Returns the kind with the highest number of wrong answers in its recent history, or `None` if all
+    /// recent answers were correct.
     #[must_use]
     pub fn weakest(&self) -> Option<Kind> {
         let wrong = |skill: &&Skill| skill.last.len() - skill.right();
-        let weakest = self.kinds.iter().rev().max_by_key(|skill| (wrong(skill), 3 - skill.level.number()));
+        let weakest = self.skills.iter().rev().max_by_key(|skill| (wrong(skill), 3 - skill.level.number()));
         weakest.filter(|skill| wrong(skill) > 0).map(|skill| skill.kind)
     }
 
-    /// Somebody has answered a question.
+    /// Records an answer, and updates the level and the review schedule. Questions of the user study are
+    /// ignored.
     pub fn answer(&mut self, question: &Question, answer: &Answer) {
         let (kind, level) = (question.name.kind, question.name.level);
         if kind == Kind::Study {
             return;
         }
         let right = question.is_right(answer);
-        self.back.iter_mut().for_each(|due| due.after = due.after.saturating_sub(1));
+        self.reviews.iter_mut().for_each(|review| review.remaining = review.remaining.saturating_sub(1));
         if right {
-            // Whoever believed it would have answered otherwise.
-            let told =
-                |due: &Due| due.kind == kind && question.mistakes.iter().any(|(why, _)| *why == due.why);
-            self.back.retain_mut(|due| {
-                let [first, again] = Learner::GAPS;
-                let stays = !told(due) || due.gap == first;
-                if told(due) {
-                    (due.after, due.gap) = (again, again);
+            // A learner with this misconception would have answered differently.
+            let is_tested = |review: &Review| {
+                review.kind == kind
+                    && question
+                        .mistakes
+                        .iter()
+                        .any(|(misconception, _)| *misconception == review.misconception)
+            };
+            self.reviews.retain_mut(|review| {
+                let [first, again] = Learner::REVIEW_INTERVALS;
+                let keep = !is_tested(review) || review.interval == first;
+                if is_tested(review) {
+                    (review.remaining, review.interval) = (again, again);
                 }
-                stays
+                keep
             });
-        } else if let Some(why) = question.misconception(answer) {
-            let [gap, _] = Learner::GAPS;
-            self.back.retain(|due| due.why != why);
-            self.back.push(Due { why, kind, level, after: gap, gap });
+        } else if let Some(misconception) = question.misconception(answer) {
+            let [interval, _] = Learner::REVIEW_INTERVALS;
+            self.reviews.retain(|review| review.misconception != misconception);
+            self.reviews.push(Review { misconception, kind, level, remaining: interval, interval });
         }
-        self.practised(kind, level, right);
+        self.record_result(kind, level, right);
     }
 
-    fn practised(&mut self, kind: Kind, level: Level, right: bool) {
-        let place = self.kinds.iter().position(|skill| skill.kind == kind).unwrap_or_else(|| {
-            self.kinds.push(Skill { kind, level, last: Vec::new() });
-            self.kinds.len() - 1
+    /// Appends a result to the history of `kind` and adjusts its level.
+    fn record_result(&mut self, kind: Kind, level: Level, right: bool) {
+        let position = self.skills.iter().position(|skill| skill.kind == kind).unwrap_or_else(|| {
+            self.skills.push(Skill { kind, level, last: Vec::new() });
+            self.skills.len() - 1
         });
-        let Some(skill) = self.kinds.get_mut(place) else { return };
+        let Some(skill) = self.skills.get_mut(position) else { return };
         skill.last.push(right);
-        if skill.last.len() > Skill::MOST {
+        if skill.last.len() > Skill::MAX_ANSWERS {
             skill.last.remove(0);
         }
-        // Two of the same in a row: it was too easy, or too hard.
+        // Two correct answers in a row raise the level; two wrong ones lower it.
         let twice = skill.last.iter().rev().take(2).filter(|before| **before == right).count() == 2;
         let number = level.number();
         let next = match (twice, right) {
@@ -176,29 +188,38 @@ impl Learner {
         skill.level = next.unwrap_or(level);
     }
 
-    /// What the next question is about: first each kind once, in the order in which they are best learned; then a misconception
-    /// whose time has come, or a kind, most often one of which somebody is less sure. The kind of the question before it,
-    /// `last`, comes twice in a row only if no other is wanted.
+    /// Chooses the kind and level of the next question.
+    ///
+    /// Each kind is first asked once, in teaching order. After that, a misconception that is due for review
+    /// takes priority; otherwise the kind is random, weighted by recent wrong answers. The previous
+    /// question's kind, `last`, is repeated only if `filter` requires it.
     #[must_use]
-    pub fn next(&self, wanted: QuestionFilter, last: Option<Kind>, rng: &mut Generator) -> NextQuestion {
-        let fits = |kind: Kind| wanted.kind.is_none_or(|wanted| wanted == kind);
-        let level = |level: Level| wanted.level.unwrap_or(level);
+    pub fn next(&self, filter: QuestionFilter, last: Option<Kind>, rng: &mut Generator) -> NextQuestion {
+        let fits = |kind: Kind| filter.kind.is_none_or(|wanted| wanted == kind);
+        let level = |level: Level| filter.level.unwrap_or(level);
         let others = || Kind::ALL.iter().copied().filter(|kind| fits(*kind) && Some(*kind) != last);
         let new = others().find(|kind| self.skill(*kind).is_none());
-        let comes = |kind: Kind| fits(kind) && (Some(kind) != last || wanted.kind.is_some());
-        let due = self.back.iter().find(|due| due.after == 0 && comes(due.kind) && new.is_none());
-        if let Some(due) = due {
-            return NextQuestion { kind: due.kind, level: level(due.level), about: Some(due.why) };
+        let is_eligible = |kind: Kind| fits(kind) && (Some(kind) != last || filter.kind.is_some());
+        let review = self
+            .reviews
+            .iter()
+            .find(|review| review.remaining == 0 && is_eligible(review.kind) && new.is_none());
+        if let Some(review) = review {
+            return NextQuestion {
+                kind: review.kind,
+                level: level(review.level),
+                about: Some(review.misconception),
+            };
         }
         let weight =
             |kind: Kind| 1 + self.skill(kind).map_or(0, |skill| skill.last.len() - skill.right()) as u64;
-        let mut place = rng.below(others().map(weight).sum());
+        let mut offset = rng.below(others().map(weight).sum());
         let drawn = others().find(|kind| {
-            let here = place < weight(*kind);
-            place = place.saturating_sub(weight(*kind));
-            here
+            let is_hit = offset < weight(*kind);
+            offset = offset.saturating_sub(weight(*kind));
+            is_hit
         });
-        let kind = new.or(drawn).or(wanted.kind).unwrap_or(Kind::Elected);
+        let kind = new.or(drawn).or(filter.kind).unwrap_or(Kind::Elected);
         NextQuestion {
             kind,
             level: level(self.skill(kind).map_or(Level::Easy, |skill| skill.level)),
@@ -208,20 +229,32 @@ impl Learner {
 }
 
 impl fmt::Display for Learner {
-    /// `elected~2~11010 longer-log~elected~1~3~3`
+    /// Formats the progress for storage, for example `elected~2~11010 longer-log~elected~1~3~3`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut space = "";
-        for Skill { kind, level, last } in &self.kinds {
+        for Skill { kind, level, last } in &self.skills {
             let last: String = last.iter().map(|right| if *right { '1' } else { '0' }).collect();
             write!(f, "{space}{}~{}~{last}", kind.name(), level.number())?;
             space = " ";
         }
-        for Due { why, kind, level, after, gap } in &self.back {
-            write!(f, "{space}{}~{}~{}~{after}~{gap}", why.name(), kind.name(), level.number())?;
+        for Review { misconception, kind, level, remaining, interval } in &self.reviews {
+            write!(
+                f,
+                "{space}{}~{}~{}~{remaining}~{interval}",
+                misconception.name(),
+                kind.name(),
+                level.number()
+            )?;
             space = " ";
         }
         Ok(())
     }
+}
+
+// Names from earlier releases.
+impl Skill {
+    #[doc(hidden)]
+    pub const MOST: usize = Self::MAX_ANSWERS;
 }
 
 #[cfg(test)]
@@ -233,27 +266,27 @@ mod tests {
         Name { kind, level: Level::Easy, seed: Seed::new(seed).unwrap_or_default() }.question()
     }
 
-    /// What somebody answers who is mistaken.
-    fn mistaken(question: &Question) -> (Misconception, Answer) {
+    /// Returns the question's first misconception and the wrong answer that it leads to.
+    fn first_mistake(question: &Question) -> (Misconception, Answer) {
         question.mistakes.first().cloned().unwrap_or_else(|| panic!("{} has mistakes", question.name))
     }
 
-    /// Somebody who has answered a question of each kind.
-    fn practised() -> Learner {
+    /// Returns a learner who has answered one question of each kind.
+    fn experienced_learner() -> Learner {
         let each: Vec<String> = Kind::ALL.iter().map(|kind| format!("{}~1~1", kind.name())).collect();
         Learner::read(&each.join(" "))
     }
 
-    /// A mistake in the second question is no reason to ask the same kind again before the others.
+    /// An early mistake must not repeat its kind before the remaining kinds have been asked.
     #[test]
-    fn mistakes_wait_for_the_kinds_that_are_new_and_do_not_come_twice_in_a_row() {
+    fn reviews_wait_for_new_kinds_and_never_repeat_the_last_kind() {
         let (mut learner, mut rng, mut last) = (Learner::default(), Generator::new(3, b"test", 0), None);
         let mut asked_kinds = Vec::new();
         for number in 0..30 {
             let next = learner.next(QuestionFilter::default(), last, &mut rng);
             assert_ne!(Some(next.kind), last, "question {number}");
             let asked = question(next.kind, 3);
-            learner.answer(&asked, &mistaken(&asked).1);
+            learner.answer(&asked, &first_mistake(&asked).1);
             asked_kinds.push(next.kind);
             last = Some(next.kind);
         }
@@ -261,26 +294,28 @@ mod tests {
     }
 
     #[test]
-    fn a_misconception_comes_back_until_it_is_overcome_twice() {
-        let mut learner = practised();
+    fn misconception_is_reviewed_until_answered_correctly_twice() {
+        let mut learner = experienced_learner();
         let mut rng = Generator::new(1, b"test", 0);
         let asked = question(Kind::Committed, 5);
-        let (why, answer) = mistaken(&asked);
+        let (misconception, answer) = first_mistake(&asked);
         learner.answer(&asked, &answer);
         let other = question(Kind::Elected, 1);
-        let mut until_it_comes_back = |learner: &mut Learner| {
+        let mut answers_until_review = |learner: &mut Learner| {
             let mut others = 0;
-            while others < 20 && learner.next(QuestionFilter::default(), None, &mut rng).about != Some(why) {
+            while others < 20
+                && learner.next(QuestionFilter::default(), None, &mut rng).about != Some(misconception)
+            {
                 learner.answer(&other, &other.right());
                 others += 1;
             }
             others
         };
-        assert_eq!(until_it_comes_back(&mut learner), 3);
+        assert_eq!(answers_until_review(&mut learner), 3);
         learner.answer(&asked, &asked.right());
-        assert_eq!(until_it_comes_back(&mut learner), 8);
+        assert_eq!(answers_until_review(&mut learner), 8);
         learner.answer(&asked, &asked.right());
-        assert_eq!(until_it_comes_back(&mut learner), 20, "it was overcome");
+        assert_eq!(answers_until_review(&mut learner), 20, "it was overcome");
     }
 
     #[test]
@@ -310,7 +345,7 @@ mod tests {
         }
         let hard = Name { kind: Kind::Elected, level: Level::Hard, seed: Seed::default() }.question();
         for expected in [Level::Hard, Level::Medium] {
-            learner.answer(&hard, &mistaken(&hard).1);
+            learner.answer(&hard, &first_mistake(&hard).1);
             assert_eq!(level(&learner), Some(expected));
         }
         assert_eq!(learner.weakest(), Some(Kind::Elected));
@@ -318,17 +353,17 @@ mod tests {
     }
 
     #[test]
-    fn it_is_read_as_it_was_written_and_put_together() {
+    fn progress_round_trips_and_merges() {
         let text = "elected~2~11010 committed~1~0 stored-is-committed~committed~1~2~3";
-        let mut here = Learner::read(text);
-        assert_eq!(here.to_string(), text);
+        let mut learner = Learner::read(text);
+        assert_eq!(learner.to_string(), text);
         assert_eq!(
             Learner::read("elected~9~1 nothing~1~1 x ~ ~~ ~~~~ first-election elect-s3*2"),
             Learner::default()
         );
-        here.merge(&Learner::read("elected~1~0 committed~1~011 rule~1~1 longer-log~elected~1~0~3"));
+        learner.merge(&Learner::read("elected~1~0 committed~1~011 rule~1~1 longer-log~elected~1~0~3"));
         assert_eq!(
-            here.to_string(),
+            learner.to_string(),
             "elected~2~11010 committed~1~011 rule~1~1 stored-is-committed~committed~1~2~3 longer-log~elected~1~0~3"
         );
     }

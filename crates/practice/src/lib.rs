@@ -1,9 +1,10 @@
-//! Exam questions without end: a seed becomes a state of a cluster, a question about it, the answers, and for each answer the
-//! run that shows whether it is right.
+//! Generates exam questions from seeds. A seed determines a cluster state, a question about it, the possible
+//! answers, and for each answer a run that demonstrates whether it is correct.
 //!
-//! Nobody has typed in a right answer, and nothing here is a second Raft. Servers of [`raft`](raftglass_raft) come to a state by
-//! themselves, and what the question asks is tried out on copies of them. A wrong answer is what a common
-//! [misconception](Misconception) says of the same state; states in which too few of them err are thrown away.
+//! Correct answers are computed by running [`raft`](raftglass_raft) servers: they reach the state by
+//! themselves, and the question is evaluated on copies of them. Each wrong answer is the result of applying a
+//! common [misconception](Misconception) to the same state. States in which too few misconceptions give a
+//! wrong answer are discarded.
 //!
 //! This crate must never change the question of a released seed, or contain an answer that does not come from running
 //! Raft. It is public API, re-exported as `raftglass::practice`.
@@ -22,81 +23,88 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! | to read | look into |
+//! | topic | files |
 //! |---|---|
-//! | what a question is, and how it is marked | `question.rs`, `scene.rs`, `reached.rs`, `misconception.rs` |
-//! | what of it can be seen in the cluster | `watch.rs`, `course.rs` |
-//! | seeds, kinds and levels, and how addresses name them | `name.rs`, `wanted.rs` |
-//! | how a cluster gets into an interesting state | `scenario.rs`, on `cluster.rs` |
-//! | one kind of question | `elected.rs`, `committed.rs`, `possible.rs`, `message.rs`, `timing.rs`, `stated.rs`; on `story.rs`: `ending.rs`, `broken.rs`, `applied.rs` |
-//! | the run of another Raft, by its trace | `traced.rs` |
-//! | the quiz of the Raft user study | `study.rs` |
-//! | what a learner is asked next | `learner.rs` |
-//! | answers to questions of others | `solve.rs` |
+//! | questions and their marking | `question.rs`, `scene.rs`, `simulator_check.rs`, `misconception.rs` |
+//! | showing a question in the simulated cluster | `demonstration.rs`, `story_steps.rs` |
+//! | seeds, kinds and levels, and their form in URLs | `question_name.rs`, `filter.rs` |
+//! | driving a cluster into an interesting state | `scenario.rs`, `story.rs`, `cluster.rs` |
+//! | questions about a state | `election_winners.rs`, `committed_entries.rs`, `possible_logs.rs`, `true_statements.rs` |
+//! | questions about a message or an election | `message_handling.rs`, `election_timing.rs` |
+//! | questions about a story | `story_outcome.rs`, `safety_violation.rs`, `apply_count.rs` |
+//! | questions about the trace of another Raft | `trace_questions.rs` |
+//! | the quiz of the Raft user study | `user_study.rs` |
+//! | choosing a learner's next question | `learner.rs` |
+//! | solving questions written by others | `solve.rs` |
 //!
-//! # A question stays as it is
+//! # Stability
 //!
-//! The same seed gives the same question in every later release: links, keys of exams and what learners have noted name it.
-//! `tests/practice` holds some of them by their digests. Whoever changes what is drawn leaves the generator as it is and
-//! writes another beside it, with the next [version](Seed::VERSION): its seeds are other numbers.
+//! A seed gives the same question in every later release, because links, answer keys and learners' notes
+//! refer to it. `tests/practice` pins the digests of some questions. To change what is generated, keep the
+//! existing generator and add one with the next [version](Seed::VERSION), which has its own range of seeds.
 //!
-//! Version 2 differs where a question could be answered without reading it: from the second level on, a changed rule or a loss
-//! does harm in some stories and none in others, and what is said of an entry is as often true as false. Hard questions of
-//! [`Applied`] have a restart.
+//! Version 2 changes the questions that could be answered without reading them. From the second level on, a
+//! changed rule or lost state violates safety in some stories but not in others, and a statement about an
+//! entry is true as often as false. Hard [`Applied`] questions contain a restart.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-mod applied;
-mod broken;
+mod apply_count;
 mod cluster;
-mod committed;
-mod course;
-mod elected;
-mod ending;
+mod committed_entries;
+mod demonstration;
+mod election_timing;
+mod election_winners;
 mod filter;
 mod learner;
-mod message;
+mod message_handling;
 mod misconception;
-mod name;
-mod possible;
+mod possible_logs;
 mod question;
-mod reached;
+mod question_name;
+mod safety_violation;
 mod scenario;
 mod scene;
 mod series;
 mod shuffle;
+mod simulator_check;
 mod solve;
-mod stated;
 mod statement;
 mod story;
-mod study;
-mod timing;
-mod traced;
-mod watch;
+mod story_outcome;
+mod story_steps;
+mod trace_questions;
+mod true_statements;
+mod user_study;
 
-pub use applied::Applied;
-pub use broken::Change;
-pub use committed::{Committed, Copies};
-pub use elected::Elected;
-pub use ending::AfterStory;
+pub use apply_count::Applied;
+pub use committed_entries::{Committed, Copies};
+pub use demonstration::Demonstration;
+pub use election_timing::Timing;
+pub use election_winners::Elected;
 pub use filter::{FilterError, QuestionFilter};
 pub use learner::{Learner, NextQuestion, Skill};
-pub use message::{Arrives, Outcome, Refusals};
+pub use message_handling::{IncomingMessage, Outcome, Refusals};
 pub use misconception::Misconception;
-pub use name::{Kind, Level, Making, Name, Seed};
-pub use possible::{Flaw, Possible};
+pub use possible_logs::{Flaw, Possible};
 pub use question::{Answer, Answers, Choice, Claim, Prompt, Question};
+pub use question_name::{Kind, Level, Name, QuestionGenerator, Seed};
+pub use safety_violation::Change;
 pub use scene::{Scene, ServerInScene};
-pub use series::{Series, Unreadable, Weak};
+pub use series::{ParseSeriesError, Series, WeakKind};
 pub use solve::Existence;
-pub use statement::{Because, Stated, Statement};
-pub use story::{Forgotten, Happens};
-pub use study::Study;
-pub use timing::Timing;
-pub use traced::Traced;
-pub use watch::Demonstration;
+pub use statement::{EvaluatedStatement, Evidence, Statement};
+pub use story::{Forgotten, StoryEvent};
+pub use story_outcome::AfterStory;
+pub use trace_questions::Traced;
+pub use user_study::Study;
 
 // Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    EvaluatedStatement as Stated, Evidence as Because, IncomingMessage as Arrives,
+    ParseSeriesError as Unreadable, QuestionGenerator as Making, StoryEvent as Happens, WeakKind as Weak,
+};
 #[doc(hidden)]
 pub use self::{
     FilterError as Unwanted, NextQuestion as Next, Prompt as Asked, QuestionFilter as Wanted,

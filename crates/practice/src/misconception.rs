@@ -1,102 +1,102 @@
-//! Common misconceptions. Each leads to an answer of its own, which is worked out from the state as they would.
+//! Common misconceptions about Raft. The question generators derive a wrong answer from each.
 
-/// A belief about Raft that is wrong.
+/// A common false belief about Raft. Each variant is documented by the belief itself.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Misconception {
-    /// The longer log is the newer one, whatever its terms.
+    /// The longer log is more up-to-date, regardless of its terms.
     LongerLog,
-    /// Only the terms of the last entries are compared.
+    /// Voters compare only the terms of the last entries, not the log lengths.
     LastTermAlone,
-    /// A candidate needs the newest log of all.
+    /// A candidate needs the most up-to-date log in the cluster.
     NewestLog,
-    /// The server in the highest term wins.
+    /// The server with the highest currentTerm wins the election.
     HighestTerm,
-    /// A majority of those that run is enough.
+    /// Votes from a majority of the running servers are enough.
     MajorityOfRunning,
-    /// What a majority stores is committed, whatever its term.
+    /// An entry stored on a majority is committed, regardless of its term.
     StoredIsCommitted,
-    /// What the leader has is committed.
+    /// Every entry in the leader's log is committed.
     LeaderDecides,
-    /// An entry is committed once all servers have it.
+    /// An entry is committed only once all servers store it.
     AllMustStore,
-    /// The leader is not one of the majority.
+    /// The leader's own copy of an entry does not count toward the majority.
     LeaderNotCounted,
-    /// An entry of an older term is never safe.
+    /// An entry from an older term can always be lost.
     OldTermsAreLost,
-    /// Each term has an entry.
+    /// Every term has at least one log entry.
     NoTermWithoutEntry,
-    /// Logs start with an entry of term 1.
+    /// Every log starts with an entry of term 1.
     StartsWithTermOne,
-    /// Terms can come in any order.
+    /// The terms in a log can be in any order.
     AnyTerms,
     /// A follower's log is never longer than the leader's.
     NotLongerThanLeader,
-    /// A follower's log is the beginning of the leader's.
+    /// A follower's log is always a prefix of the leader's.
     PartOfLeaders,
-    /// Where index and term are the same, only that entry is.
+    /// Two logs with the same term at an index can differ at earlier indexes.
     OnlyThatEntry,
-    /// Who refuses a vote stays in its term.
+    /// A server that denies a vote does not update its term.
     RefusalKeepsTerm,
-    /// A vote is given for all terms.
+    /// A vote remains binding in later terms.
     VoteIsForGood,
-    /// An AppendEntries replaces all that comes after prevLogIndex.
+    /// An AppendEntries always replaces all entries after prevLogIndex.
     AlwaysCuts,
     /// A follower never deletes entries.
     NeverDeletes,
-    /// A follower's commitIndex becomes leaderCommit.
+    /// A follower always sets its commitIndex to leaderCommit.
     CommitsWithLeader,
-    /// An old leader's entries are taken.
+    /// A follower accepts entries from the leader of an older term.
     OldLeaderIsObeyed,
-    /// Some entry at prevLogIndex is enough.
+    /// Any entry at prevLogIndex passes the consistency check, regardless of its term.
     IndexIsEnough,
-    /// Who refuses entries deletes its own.
+    /// A follower that rejects an AppendEntries deletes its conflicting entries.
     RefusalDeletes,
-    /// nextIndex goes back by one.
+    /// nextIndex always decreases by one entry at a time.
     OneEntryAtATime,
-    /// nextIndex goes back by a whole term.
+    /// nextIndex always skips back a whole term.
     WholeTermAtOnce,
-    /// The request that succeeds is a refusal, too.
+    /// The final, successful AppendEntries counts as a rejection.
     SuccessCounts,
-    /// nextIndex starts at the follower's end.
+    /// nextIndex starts at the end of the follower's log.
     StartsAtFollowersEnd,
-    /// What a leader has taken stays.
+    /// A command that a leader has accepted is never lost.
     TakenIsKept,
-    /// The first leader's entries win.
+    /// Only the first leader's entries survive.
     FirstLeaderWins,
-    /// Only the last leader's entries stay.
+    /// Only the last leader's entries survive.
     LastLeaderAlone,
-    /// A leader stays one, whatever term others are in.
+    /// A leader remains leader even if other servers have a higher term.
     LeaderStays,
-    /// The term of a server that comes back does not matter.
+    /// The term of a rejoining server has no effect on the others.
     TermIsForgotten,
-    /// A majority protects from everything.
+    /// Requiring a majority prevents every safety violation.
     NothingBreaks,
-    /// What is seen at last is what breaks first.
+    /// The final symptom, a violation of State Machine Safety, is the first violation.
     NamesTheDamage,
-    /// All that goes wrong with votes is two leaders.
+    /// Any fault in voting results in two leaders in one term.
     TwoLeaders,
-    /// Every command is applied by every server, once.
+    /// Every server applies every command exactly once.
     AppliedByAll,
-    /// No server applies a command twice.
+    /// No server applies a command twice, even after a restart.
     NeverAppliedAgain,
     /// Only the leader applies commands.
     AppliedByLeader,
-    /// A vote counts as soon as the request has arrived.
+    /// A vote counts as soon as the request reaches the voter.
     ReplyTakesNoTime,
-    /// A candidate's own vote is not one of the majority.
+    /// A candidate's own vote does not count toward the majority.
     OwnVoteForgotten,
-    /// The first vote of another server decides.
+    /// One vote from another server is enough to win.
     FirstVoteIsEnough,
-    /// Whose timer runs out first wins.
+    /// The server whose election timer fires first always wins.
     FirstTimeoutWins,
-    /// A later candidate takes the votes over.
+    /// A later candidate takes over the votes of an earlier one.
     LaterCandidateWins,
-    /// Two candidates always split the votes.
+    /// Two candidates always cause a split vote.
     VotesAlwaysSplit,
 }
 
 impl Misconception {
-    /// All of them, each with its name in files.
+    /// All misconceptions, each with its serialized name.
     const NAMES: &'static [(Misconception, &'static str)] = &[
         (Misconception::LongerLog, "longer-log"),
         (Misconception::LastTermAlone, "last-term-alone"),
@@ -145,18 +145,19 @@ impl Misconception {
         (Misconception::VotesAlwaysSplit, "votes-always-split"),
     ];
 
-    /// All of them.
+    /// Returns all misconceptions.
     pub fn all() -> impl Iterator<Item = Misconception> {
         Misconception::NAMES.iter().map(|(misconception, _)| *misconception)
     }
 
-    /// Its name in files: what a learner gets wrong is remembered by it.
+    /// Returns the serialized name, such as `longer-log`, under which a learner's progress stores the
+    /// misconception.
     #[must_use]
     pub fn name(self) -> &'static str {
         Misconception::NAMES.iter().find(|(known, _)| *known == self).map_or("", |(_, name)| name)
     }
 
-    /// The misconception with this name.
+    /// Returns the misconception with the given serialized name, if any.
     #[must_use]
     pub fn named(name: &str) -> Option<Misconception> {
         Misconception::NAMES.iter().find(|(_, known)| *known == name).map(|(misconception, _)| *misconception)

@@ -1,170 +1,173 @@
-//! A question: the state that it is about, what it asks, and how answers are marked.
+//! The `Question` type: its state, prompt and possible answers, and how answers are marked.
 
-use super::applied::Applied;
-use super::broken::Change;
-use super::committed::Committed;
-use super::elected::Elected;
-use super::ending::AfterStory;
-use super::message::{Arrives, Outcome, Refusals};
+use super::apply_count::Applied;
+use super::committed_entries::Committed;
+use super::election_timing::Timing;
+use super::election_winners::Elected;
+use super::message_handling::{IncomingMessage, Outcome, Refusals};
 use super::misconception::Misconception;
-use super::name::Name;
-use super::possible::Possible;
+use super::possible_logs::Possible;
+use super::question_name::Name;
+use super::safety_violation::Change;
 use super::scene::Scene;
-use super::statement::{Stated, Statement};
-use super::story::{Forgotten, Happens};
-use super::timing::Timing;
+use super::statement::{EvaluatedStatement, Statement};
+use super::story::{Forgotten, StoryEvent};
+use super::story_outcome::AfterStory;
 use raftglass_raft::{EntryId, ServerId, ServerSet, Term};
 use raftglass_script::script::Line;
 use raftglass_sim::{Invariant, Violation};
 
-/// A question with all that is known of its answers.
+/// An exam question with its correct answer and its typical wrong answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
-    /// What it is made from.
+    /// Kind, level and seed from which the question was generated.
     pub name: Name,
-    /// The cluster at the moment that it is about.
+    /// State of the servers that the question shows.
     pub scene: Scene,
-    /// What has happened, if it is told.
-    pub story: Vec<Happens>,
-    /// What is asked, with the numbers that the answer rests on.
+    /// Events that the question lists, in order. Empty if it has no story.
+    pub story: Vec<StoryEvent>,
+    /// Type of the question, with the data that the answer is based on.
     pub asked: Prompt,
-    /// What can be answered.
+    /// Answer options or the expected number.
     pub answers: Answers,
-    /// What somebody answers who is mistaken in this way; none of them is right, and no two are equal.
+    /// Misconceptions, each with the answer that it leads to. These answers are all wrong and distinct.
     pub mistakes: Vec<(Misconception, Answer)>,
-    /// The lines of a script that lead a cluster to that moment.
+    /// Script lines that bring a simulated cluster into the question's initial state.
     pub before: Vec<Line>,
 }
 
-/// What is asked.
+/// Type of a question, with the data that its answer is based on.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Prompt {
-    /// Who can be elected?
+    /// Asks which servers can be elected, or which vote for a candidate.
     Elected(Elected),
-    /// Which entries are committed, or can still be lost?
+    /// Asks for the leader's commitIndex, or which entries can still be lost.
     Committed(Committed),
-    /// Can this log exist?
+    /// Asks which logs can exist.
     Possible(Possible),
-    /// What does this message do?
-    Message(Arrives),
-    /// How often does a follower refuse?
+    /// Asks how a server handles a message.
+    Message(IncomingMessage),
+    /// Asks how many AppendEntries a follower rejects.
     Refusals(Refusals),
-    /// How does this story go on?
+    /// Asks for the outcome of a story.
     Story(AfterStory),
-    /// What breaks first with this change, and how it does?
+    /// Asks which property is violated first under a changed rule. Contains the violation, if there is one.
     Changed(Change, Option<Violation>),
-    /// What breaks first when a server forgets this, and how it does?
+    /// Asks which property is violated first when a server loses state. Contains the violation, if there is
+    /// one.
     Forgotten(Forgotten, Option<Violation>),
-    /// How often is this command applied, by all servers together?
+    /// Asks how often a command is applied, summed over all servers.
     Applied(Applied),
-    /// Who wins this election, or when?
+    /// Asks which server wins an election, or when.
     Timing(Timing),
-    /// Which of these statements are true?
-    Statements(Vec<Stated>),
-    /// What the user study asks, where none of the others is like it.
+    /// Asks which statements are true.
+    Statements(Vec<EvaluatedStatement>),
+    /// A question of the Raft user study that matches no other variant.
     Study,
 }
 
-/// What can be answered.
+/// Answer format of a question, including the correct answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Answers {
-    /// One of these options, of which exactly one is right.
+    /// Single choice: exactly one option is correct.
     One(Vec<Choice>),
-    /// All of these options that are right.
+    /// Multiple choice: all correct options must be selected.
     All(Vec<Choice>),
-    /// A number.
+    /// The answer is a number.
     Number {
-        /// The right one.
+        /// The correct number.
         right: u64,
-        /// What happens next, by which it shows.
+        /// Script lines that follow [`Question::before`] and demonstrate the answer.
         shows: Vec<Line>,
     },
 }
 
-/// An option.
+/// An answer option of a question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
-    /// What it says.
+    /// Content of the option.
     pub claim: Claim,
-    /// Whether it is right.
+    /// Whether the option is correct.
     pub right: bool,
-    /// What happens next, by which it shows whether it is. The last line expects that.
+    /// Script lines that follow [`Question::before`] and demonstrate whether the option is correct, usually
+    /// ending in an expectation.
     pub shows: Vec<Line>,
 }
 
-/// What an option says.
+/// Content of an answer option.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Claim {
-    /// This server.
+    /// A server.
     Server(ServerId),
-    /// This entry.
+    /// A log entry.
     Entry(EntryId),
-    /// A log with entries of these terms.
+    /// A log, given as the terms of its entries.
     Log(Vec<Term>),
-    /// A server answers a message like this, and is like this afterwards.
+    /// A server's reply to a message, and its state afterwards.
     Outcome(Outcome),
-    /// This property is violated first; `None` if none is.
+    /// The property that is violated first, or `None` for no violation.
     Breaks(Option<Invariant>),
-    /// This command.
+    /// A client command.
     Command(String),
-    /// One of these servers leads next, in this term at the earliest.
+    /// The possible next leaders and the earliest term in which one can lead.
     Leads {
-        /// The servers.
+        /// Servers that can become the next leader.
         servers: ServerSet,
-        /// The term.
+        /// Earliest term of the next leader.
         term: Term,
     },
     /// No server.
     Nobody,
-    /// This statement is true.
+    /// A statement about the cluster.
     That(Statement),
-    /// An answer to a question of the user study.
+    /// A prewritten option of a question from the Raft user study.
     Study {
-        /// The number of the question.
+        /// Number of the question, starting at 1.
         number: usize,
-        /// The place of the answer, from 0 on.
+        /// Zero-based position of the option.
         place: usize,
     },
 }
 
-/// What somebody answers.
+/// A learner's answer to a question.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Answer {
-    /// The options at these places, counted from 0, in their order.
+    /// Zero-based positions of the selected options, in ascending order.
     Chosen(Vec<usize>),
-    /// A number.
+    /// A numeric answer.
     Number(u64),
 }
 
 impl Question {
-    /// So many misconceptions have to lead to a wrong answer, each to another one.
-    const MISTAKES: usize = 2;
+    /// Minimum number of distinct wrong answers that misconceptions must lead to.
+    const MIN_MISTAKES: usize = 2;
 
-    /// With fewer options it is too easy to guess.
-    const OPTIONS: usize = 3;
+    /// Minimum number of options. With fewer, guessing is too easy.
+    const MIN_OPTIONS: usize = 3;
 
-    /// Keeps a question if enough misconceptions err. Of those that lead to the same answer the first is named.
-    pub(super) fn accepted(self) -> Option<Question> {
-        if !matches!(self.answers, Answers::Number { .. }) && self.options().len() < Question::OPTIONS {
+    /// Deduplicates the mistakes, and returns the question if it has enough options and enough mistakes
+    /// remain.
+    pub(super) fn validated(self) -> Option<Question> {
+        if !matches!(self.answers, Answers::Number { .. }) && self.options().len() < Question::MIN_OPTIONS {
             return None;
         }
         let question = self.deduplicated();
-        (question.mistakes.len() >= Question::MISTAKES).then_some(question)
+        (question.mistakes.len() >= Question::MIN_MISTAKES).then_some(question)
     }
 
-    /// The same without misconceptions that lead to the right answer, or to that of another one.
+    /// Removes misconceptions that lead to the correct answer or to the same answer as an earlier one.
     pub(super) fn deduplicated(self) -> Question {
         let right = self.right();
         let mut mistakes: Vec<(Misconception, Answer)> = Vec::new();
-        for (why, answer) in self.mistakes {
+        for (misconception, answer) in self.mistakes {
             if answer != right && mistakes.iter().all(|(_, known)| *known != answer) {
-                mistakes.push((why, answer));
+                mistakes.push((misconception, answer));
             }
         }
         Question { mistakes, ..self }
     }
 
-    /// The right answer.
+    /// Returns the correct answer.
     #[must_use]
     pub fn right(&self) -> Answer {
         match &self.answers {
@@ -175,7 +178,7 @@ impl Question {
         }
     }
 
-    /// The options; none where a number is asked for.
+    /// Returns the options, or an empty slice if the answer is a number.
     #[must_use]
     pub fn options(&self) -> &[Choice] {
         match &self.answers {
@@ -184,22 +187,25 @@ impl Question {
         }
     }
 
-    /// Whether an answer is right.
+    /// Returns whether `answer` is correct.
     #[must_use]
     pub fn is_right(&self, answer: &Answer) -> bool {
         *answer == self.right()
     }
 
-    /// The misconception that leads to an answer; `None` for one that is right, or wrong in a way of its own.
+    /// Returns the misconception that leads to `answer`, or `None` if the answer is correct or matches no
+    /// misconception.
     #[must_use]
     pub fn misconception(&self, answer: &Answer) -> Option<Misconception> {
-        self.mistakes.iter().find(|(_, mistaken)| mistaken == answer).map(|(why, _)| *why)
+        self.mistakes.iter().find(|(_, mistaken)| mistaken == answer).map(|(misconception, _)| *misconception)
     }
 }
 
 impl Answer {
-    /// The options for which this is true, in their order.
+    /// Creates an answer that selects the options for which `chosen` yields `true`.
     pub(super) fn chosen(chosen: impl Iterator<Item = bool>) -> Answer {
-        Answer::Chosen(chosen.enumerate().filter(|(_, chosen)| *chosen).map(|(place, _)| place).collect())
+        Answer::Chosen(
+            chosen.enumerate().filter(|(_, chosen)| *chosen).map(|(position, _)| position).collect(),
+        )
     }
 }

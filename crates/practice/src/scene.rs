@@ -1,4 +1,4 @@
-//! A snapshot of the servers at the moment that a question is about.
+//! The snapshot of the servers that a question shows.
 
 use super::cluster::Cluster;
 use raftglass_raft::{Durable, Entry, EntryId, Index, Log, Options, ServerId, ServerSet, Term};
@@ -6,104 +6,107 @@ use raftglass_script::script::{DiskState, Header, Line, LogEntry, Step};
 use raftglass_sim::{Action, Micros, Setup, Span};
 use std::collections::BTreeMap;
 
-/// The servers at one moment, in order of their numbers.
+/// A snapshot of the servers of a cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scene {
-    /// All of them.
+    /// Servers in the snapshot, ordered by ID.
     pub servers: Vec<ServerInScene>,
 }
 
-/// A server as the question shows it.
+/// State of one server in a [`Scene`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ServerInScene {
-    /// Its name.
+    /// ID of the server.
     pub id: ServerId,
-    /// Whether it runs.
+    /// Whether the server is running.
     pub up: bool,
-    /// Whether it leads.
+    /// Whether the server is a leader.
     pub leads: bool,
-    /// currentTerm.
+    /// The server's currentTerm.
     pub term: Term,
-    /// votedFor in that term.
+    /// The server's votedFor in its current term.
     pub vote: Option<ServerId>,
-    /// The terms of its entries, from index 1 on.
+    /// Terms of the server's log entries, starting at index 1.
     pub log: Vec<Term>,
-    /// commitIndex; `None` where it is not told.
+    /// The server's commitIndex, or `None` if the question does not show it.
     pub commit: Option<Index>,
 }
 
 impl ServerInScene {
-    /// Its last entry; `0@0` for an empty log.
+    /// Returns the index and term of the last log entry, or `0@0` for an empty log.
     #[must_use]
     pub fn last(&self) -> EntryId {
         let term = self.log.last().copied().unwrap_or_default();
         EntryId { term, index: Index(self.log.len() as u64) }
     }
 
-    /// Whether it has this entry. By Log Matching all before it are the same then, too.
+    /// Returns whether the log contains `entry`. By Log Matching, it then also contains all preceding
+    /// entries.
     #[must_use]
     pub fn has(&self, entry: EntryId) -> bool {
-        let place = entry.index.previous().0 as usize;
-        entry.index > Index::ZERO && self.log.get(place) == Some(&entry.term)
+        let position = entry.index.previous().0 as usize;
+        entry.index > Index::ZERO && self.log.get(position) == Some(&entry.term)
     }
 
-    /// Its entries, by index and term.
+    /// Returns the index and term of each log entry.
     pub fn entries(&self) -> impl DoubleEndedIterator<Item = EntryId> {
-        let entry = |(place, term): (usize, &Term)| EntryId { term: *term, index: Index(place as u64 + 1) };
+        let entry =
+            |(position, term): (usize, &Term)| EntryId { term: *term, index: Index(position as u64 + 1) };
         self.log.iter().enumerate().map(entry)
     }
 }
 
 impl Scene {
-    /// How long logs may be, so that they fit on a phone and a sheet.
-    const LONGEST_LOG: usize = 7;
+    /// Maximum number of entries in a log, so that it fits on a phone screen and a printed sheet.
+    const MAX_LOG_LEN: usize = 7;
 
-    /// One of the servers.
+    /// Returns the server with the given ID, if it is in the scene.
     #[must_use]
     pub fn server(&self, id: ServerId) -> Option<&ServerInScene> {
         self.servers.iter().find(|server| server.id == id)
     }
 
-    /// The servers that run.
+    /// Returns the running servers.
     pub fn running(&self) -> impl Iterator<Item = &ServerInScene> {
         self.servers.iter().filter(|server| server.up)
     }
 
-    /// How many servers make a majority.
+    /// Returns the number of servers that form a majority.
     #[must_use]
     pub fn majority(&self) -> usize {
         self.servers.len() / 2 + 1
     }
 
-    /// Whom a leader has not told all: these were cut off from it.
+    /// Returns the servers whose term or log differs from the leader's.
     #[must_use]
     pub fn behind(&self, leader: &ServerInScene) -> ServerSet {
-        self.set(|server| (server.term, &server.log) != (leader.term, &leader.log))
+        self.servers_where(|server| (server.term, &server.log) != (leader.term, &leader.log))
     }
 
-    /// Those for which something is true.
-    pub(super) fn set(&self, is: impl Fn(&ServerInScene) -> bool) -> ServerSet {
-        self.servers.iter().filter(|server| is(server)).map(|server| server.id).collect()
+    /// Returns the servers that satisfy `predicate`.
+    pub(super) fn servers_where(&self, predicate: impl Fn(&ServerInScene) -> bool) -> ServerSet {
+        self.servers.iter().filter(|server| predicate(server)).map(|server| server.id).collect()
     }
 
-    /// Whether it is worth reading: logs of two entries at least and not too long ones, and some variety.
+    /// Returns whether the scene suits a question: every log has 2 to `MAX_LOG_LEN` entries, and not all end
+    /// in the same term.
     pub(super) fn is_varied(&self) -> bool {
-        let lengths = 2..=Scene::LONGEST_LOG;
+        let lengths = 2..=Scene::MAX_LOG_LEN;
         let mut last_terms: Vec<Term> = self.servers.iter().map(|server| server.last().term).collect();
         last_terms.sort_unstable();
         last_terms.dedup();
         last_terms.len() > 1 && self.servers.iter().all(|server| lengths.contains(&server.log.len()))
     }
 
-    /// A command for each entry: equal entries are of one leader, and have the same.
+    /// Assigns a unique command to each distinct entry. Entries with the same index and term share a command.
     pub(super) fn commands(&self) -> BTreeMap<EntryId, String> {
         let entries = self.servers.iter().flat_map(ServerInScene::entries);
         let mut commands: BTreeMap<EntryId, String> = entries.map(|entry| (entry, String::new())).collect();
-        commands.values_mut().enumerate().for_each(|(number, command)| *command = letters(number));
+        commands.values_mut().enumerate().for_each(|(number, command)| *command = command_name(number));
         commands
     }
 
-    /// The cluster right after all servers that run have started with these disks.
+    /// Creates a cluster whose running servers have just started from the scene's durable state.
     pub(super) fn cluster(&self) -> Cluster {
         let commands = self.commands();
         let disk = |server: &ServerInScene| {
@@ -114,13 +117,14 @@ impl Scene {
             }
             Durable::recovered(server.term, server.vote, log)
         };
-        let mut cluster = Cluster::of(self.servers.iter().map(disk), Options::default());
+        let mut cluster = Cluster::new(self.servers.iter().map(disk), Options::default());
         self.servers.iter().filter(|server| !server.up).for_each(|server| cluster.crash(server.id));
         cluster
     }
 
-    /// These servers alone, under their names, as lines of a script: the others are down.
-    pub(super) fn shown_alone(&self) -> Vec<Line> {
+    /// Returns script lines that set up the scene's servers under their own IDs. Servers with lower IDs that
+    /// are not in the scene are down.
+    pub(super) fn partial_lines(&self) -> Vec<Line> {
         let Some(last) = self.servers.iter().map(|server| server.id.number()).max() else {
             return Vec::new();
         };
@@ -139,7 +143,7 @@ impl Scene {
         Scene { servers: ServerSet::up_to(last).iter().map(server).collect() }.lines()
     }
 
-    /// The same as lines of a script.
+    /// Returns script lines that set up the scene's durable state and crash the servers that are down.
     pub(super) fn lines(&self) -> Vec<Line> {
         let commands = self.commands();
         let disk = |server: &ServerInScene| {
@@ -150,7 +154,7 @@ impl Scene {
         let down = self.servers.iter().filter(|server| !server.up);
         let crashes = down.map(|server| Step::Act(Action::Crash { server: server.id }));
         let steps = self.servers.iter().map(disk).chain(crashes).map(|step| Line::Step { place: None, step });
-        // At most nine.
+        // A scene has at most nine servers.
         [header(self.servers.len() as u8, Options::default(), Setup::MAX_DURATION)]
             .into_iter()
             .chain(steps)
@@ -158,15 +162,15 @@ impl Scene {
     }
 }
 
-/// `a`, `b`, …, `z`, `aa`, …
-pub(super) fn letters(number: usize) -> String {
+/// Returns the command name for a zero-based number: `a`, `b`, …, `z`, `aa`, …
+pub(super) fn command_name(number: usize) -> String {
     let last = char::from(b'a' + (number % 26) as u8);
     let before = number / 26;
-    if before == 0 { last.into() } else { letters(before - 1) + &last.to_string() }
+    if before == 0 { last.into() } else { command_name(before - 1) + &last.to_string() }
 }
 
-/// The first line of a script whose cluster does nothing by itself, and takes equally long for all things: so it comes to
-/// the same state as servers that hear each other at once.
+/// Returns the setup line of a script with maximal election timeouts and constant latencies, so that the
+/// simulator reaches the same state as `Cluster`.
 pub(super) fn header(servers: u8, options: Options, heartbeat: Micros) -> Line {
     let mut setup = Setup { options, ..Setup::new(1, servers) };
     setup.dials.election_timeout = Span::always(Setup::MAX_DURATION);

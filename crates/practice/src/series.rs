@@ -2,12 +2,12 @@
 
 use super::filter::QuestionFilter;
 use super::misconception::Misconception;
-use super::name::{Kind, Name};
 use super::question::{Answer, Answers, Question};
+use super::question_name::{Kind, Name};
 use std::fmt;
 use std::str::FromStr;
 
-/// Questions with the answers that were given, in their order.
+/// A sequence of questions with the learner's answers.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_practice as practice; }
@@ -15,11 +15,11 @@ use std::str::FromStr;
 ///
 /// let series: Series = "elected-2-71~1.3,applied-1-5:4".parse()?;
 /// assert_eq!(series.marks().1, 2);
-/// # Ok::<(), raftglass::practice::Unreadable>(())
+/// # Ok::<(), raftglass::practice::ParseSeriesError>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Series {
-    given: Vec<SeriesQuestion>,
+    questions: Vec<SeriesQuestion>,
 }
 
 /// A question of a series.
@@ -27,141 +27,155 @@ pub struct Series {
 struct SeriesQuestion {
     name: Name,
     answer: Option<Answer>,
-    /// Whether that is right, if the question was there when it was answered.
+    /// Whether the answer is correct, or `None` if it has not been marked, for example after parsing.
     right: Option<bool>,
-    /// The misconception that leads to it, the same.
-    why: Option<Misconception>,
+    /// Misconception that leads to the answer, if known.
+    misconception: Option<Misconception>,
 }
 
-/// A kind of which something was answered wrongly.
+/// Results for a kind of question with at least one wrong answer in a series.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Weak {
-    /// The kind.
+pub struct WeakKind {
+    /// Kind of the questions.
     pub kind: Kind,
-    /// How many of its questions were answered correctly.
+    /// Number of correct answers.
     pub right: usize,
-    /// How many there were.
+    /// Number of marked answers.
     pub of: usize,
-    /// The misconception that led to the last wrong answer.
+    /// Misconception behind the most recent wrong answer that matches one.
     pub why: Option<Misconception>,
 }
 
-/// A text is no series.
+/// Error from parsing a text that is not a valid [`Series`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Unreadable;
+pub struct ParseSeriesError;
 
-impl std::error::Error for Unreadable {}
+impl std::error::Error for ParseSeriesError {}
 
-impl fmt::Display for Unreadable {
+impl fmt::Display for ParseSeriesError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("no series of questions")
     }
 }
 
 impl Series {
-    /// The most questions that a series has.
-    pub const MOST: usize = 100;
+    /// Maximum number of questions in a series.
+    pub const MAX_QUESTIONS: usize = 100;
 
-    /// So many if nobody says how many.
-    pub const USUAL: usize = 10;
+    /// Default number of questions in a series.
+    pub const DEFAULT_QUESTIONS: usize = 10;
 
-    /// The next question is asked.
+    /// Appends an unanswered question.
     pub fn ask(&mut self, question: Name) {
-        self.given.push(SeriesQuestion { name: question, answer: None, right: None, why: None });
+        self.questions.push(SeriesQuestion {
+            name: question,
+            answer: None,
+            right: None,
+            misconception: None,
+        });
     }
 
-    /// The last question is answered.
+    /// Records and marks the answer to the last question. Does nothing if `question` is not the last one.
     pub fn answer(&mut self, question: &Question, answer: Answer) {
-        if let Some(given) = self.given.last_mut().filter(|given| given.name == question.name) {
-            (given.right, given.why) = (Some(question.is_right(&answer)), question.misconception(&answer));
+        if let Some(given) = self.questions.last_mut().filter(|given| given.name == question.name) {
+            (given.right, given.misconception) =
+                (Some(question.is_right(&answer)), question.misconception(&answer));
             given.answer = Some(answer);
         }
     }
 
-    /// The question that was asked last, and its answer.
+    /// Returns the last question's name and its answer, if any.
     #[must_use]
     pub fn last(&self) -> Option<(Name, Option<&Answer>)> {
         self.given().last()
     }
 
-    /// How many questions were answered.
+    /// Returns the number of answered questions.
     #[must_use]
     pub fn answered(&self) -> usize {
-        self.given.iter().filter(|given| given.answer.is_some()).count()
+        self.questions.iter().filter(|given| given.answer.is_some()).count()
     }
 
-    /// The questions with their answers.
+    /// Returns each question's name and its answer, if any, in order.
     pub fn given(&self) -> impl Iterator<Item = (Name, Option<&Answer>)> {
-        self.given.iter().map(|given| (given.name, given.answer.as_ref()))
+        self.questions.iter().map(|given| (given.name, given.answer.as_ref()))
     }
 
-    /// The same with all questions made again. `None` if one of them does not take its answer.
+    /// Regenerates every answered question and marks its answer. Returns `None` if an answer is not valid for
+    /// its question.
     #[must_use]
     pub fn marked(mut self) -> Option<Series> {
-        for given in &mut self.given {
+        for given in &mut self.questions {
             if let Some(answer) = &given.answer {
                 let question = given.name.question();
-                given.right = question.takes(answer).then(|| question.is_right(answer));
+                given.right = question.is_valid_answer(answer).then(|| question.is_right(answer));
                 given.right?;
             }
         }
         Some(self)
     }
 
-    /// The same with those questions made again that were not there when they were answered.
+    /// Marks the answers that have not been marked yet and finds their misconceptions, by regenerating their
+    /// questions.
     #[must_use]
-    pub fn recalled(mut self) -> Series {
-        for given in self.given.iter_mut().filter(|given| given.right.is_none()) {
+    pub fn mark_remaining(mut self) -> Series {
+        for given in self.questions.iter_mut().filter(|given| given.right.is_none()) {
             if let Some(answer) = &given.answer {
                 let question = given.name.question();
-                (given.right, given.why) = (Some(question.is_right(answer)), question.misconception(answer));
+                (given.right, given.misconception) =
+                    (Some(question.is_right(answer)), question.misconception(answer));
             }
         }
         self
     }
 
-    /// The kinds that went wrong, the worst first, as far as questions were there or are [`recalled`](Series::recalled).
+    /// Returns the kinds with wrong answers, most wrong answers first. Only marked answers count; see
+    /// [`mark_remaining`](Series::mark_remaining).
     #[must_use]
-    pub fn weak(&self) -> Vec<Weak> {
+    pub fn weak(&self) -> Vec<WeakKind> {
         let of_kind = |kind: &Kind| {
             let given =
-                || self.given.iter().filter(|given| given.name.kind == *kind && given.right.is_some());
+                || self.questions.iter().filter(|given| given.name.kind == *kind && given.right.is_some());
             let wrong = given().filter(|given| given.right == Some(false));
-            let why = wrong.clone().filter_map(|given| given.why).next_back();
+            let why = wrong.clone().filter_map(|given| given.misconception).next_back();
             let (of, wrong) = (given().count(), wrong.count());
-            (wrong > 0).then_some(Weak { kind: *kind, right: of - wrong, of, why })
+            (wrong > 0).then_some(WeakKind { kind: *kind, right: of - wrong, of, why })
         };
         let kinds = Kind::ALL.iter().chain([&Kind::Study]);
-        let mut weak: Vec<Weak> = kinds.filter_map(of_kind).collect();
+        let mut weak: Vec<WeakKind> = kinds.filter_map(of_kind).collect();
         weak.sort_by_key(|weak| weak.right.wrapping_sub(weak.of));
         weak
     }
 
-    /// How many answers are right, of how many questions: those that are not there any more are made again. Of a question that
-    /// comes twice the first answer counts.
+    /// Returns the number of correct answers and the number of questions. Unmarked answers are marked by
+    /// regenerating their questions. If a question occurs twice, only its first answer can score.
     #[must_use]
     pub fn marks(&self) -> (usize, usize) {
-        let is_first =
-            |place: usize, name: Name| self.given.iter().take(place).all(|other| other.name != name);
-        let first = self.given.iter().enumerate().filter(|(place, given)| is_first(*place, given.name));
+        let is_first = |position: usize, name: Name| {
+            self.questions.iter().take(position).all(|other| other.name != name)
+        };
+        let first =
+            self.questions.iter().enumerate().filter(|(position, given)| is_first(*position, given.name));
         let is_right = |given: &SeriesQuestion| {
             let answer = given.answer.as_ref()?;
             Some(given.right.unwrap_or_else(|| given.name.question().is_right(answer)))
         };
-        (first.filter(|(_, given)| is_right(given) == Some(true)).count(), self.given.len())
+        (first.filter(|(_, given)| is_right(given) == Some(true)).count(), self.questions.len())
     }
 }
 
 impl fmt::Display for Series {
-    /// Options are counted from 1 on and begin with `~`, numbers with `:`.
+    /// Formats the series as comma-separated names, each followed by `~` and the one-based options, or by `:`
+    /// and a number.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, (name, answer)) in self.given().enumerate() {
-            write!(f, "{}{name}", if place == 0 { "" } else { "," })?;
+        for (position, (name, answer)) in self.given().enumerate() {
+            write!(f, "{}{name}", if position == 0 { "" } else { "," })?;
             match answer {
                 Some(Answer::Number(number)) => write!(f, ":{number}")?,
-                Some(Answer::Chosen(places)) => {
-                    let places: Vec<String> = places.iter().map(|place| (place + 1).to_string()).collect();
-                    write!(f, "~{}", places.join("."))?;
+                Some(Answer::Chosen(positions)) => {
+                    let positions: Vec<String> =
+                        positions.iter().map(|position| (position + 1).to_string()).collect();
+                    write!(f, "~{}", positions.join("."))?;
                 }
                 None => {}
             }
@@ -171,10 +185,10 @@ impl fmt::Display for Series {
 }
 
 impl FromStr for Series {
-    type Err = Unreadable;
+    type Err = ParseSeriesError;
 
-    fn from_str(text: &str) -> Result<Series, Unreadable> {
-        let one = |text: &str| {
+    fn from_str(text: &str) -> Result<Series, ParseSeriesError> {
+        let parse_question = |text: &str| {
             let (name, answer) = match text.find(['~', ':']) {
                 Some(at) => (text.get(..at)?, Some(text.get(at..)?)),
                 None => (text, None),
@@ -183,35 +197,61 @@ impl FromStr for Series {
             let answer = match answer {
                 None => None,
                 Some(answer) => Some(match answer.strip_prefix('~') {
-                    Some(places) => Answer::Chosen(chosen(places)?),
+                    Some(positions) => Answer::Chosen(parse_positions(positions)?),
                     None => Answer::Number(answer.strip_prefix(':')?.parse().ok()?),
                 }),
             };
-            Some(SeriesQuestion { name, answer, right: None, why: None })
+            Some(SeriesQuestion { name, answer, right: None, misconception: None })
         };
-        let given: Option<Vec<_>> = text.split(',').take(Series::MOST + 1).map(one).collect();
-        given.filter(|given| given.len() <= Series::MOST).map(|given| Series { given }).ok_or(Unreadable)
+        let given: Option<Vec<_>> =
+            text.split(',').take(Series::MAX_QUESTIONS + 1).map(parse_question).collect();
+        given
+            .filter(|given| given.len() <= Series::MAX_QUESTIONS)
+            .map(|given| Series { questions: given })
+            .ok_or(ParseSeriesError)
     }
 }
 
-/// Places from 1 on, in their order.
-fn chosen(places: &str) -> Option<Vec<usize>> {
-    let places: Option<Vec<usize>> =
-        places.split('.').map(|place| place.parse::<usize>().ok()?.checked_sub(1)).collect();
-    places.filter(|places| places.is_sorted_by(|one, next| one < next))
+/// Parses strictly ascending one-based option numbers, separated by dots, into zero-based positions.
+fn parse_positions(positions: &str) -> Option<Vec<usize>> {
+    let positions: Option<Vec<usize>> =
+        positions.split('.').map(|position| position.parse::<usize>().ok()?.checked_sub(1)).collect();
+    positions.filter(|positions| positions.is_sorted_by(|one, next| one < next))
 }
 
 impl Question {
-    /// Whether an answer is one to this question: a number, or options that it has.
+    /// Returns whether `answer` has the form that the question expects: a number, or at least one of its
+    /// options.
     #[must_use]
-    pub fn takes(&self, answer: &Answer) -> bool {
+    pub fn is_valid_answer(&self, answer: &Answer) -> bool {
         match (&self.answers, answer) {
             (Answers::Number { .. }, Answer::Number(_)) => true,
-            (Answers::One(options) | Answers::All(options), Answer::Chosen(places)) => {
-                !places.is_empty() && places.iter().all(|place| *place < options.len())
+            (Answers::One(options) | Answers::All(options), Answer::Chosen(positions)) => {
+                !positions.is_empty() && positions.iter().all(|position| *position < options.len())
             }
             _ => false,
         }
+    }
+}
+
+// Names from earlier releases.
+impl Series {
+    #[doc(hidden)]
+    pub const MOST: usize = Self::MAX_QUESTIONS;
+
+    #[doc(hidden)]
+    pub const USUAL: usize = Self::DEFAULT_QUESTIONS;
+
+    #[doc(hidden)]
+    pub fn recalled(self) -> Series {
+        self.mark_remaining()
+    }
+}
+
+impl Question {
+    #[doc(hidden)]
+    pub fn takes(&self, answer: &Answer) -> bool {
+        self.is_valid_answer(answer)
     }
 }
 
@@ -220,7 +260,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_series_is_read_as_it_was_written_and_marked_by_its_questions() {
+    fn series_round_trips_and_is_marked() {
         let mut series = Series::default();
         for name in ["elected-2-71", "applied-1-5", "committed-1-3"] {
             let name = name.parse::<QuestionFilter>().ok().and_then(QuestionFilter::name).unwrap();
@@ -235,7 +275,7 @@ mod tests {
         let wrong = text.replacen('~', "~9.", 1);
         assert_eq!(
             wrong.parse::<Series>().map(|series| series.marks()),
-            Err(Unreadable),
+            Err(ParseSeriesError),
             "not in their order"
         );
         let twice: Series = "elected-2-71~1,elected-2-71~1.2,elected-2-71~2".parse().unwrap();
@@ -245,7 +285,7 @@ mod tests {
         for text in
             ["", "elected", "elected-2-71~", "elected-2-71~0", "elected-2-71:x", "elected-2-71~1,", "~1"]
         {
-            assert_eq!(text.parse::<Series>(), Err(Unreadable), "{text}");
+            assert_eq!(text.parse::<Series>(), Err(ParseSeriesError), "{text}");
         }
     }
 }

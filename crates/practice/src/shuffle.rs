@@ -2,9 +2,9 @@
 
 use raftglass_sim::Generator;
 
-/// Puts options into any order.
-pub(super) fn shuffle<T>(all: &mut [T], rng: &mut Generator) {
-    for place in (1..all.len()).rev() {
-        all.swap(place, rng.below(place as u64 + 1) as usize);
+/// Shuffles `items` in place (Fisher–Yates).
+pub(super) fn shuffle<T>(items: &mut [T], rng: &mut Generator) {
+    for position in (1..items.len()).rev() {
+        items.swap(position, rng.below(position as u64 + 1) as usize);
     }
 }

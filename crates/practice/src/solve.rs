@@ -1,14 +1,14 @@
-//! Answers to what somebody else asks of a scene that he has written down: the servers are made from its disks, and say it.
+//! Answers questions about an arbitrary [`Scene`] by starting Raft servers from its state.
 
-mod answered;
+mod cluster_search;
+mod log_coexistence;
 mod manual_server;
-mod together;
-mod whole;
+mod message_reply;
 
-pub use together::Existence;
-pub(super) use together::{differs, falls};
+pub use log_coexistence::Existence;
+pub(super) use log_coexistence::{find_decreasing_term, find_log_mismatch};
 
-use super::committed::{Committed, Copies};
+use super::committed_entries::{Committed, Copies};
 use super::scene::{Scene, ServerInScene};
 use raftglass_raft::{
     AppendReply, Body, Durable, Entry, EntryId, Index, Log, Message, Options, Output, Raft, Rules, ServerId,
@@ -16,14 +16,15 @@ use raftglass_raft::{
 };
 
 impl Scene {
-    /// The votes that each running server can get once all have restarted, however often it tries.
+    /// Returns the votes that each running server can get after all have restarted, given any number of
+    /// attempts.
     #[must_use]
     pub fn votes(&self) -> Vec<(ServerId, ServerSet)> {
         let cluster = self.cluster();
         self.running().map(|server| (server.id, cluster.clone().campaign(server.id).votes)).collect()
     }
 
-    /// A server that can be elected without an entry; the entry is lost then.
+    /// Returns a running server that lacks `entry` but can be elected, so that the entry can be lost.
     #[must_use]
     pub fn lost_to(&self, entry: EntryId) -> Option<ServerId> {
         let cluster = self.cluster();
@@ -31,37 +32,41 @@ impl Scene {
         lacking.find(|server| cluster.clone().campaign(server.id).won).map(|server| server.id)
     }
 
-    /// A server that can be elected with an entry, and then commits it.
+    /// Returns a running server that has `entry`, can be elected, and then commits it.
     #[must_use]
     pub fn committed_by(&self, entry: EntryId) -> Option<ServerId> {
         let cluster = self.cluster();
         let commits = |server: &ServerId| {
             let mut cluster = cluster.clone();
-            let took = cluster.campaign(*server).won && cluster.propose(*server, "next");
-            took && cluster.raft(*server).is_some_and(|raft| raft.commit_index() >= entry.index)
+            let accepted = cluster.campaign(*server).won && cluster.propose(*server, "next");
+            accepted && cluster.raft(*server).is_some_and(|raft| raft.commit_index() >= entry.index)
         };
         self.running().filter(|server| server.has(entry)).map(|server| server.id).find(commits)
     }
 
-    /// The entries of a leader, and how far it has committed them, once it has heard from each other server how far their
-    /// logs agree. If nobody says what its commitIndex was when it was elected, it knew of all older entries that cannot be
-    /// lost. `None` where [`commit_index`](Scene::commit_index) is.
+    /// Returns the leader's entries with their replicas, and its commitIndex once it has every follower's
+    /// matchIndex.
+    ///
+    /// If the scene has no commitIndex for the leader, the entries of older terms that cannot be lost are
+    /// assumed to have been committed at its election. Returns `None` if
+    /// [`commit_index`](Scene::commit_index) does.
     #[must_use]
     pub fn committed(&self, leader: ServerId) -> Option<(Committed, Index)> {
-        let seen = self.server(leader)?;
+        let leader_state = self.server(leader)?;
         let copies = |entry| {
-            let on = self.set(|server| server.has(entry));
+            let on = self.servers_where(|server| server.has(entry));
             Copies { entry, on, lost_to: self.lost_to(entry) }
         };
-        let entries: Vec<Copies> = seen.entries().map(copies).collect();
-        let safe = |copies: &&Copies| copies.entry.term < seen.term && copies.lost_to.is_none();
+        let entries: Vec<Copies> = leader_state.entries().map(copies).collect();
+        let safe = |copies: &&Copies| copies.entry.term < leader_state.term && copies.lost_to.is_none();
         let known = entries.iter().take_while(safe).last().map_or(Index::ZERO, |copies| copies.entry.index);
-        let known = seen.commit.unwrap_or(known);
+        let known = leader_state.commit.unwrap_or(known);
         let commit = self.commit_index(leader)?.max(known);
-        Some((Committed { leader, term: seen.term, known: Some(known), entries }, commit))
+        Some((Committed { leader, term: leader_state.term, known: Some(known), entries }, commit))
     }
 
-    /// commitIndex that a leader is taken to have had when it was elected, where nobody says it and it decides what it is now.
+    /// Returns the commitIndex that is assumed for the leader at its election, if the scene omits it and the
+    /// assumption determines the current commitIndex.
     #[must_use]
     pub fn assumed_commit(&self, leader: ServerId) -> Option<Index> {
         let is_unknown = self.server(leader)?.commit.is_none();
@@ -69,14 +74,16 @@ impl Scene {
         (is_unknown && commit > self.commit_index(leader)?).then_some(commit)
     }
 
-    /// commitIndex of a server that leads in its term, has proposed the entries of that term, and has heard from each other
-    /// server how far their logs agree. `None` if there is no such server, or it has never been in a term.
+    /// Returns the commitIndex that `leader` reaches from 0 after it is elected in its term, proposes that
+    /// term's entries, and receives every follower's matchIndex. Returns `None` if the server is not in the
+    /// scene or is in term 0.
     #[must_use]
     pub fn commit_index(&self, leader: ServerId) -> Option<Index> {
-        let seen = self.server(leader)?;
-        let members = self.set(|_| true);
-        let before = Term(seen.term.0.checked_sub(1)?);
-        let (own, older): (Vec<EntryId>, Vec<EntryId>) = seen.entries().partition(|id| id.term == seen.term);
+        let leader_state = self.server(leader)?;
+        let members = self.servers_where(|_| true);
+        let before = Term(leader_state.term.0.checked_sub(1)?);
+        let (own, older): (Vec<EntryId>, Vec<EntryId>) =
+            leader_state.entries().partition(|id| id.term == leader_state.term);
         let mut log = Log::default();
         for entry in older {
             log.append(Entry::command(entry.term, *b"x"));
@@ -84,33 +91,33 @@ impl Scene {
         let mut disk = Durable::recovered(before, None, log);
         let mut output = Output::default();
         let mut raft = Raft::start(leader, members, Options::default(), Rules::default(), &disk, &mut output);
-        let mut settle = |raft: &mut Raft, output: &mut Output| {
+        let mut complete_writes = |raft: &mut Raft, output: &mut Output| {
             while !output.writes.is_empty() {
                 output.complete_writes(&mut disk);
                 raft.written(&disk, output);
             }
         };
         raft.timeout(Timer::Election, &mut output);
-        settle(&mut raft, &mut output);
+        complete_writes(&mut raft, &mut output);
         let others = || self.servers.iter().filter(|server| server.id != leader);
-        let says = |from, body| Message { from, to: leader, term: seen.term, body };
+        let message_from = |from, body| Message { from, to: leader, term: leader_state.term, body };
         for voter in others() {
-            raft.receive(says(voter.id, Body::RequestVoteReply { vote_granted: true }), &mut output);
+            raft.receive(message_from(voter.id, Body::RequestVoteReply { vote_granted: true }), &mut output);
         }
         for _ in own {
             raft.propose(b"x".as_slice(), &mut output).ok()?;
         }
-        settle(&mut raft, &mut output);
+        complete_writes(&mut raft, &mut output);
         for follower in others() {
-            let reply = AppendReply::Matched { match_index: seen.agrees_with(follower) };
-            raft.receive(says(follower.id, Body::AppendEntriesReply(reply)), &mut output);
+            let reply = AppendReply::Matched { match_index: leader_state.agrees_with(follower) };
+            raft.receive(message_from(follower.id, Body::AppendEntriesReply(reply)), &mut output);
         }
         Some(raft.commit_index())
     }
 }
 
 impl ServerInScene {
-    /// Its log, with entries that say nothing but their terms.
+    /// Builds a log with the server's terms and placeholder commands.
     fn as_log(&self) -> Log {
         let mut log = Log::default();
         for term in &self.log {
@@ -119,7 +126,7 @@ impl ServerInScene {
         log
     }
 
-    /// The last index up to which two logs are equal.
+    /// Returns the last index up to which the logs of both servers match.
     #[must_use]
     pub fn agrees_with(&self, other: &ServerInScene) -> Index {
         let equal = self.log.iter().zip(&other.log).take_while(|(mine, theirs)| mine == theirs);

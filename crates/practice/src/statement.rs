@@ -1,23 +1,23 @@
-//! Statements about one state of a cluster, and what decides whether they are true.
+//! Statements about a cluster state, and their evaluation.
 
 use super::scene::Scene;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
 
-/// Something that is true or false of a cluster at a moment.
+/// A statement about a cluster state that is either true or false.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Statement {
-    /// A server votes for another one that starts an election in a term that is new to all.
+    /// `voter` votes for `candidate` in an election whose term is new to all servers.
     Votes {
-        /// Who is asked.
+        /// Server that receives the RequestVote.
         voter: ServerId,
-        /// Who asks.
+        /// Server that requests the vote.
         candidate: ServerId,
     },
     /// A server can become the next leader.
     Wins {
-        /// The server.
+        /// Server that runs for election.
         server: ServerId,
-        /// A server that crashes before.
+        /// Server that crashes before the election, if any.
         without: Option<ServerId>,
     },
     /// An entry is committed.
@@ -26,64 +26,65 @@ pub enum Statement {
     Lost(EntryId),
 }
 
-/// A statement that was tried out.
+/// A statement with its truth value and the evidence for it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Stated {
-    /// The statement.
+pub struct EvaluatedStatement {
+    /// Statement that was evaluated.
     pub statement: Statement,
-    /// Whether it is true.
+    /// Whether the statement is true.
     pub holds: bool,
-    /// What decides that.
-    pub because: Because,
+    /// Fact that determines the truth value.
+    pub because: Evidence,
 }
 
-/// What decides whether a statement is true.
+/// Fact that determines whether a statement is true.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Because {
-    /// The votes that a server can get.
+pub enum Evidence {
+    /// The votes that the candidate can get.
     Votes(ServerSet),
-    /// commitIndex of the leader.
+    /// The leader and its commitIndex.
     CommitIndex(ServerId, Index),
-    /// This server can be elected without the entry.
+    /// This server lacks the entry and can be elected.
     CanWinWithout(ServerId),
-    /// This server can be elected with the entry.
+    /// This server has the entry and can be elected.
     CanWinWith(ServerId),
-    /// No server can.
+    /// No server that lacks the entry can be elected.
     NobodyWins,
-    /// No server can that has the entry.
+    /// No server that has the entry can be elected.
     NobodyWinsWith,
 }
 
 impl Scene {
-    /// Tries a statement out; `None` if it is about a server that is not there, or nobody leads who could know what is committed.
+    /// Evaluates a statement. Returns `None` if a `Votes` statement names a missing server or a crashed
+    /// candidate, or if a `Committed` statement has no leader to refer to.
     #[must_use]
-    pub fn judge(&self, statement: Statement) -> Option<Stated> {
+    pub fn judge(&self, statement: Statement) -> Option<EvaluatedStatement> {
         let (holds, because) = match statement {
             Statement::Votes { voter, candidate } => {
                 self.server(voter)?;
                 let votes = self.votes_for(candidate)?;
-                (votes.contains(voter), Because::Votes(votes))
+                (votes.contains(voter), Evidence::Votes(votes))
             }
             Statement::Wins { server, without } => {
                 let mut scene = self.clone();
                 let crashed = scene.servers.iter_mut().filter(|other| Some(other.id) == without);
                 crashed.for_each(|other| other.up = false);
                 let votes = scene.votes_for(server).unwrap_or_default();
-                (votes.len() >= scene.majority(), Because::Votes(votes))
+                (votes.len() >= scene.majority(), Evidence::Votes(votes))
             }
             Statement::Committed(entry) => {
                 let leader =
                     self.servers.iter().filter(|server| server.leads).max_by_key(|server| server.term);
                 let leader = leader?;
                 let (_, commit) = self.committed(leader.id)?;
-                (leader.has(entry) && commit >= entry.index, Because::CommitIndex(leader.id, commit))
+                (leader.has(entry) && commit >= entry.index, Evidence::CommitIndex(leader.id, commit))
             }
             Statement::Lost(entry) => match self.lost_to(entry) {
-                Some(winner) => (true, Because::CanWinWithout(winner)),
-                None => (false, Because::NobodyWins),
+                Some(winner) => (true, Evidence::CanWinWithout(winner)),
+                None => (false, Evidence::NobodyWins),
             },
         };
-        Some(Stated { statement, holds, because })
+        Some(EvaluatedStatement { statement, holds, because })
     }
 
     fn votes_for(&self, candidate: ServerId) -> Option<ServerSet> {

@@ -1,135 +1,137 @@
-//! Stories of cuts and crashes: what happens to some servers, step by step, as it can be told.
+//! Stories: sequences of elections, commands, partitions and crashes that a question lists step by step.
 
-use super::scenario::{Scenario, act, one, step, wait};
+use super::scenario::{Scenario, act, random_server, step, wait};
 use raftglass_raft::{Durable, Index, Options, Rules, ServerId, ServerSet, Term};
 use raftglass_script::script::{DiskState, LogEntry, Step};
 use raftglass_sim::{Action, Generator, Micros};
 
-/// A step of a story.
+/// An event in the story of a question.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Happens {
+pub enum StoryEvent {
     /// A server wins an election.
     Elected {
-        /// The server.
+        /// Winner of the election.
         server: ServerId,
-        /// The term that it leads.
+        /// Term in which the server is elected.
         term: Term,
     },
-    /// A leader gets a command from a client.
+    /// A leader accepts a command from a client.
     Takes {
-        /// The leader.
+        /// Leader that accepts the command.
         leader: ServerId,
-        /// Its term.
+        /// The leader's current term.
         term: Term,
-        /// The command.
+        /// Text of the command.
         command: String,
     },
-    /// The network splits in two.
+    /// The network is partitioned into two sides.
     Splits {
-        /// These hear each other.
+        /// Servers on the first side.
         one: ServerSet,
-        /// And these.
+        /// Servers on the second side.
         other: ServerSet,
     },
-    /// The network is whole again.
+    /// The network partition heals.
     Heals,
     /// A server crashes.
     Crashes(ServerId),
-    /// It restarts from its disk.
+    /// A server restarts from its disk.
     Restarts(ServerId),
-    /// It restarts, but something is lost.
+    /// A server crashes and restarts without part of its state.
     Forgets(ServerId, Forgotten),
 }
 
-/// What a server can lack after a crash.
+/// State that a server loses in a crash.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Forgotten {
-    /// votedFor.
+    /// The server's votedFor.
     Vote,
-    /// The last entry of its log.
+    /// The last entry of the server's log.
     LastEntry,
-    /// commitIndex and lastApplied, which no server keeps.
+    /// commitIndex and lastApplied, which are volatile on every server.
     CommitIndex,
 }
 
-/// A scenario whose steps the question lists. Leaders send heartbeats all the time.
+/// A scenario that also records its steps as events for the question to list. Leaders send periodic
+/// heartbeats.
 #[derive(Clone, Debug)]
 pub(super) struct Story {
     pub(super) scenario: Scenario,
-    pub(super) events: Vec<Happens>,
+    pub(super) events: Vec<StoryEvent>,
 }
 
 impl Story {
-    /// Between two steps: some heartbeats.
-    const REST: Micros = Micros::from_millis(100);
+    /// Virtual time between two steps, enough for several heartbeats.
+    const STEP_DELAY: Micros = Micros::from_millis(100);
 
     pub(super) fn new(servers: u8) -> Story {
-        Story::changed(servers, Options::default(), Rules::default())
+        Story::with_rules(servers, Options::default(), Rules::default())
     }
 
-    /// Of servers that follow other rules than the paper's.
-    pub(super) fn changed(servers: u8, options: Options, rules: Rules) -> Story {
+    /// Creates a story whose servers follow `rules` instead of the paper's.
+    pub(super) fn with_rules(servers: u8, options: Options, rules: Rules) -> Story {
         Story {
-            scenario: Scenario::with_heartbeats(servers, Story::REST, options, rules),
+            scenario: Scenario::with_heartbeats(servers, Story::STEP_DELAY, options, rules),
             events: Vec::new(),
         }
     }
 
-    /// `false` if it does not win; that is no story.
+    /// Runs a campaign for `server`. Returns `false` if it loses, in which case the story must be discarded.
     pub(super) fn elect(&mut self, server: ServerId) -> bool {
         let won = self.scenario.campaign(server).won;
         let term = self.scenario.term(server);
-        self.tell(Happens::Elected { server, term });
+        self.record(StoryEvent::Elected { server, term });
         won
     }
 
-    pub(super) fn take(&mut self, leader: ServerId) {
+    pub(super) fn propose(&mut self, leader: ServerId) {
         let command = self.scenario.next_command();
         self.scenario.propose(leader);
         let term = self.scenario.term(leader);
-        self.tell(Happens::Takes { leader, term, command });
+        self.record(StoryEvent::Takes { leader, term, command });
     }
 
-    /// `false` if the network is split in this way already.
-    pub(super) fn split(&mut self, one: ServerSet) -> bool {
-        let other = self.scenario.cluster.members().iter().filter(|server| !one.contains(*server)).collect();
-        let changed = self.scenario.connect(one);
-        self.scenario.lines.push(wait(Story::REST));
-        self.tell(Happens::Splits { one, other });
+    /// Partitions the network into `side` and the rest. Returns `false` if nothing changes.
+    pub(super) fn partition(&mut self, side: ServerSet) -> bool {
+        let other = self.scenario.cluster.members().iter().filter(|server| !side.contains(*server)).collect();
+        let changed = self.scenario.connect(side);
+        self.scenario.lines.push(wait(Story::STEP_DELAY));
+        self.record(StoryEvent::Splits { one: side, other });
         changed
     }
 
     pub(super) fn heal(&mut self) {
         self.scenario.connect(self.scenario.cluster.members());
-        self.scenario.lines.push(wait(Story::REST));
-        self.tell(Happens::Heals);
+        self.scenario.lines.push(wait(Story::STEP_DELAY));
+        self.record(StoryEvent::Heals);
     }
 
     pub(super) fn crash(&mut self, server: ServerId) {
         self.scenario.cluster.crash(server);
-        self.scenario.lines.extend([act(Action::Crash { server }), wait(Story::REST)]);
-        self.tell(Happens::Crashes(server));
+        self.scenario.lines.extend([act(Action::Crash { server }), wait(Story::STEP_DELAY)]);
+        self.record(StoryEvent::Crashes(server));
     }
 
     pub(super) fn restart(&mut self, server: ServerId) {
         self.scenario.cluster.restart(server);
-        self.scenario.lines.extend([act(Action::Restart { server }), wait(Story::REST)]);
-        self.tell(Happens::Restarts(server));
+        self.scenario.lines.extend([act(Action::Restart { server }), wait(Story::STEP_DELAY)]);
+        self.record(StoryEvent::Restarts(server));
     }
 
-    /// A server crashes and restarts, and lacks something then; `None` if it has none of that.
-    pub(super) fn forget(&mut self, server: ServerId, what: Forgotten) -> Option<()> {
+    /// Crashes and restarts a server without `lost_state`. Returns `None` if the server has no such state to
+    /// lose.
+    pub(super) fn lose_state(&mut self, server: ServerId, lost_state: Forgotten) -> Option<()> {
         let disk = self.scenario.cluster.disk(server)?.clone();
-        let has_it = match what {
+        let has_state = match lost_state {
             Forgotten::Vote => disk.vote().is_some(),
             Forgotten::LastEntry => disk.log().last_index() > Index::ZERO,
             Forgotten::CommitIndex => true,
         };
-        if !has_it {
+        if !has_state {
             return None;
         }
-        let (vote, mut log) = (disk.vote().filter(|_| what != Forgotten::Vote), disk.log().clone());
-        if what == Forgotten::LastEntry {
+        let (vote, mut log) = (disk.vote().filter(|_| lost_state != Forgotten::Vote), disk.log().clone());
+        if lost_state == Forgotten::LastEntry {
             log.truncate_from(log.last_index());
         }
         let entries = log.iter_from(Index(1)).map(|(_, entry)| LogEntry::of(entry)).collect();
@@ -137,33 +139,34 @@ impl Story {
         self.scenario.cluster.crash(server);
         self.scenario.cluster.set_disk(server, Durable::recovered(disk.term(), vote, log));
         self.scenario.cluster.restart(server);
-        let holds = (what != Forgotten::CommitIndex).then(|| step(Step::Holds(server, state)));
-        let lines = [act(Action::Crash { server })].into_iter().chain(holds);
-        self.scenario.lines.extend(lines.chain([act(Action::Restart { server }), wait(Story::REST)]));
-        self.tell(Happens::Forgets(server, what));
+        let set_disk = (lost_state != Forgotten::CommitIndex).then(|| step(Step::Holds(server, state)));
+        let lines = [act(Action::Crash { server })].into_iter().chain(set_disk);
+        self.scenario.lines.extend(lines.chain([act(Action::Restart { server }), wait(Story::STEP_DELAY)]));
+        self.record(StoryEvent::Forgets(server, lost_state));
         Some(())
     }
 
-    fn tell(&mut self, event: Happens) {
+    /// Runs heartbeats until the cluster settles, then appends `event` to the story.
+    fn record(&mut self, event: StoryEvent) {
         self.scenario.cluster.send_heartbeats();
         self.events.push(event);
     }
 
-    /// A random one of the leaders.
-    pub(super) fn leader(&self, rng: &mut Generator) -> Option<ServerId> {
+    /// Picks a random leader, if there is one.
+    pub(super) fn random_leader(&self, rng: &mut Generator) -> Option<ServerId> {
         let members = self.scenario.cluster.members();
-        one(members.iter().filter(|server| self.scenario.cluster.leads(*server)).collect(), rng)
+        random_server(members.iter().filter(|server| self.scenario.cluster.is_leader(*server)).collect(), rng)
     }
 
-    pub(super) fn down(&self) -> ServerSet {
+    pub(super) fn crashed_servers(&self) -> ServerSet {
         let members = self.scenario.cluster.members();
         members.iter().filter(|server| self.scenario.cluster.raft(*server).is_none()).collect()
     }
 
-    /// Some servers, but neither none nor all.
-    pub(super) fn some(&self, rng: &mut Generator) -> Option<ServerSet> {
+    /// Picks a random subset of the servers. Returns `None` if it is empty or contains all servers.
+    pub(super) fn random_subset(&self, rng: &mut Generator) -> Option<ServerSet> {
         let members = self.scenario.cluster.members();
-        let some: ServerSet = members.iter().filter(|_| rng.below(2) == 0).collect();
-        (!some.is_empty() && some != members).then_some(some)
+        let subset: ServerSet = members.iter().filter(|_| rng.below(2) == 0).collect();
+        (!subset.is_empty() && subset != members).then_some(subset)
     }
 }

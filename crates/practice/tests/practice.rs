@@ -1,13 +1,15 @@
-//! Exam questions: each has one right solution, which a run of the simulator shows, and another way of finding it agrees.
+//! Tests that each generated question has one correct solution, which a simulator run demonstrates and an
+//! independent solver confirms.
 //!
-//! `RAFTGLASS_PRACTICE_SEEDS=10000` asks as many questions of each kind instead of 50, and 500 of those that search.
+//! `RAFTGLASS_PRACTICE_SEEDS=10000` generates that many questions of each kind instead of 50, and 500 of the
+//! kinds that need a search.
 
 mod elections;
 mod examples;
 mod questions;
-mod same;
-mod scenes;
-mod second;
-mod solved;
-mod study;
-mod traced;
+mod reference_solver;
+mod scene_helpers;
+mod solver;
+mod stability;
+mod trace_questions;
+mod user_study;

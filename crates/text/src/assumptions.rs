@@ -3,7 +3,7 @@
 use super::phrases::{cluster_size, sentences};
 use super::servers::server_list;
 use raftglass_practice::{
-    AfterStory, Arrives, Change, Committed, Elected, Kind, Prompt, Question, Refusals, Scene, Timing,
+    AfterStory, Change, Committed, Elected, IncomingMessage, Kind, Prompt, Question, Refusals, Scene, Timing,
 };
 use raftglass_raft::{Backtracking, ServerId, ServerSet};
 
@@ -63,7 +63,7 @@ fn situation(question: &Question) -> String {
             t!("The log may come from any run of a cluster of any size, with any faults that Raft survives.")
                 .to_owned()
         }
-        Prompt::Message(Arrives { message, .. }) => {
+        Prompt::Message(IncomingMessage { message, .. }) => {
             t!("{server} is in the state shown when the message arrives.", server = message.to)
         }
         Prompt::Story(AfterStory::NextLeader { .. }) => {

@@ -5,14 +5,14 @@ use super::phrases::{sentences, terms};
 use super::reasons::{entry_in_sentence, reason, why_true};
 use super::servers::server_list;
 use raftglass_practice::{
-    AfterStory, Arrives, Claim, Committed, Elected, Happens, Outcome, Possible, Prompt, Question, Scene,
-    ServerInScene, Timing,
+    AfterStory, Claim, Committed, Elected, IncomingMessage, Outcome, Possible, Prompt, Question, Scene,
+    ServerInScene, StoryEvent, Timing,
 };
 use raftglass_raft::{Body, EntryId, ServerId, ServerSet, Term};
 
 /// One for each option, in their order; none where a number is asked for.
 pub fn reasons(question: &Question) -> Vec<String> {
-    let course = question.course();
+    let course = question.story_scenes();
     let why = |claim: &Claim, right: bool| {
         let whole = || reason(question).sentence;
         match (&question.asked, claim) {
@@ -157,7 +157,7 @@ fn why_possible(possible: &Possible, scene: &Scene, log: &[Term]) -> String {
 
 /// What a server does otherwise than this outcome says, if it is one thing.
 fn why_other_outcome(
-    Arrives { message, .. }: &Arrives,
+    IncomingMessage { message, .. }: &IncomingMessage,
     scene: &Scene,
     question: &Question,
     outcome: &Outcome,
@@ -201,11 +201,11 @@ fn why_other_outcome(
 }
 
 /// How many servers had a command, and which leader has it in the end, or not.
-fn why_kept(story: &[Happens], course: &[Scene], command: &str, kept: bool) -> Option<String> {
+fn why_kept(story: &[StoryEvent], course: &[Scene], command: &str, kept: bool) -> Option<String> {
     let taken = story
         .iter()
-        .position(|event| matches!(event, Happens::Takes { command: other, .. } if other == command))?;
-    let Happens::Takes { leader, .. } = story.get(taken)? else { return None };
+        .position(|event| matches!(event, StoryEvent::Takes { command: other, .. } if other == command))?;
+    let StoryEvent::Takes { leader, .. } = story.get(taken)? else { return None };
     let entry = course.get(taken)?.server(*leader)?.last();
     let have = |scene: &Scene| -> ServerSet {
         scene.servers.iter().filter(|server| server.has(entry)).map(|server| server.id).collect()

@@ -9,8 +9,8 @@ pub use super::phrases::{cluster_size, sentences, terms};
 pub use super::reasons::{reason, why};
 use super::{Label, study};
 use raftglass_practice::{
-    AfterStory, Answer, Applied, Arrives, Claim, Committed, Elected, Forgotten, Happens, Kind, Level,
-    Outcome, Possible, Prompt, Question, Refusals, Statement, Timing,
+    AfterStory, Answer, Applied, Claim, Committed, Elected, Forgotten, IncomingMessage, Kind, Level, Outcome,
+    Possible, Prompt, Question, Refusals, Statement, StoryEvent, Timing,
 };
 use raftglass_raft::{Body, EntryId, Message, ServerSet, Term};
 use raftglass_script::script::{Condition, Fact, Line, LogEntry, ServerSelector, Step, Wait};
@@ -115,25 +115,25 @@ pub fn story(question: &Question) -> Vec<String> {
     question.story.iter().map(story_step).collect()
 }
 
-fn story_step(event: &Happens) -> String {
+fn story_step(event: &StoryEvent) -> String {
     match event {
-        Happens::Elected { server, term } => t!("{server} is elected in term {term}.", server, term),
-        Happens::Takes { leader, command, .. } => {
+        StoryEvent::Elected { server, term } => t!("{server} is elected in term {term}.", server, term),
+        StoryEvent::Takes { leader, command, .. } => {
             t!("{leader} appends command {command} from a client.", leader, command)
         }
-        Happens::Splits { one, other } => {
+        StoryEvent::Splits { one, other } => {
             t!("The network splits into {one} and {other}.", one = group(*one), other = group(*other))
         }
-        Happens::Heals => t!("The network is whole again.").to_owned(),
-        Happens::Crashes(server) => t!("{server} crashes.", server),
-        Happens::Restarts(server) => t!("{server} restarts.", server),
-        Happens::Forgets(server, Forgotten::Vote) => {
+        StoryEvent::Heals => t!("The network is whole again.").to_owned(),
+        StoryEvent::Crashes(server) => t!("{server} crashes.", server),
+        StoryEvent::Restarts(server) => t!("{server} restarts.", server),
+        StoryEvent::Forgets(server, Forgotten::Vote) => {
             t!("{server} crashes and restarts. Its votedFor is lost.", server)
         }
-        Happens::Forgets(server, Forgotten::LastEntry) => {
+        StoryEvent::Forgets(server, Forgotten::LastEntry) => {
             t!("{server} crashes and restarts. The last entry of its log is lost.", server)
         }
-        Happens::Forgets(server, Forgotten::CommitIndex) => {
+        StoryEvent::Forgets(server, Forgotten::CommitIndex) => {
             t!("{server} crashes and restarts. Its commitIndex is lost.", server)
         }
     }
@@ -145,7 +145,7 @@ fn group(servers: ServerSet) -> String {
 }
 
 /// A message with its arguments, and what it asks of the learner.
-fn arriving_message(Arrives { message, late }: &Arrives) -> String {
+fn arriving_message(IncomingMessage { message, late }: &IncomingMessage) -> String {
     let Message { from, to, term, body } = message;
     match body {
         Body::AppendEntries { prev_log, entries, leader_commit } => {

@@ -7,8 +7,9 @@ use super::practice::claim;
 use super::servers::server_list;
 use super::votes::{refusal, vote};
 use raftglass_practice::{
-    AfterStory, Applied, Arrives, Because, Change, Choice, Committed, Elected, Flaw, Forgotten, Happens,
-    Possible, Prompt, Question, Refusals, Scene, ServerInScene, Stated, Statement, Timing,
+    AfterStory, Applied, Change, Choice, Committed, Elected, EvaluatedStatement, Evidence, Flaw, Forgotten,
+    IncomingMessage, Possible, Prompt, Question, Refusals, Scene, ServerInScene, Statement, StoryEvent,
+    Timing,
 };
 use raftglass_raft::{Backtracking, Body, EntryId, Index, Message, ServerId, ServerSet, Term, VoteRefusal};
 use raftglass_sim::{Invariant, Violation};
@@ -146,7 +147,7 @@ fn why_possible(possible: &Possible) -> Sentence {
 }
 
 /// The reason of each statement, without duplicates.
-fn why_statements(all: &[Stated], scene: &Scene) -> Sentence {
+fn why_statements(all: &[EvaluatedStatement], scene: &Scene) -> Sentence {
     let mut reasons: Vec<String> = Vec::new();
     for stated in all {
         let why = why_true(stated, scene);
@@ -161,13 +162,16 @@ pub(super) fn entry_in_sentence(entry: EntryId) -> String {
     t!("entry {index} of term {term}", index = entry.index, term = entry.term)
 }
 
-pub(super) fn why_true(Stated { statement, because, .. }: &Stated, scene: &Scene) -> String {
+pub(super) fn why_true(
+    EvaluatedStatement { statement, because, .. }: &EvaluatedStatement,
+    scene: &Scene,
+) -> String {
     match (statement, because) {
-        (Statement::Votes { voter, candidate }, Because::Votes(_)) => {
+        (Statement::Votes { voter, candidate }, Evidence::Votes(_)) => {
             let both = scene.server(*voter).zip(scene.server(*candidate));
             both.map_or_else(String::new, |(voter, candidate)| why_vote(voter, candidate))
         }
-        (Statement::Wins { server, without: Some(crashed) }, Because::Votes(votes)) => t!(
+        (Statement::Wins { server, without: Some(crashed) }, Evidence::Votes(votes)) => t!(
             "Without {crashed}, {server} can get {count} of {all} votes, and needs {majority}.",
             crashed,
             server,
@@ -175,27 +179,27 @@ pub(super) fn why_true(Stated { statement, because, .. }: &Stated, scene: &Scene
             all = scene.servers.len(),
             majority = scene.majority()
         ),
-        (Statement::Wins { server, .. }, Because::Votes(votes)) => t!(
+        (Statement::Wins { server, .. }, Evidence::Votes(votes)) => t!(
             "{server} can get {count} of {all} votes, and needs {majority}.",
             server,
             count = votes.len(),
             all = scene.servers.len(),
             majority = scene.majority()
         ),
-        (_, Because::CommitIndex(leader, index)) => t!("{leader}'s commitIndex is {index}.", leader, index),
-        (Statement::Committed(entry) | Statement::Lost(entry), Because::CanWinWithout(winner)) => {
+        (_, Evidence::CommitIndex(leader, index)) => t!("{leader}'s commitIndex is {index}.", leader, index),
+        (Statement::Committed(entry) | Statement::Lost(entry), Evidence::CanWinWithout(winner)) => {
             t!(
                 "{winner} does not have {entry} and can still win an election.",
                 winner,
                 entry = entry_in_sentence(*entry)
             )
         }
-        (Statement::Committed(entry) | Statement::Lost(entry), Because::CanWinWith(winner)) => t!(
+        (Statement::Committed(entry) | Statement::Lost(entry), Evidence::CanWinWith(winner)) => t!(
             "{winner} has {entry} and can win an election. Its next entry commits both.",
             winner,
             entry = entry_in_sentence(*entry)
         ),
-        (Statement::Committed(entry) | Statement::Lost(entry), Because::NobodyWinsWith) => {
+        (Statement::Committed(entry) | Statement::Lost(entry), Evidence::NobodyWinsWith) => {
             t!("No server with {entry} can win an election.", entry = entry_in_sentence(*entry))
         }
         (Statement::Committed(entry) | Statement::Lost(entry), _) => {
@@ -233,7 +237,7 @@ fn why_timing(timing: &Timing) -> Sentence {
 }
 
 /// The decisive comparison, in the order of the steps of Figure 2.
-fn why_answered(Arrives { message, .. }: &Arrives, scene: &Scene) -> Sentence {
+fn why_answered(IncomingMessage { message, .. }: &IncomingMessage, scene: &Scene) -> Sentence {
     let Message { from, to, term, body } = message;
     let Some(server) = scene.server(*to) else { return Sentence::new(t!("Figure 2"), String::new()) };
     if *term < server.term {
@@ -362,8 +366,8 @@ fn why_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Option<
         return None;
     }
     let split = question.story.iter().rev().find_map(|event| match event {
-        Happens::Splits { one, other } => Some([*one, *other]),
-        Happens::Heals => Some([all, ServerSet::EMPTY]),
+        StoryEvent::Splits { one, other } => Some([*one, *other]),
+        StoryEvent::Heals => Some([all, ServerSet::EMPTY]),
         _ => None,
     });
     // No server that has applied it is on their side.

@@ -307,7 +307,7 @@ fn practice_entry(kind: Kind, learner: &Learner) -> Entry {
     let lesson = (learner.weakest() == Some(kind)).then(|| practising::lesson(kind)).flatten();
     Entry {
         state: skill.map_or_else(|| practising::NOT_YET.to_string(), so_far),
-        done: skill.is_some_and(|skill| skill.right() == Skill::MOST),
+        done: skill.is_some_and(|skill| skill.right() == Skill::MAX_ANSWERS),
         extra_button: lesson.map(lesson_button),
         ..Entry::new(practice::kind(kind), "", practise(kind))
     }

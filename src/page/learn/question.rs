@@ -7,7 +7,7 @@ use crate::page::context::RunState;
 use crate::page::message::learning::TaskMsg;
 use crate::page::message::script_start::PosedQuestion;
 use crate::page::timeline::soon;
-use raftglass_practice::{Answer, Answers, Question, Series, Weak};
+use raftglass_practice::{Answer, Answers, Question, Series, WeakKind};
 use raftglass_script::script::{PlayerState, ScriptPlayer};
 use raftglass_view::kit::keys::Command;
 use raftglass_view::learn::progress::TaskNote;
@@ -32,7 +32,7 @@ pub struct QuestionView {
     /// The score of the series, after its last question.
     pub marks: Option<Score>,
     /// The kinds of question with wrong answers; `Some` once the result is shown.
-    pub weak: Option<Vec<Weak>>,
+    pub weak: Option<Vec<WeakKind>>,
     /// The step of the story, from 0, that the run has reached.
     pub step: Option<usize>,
     pub over: bool,
@@ -114,7 +114,7 @@ impl QuestionTask {
                 open(PosedQuestion { series, watched: true, instead: None, ..posed });
             }
             TaskMsg::GoOn if self.view.result_is_next() => {
-                self.view.weak = Some(self.series.clone().recalled().weak());
+                self.view.weak = Some(self.series.clone().mark_remaining().weak());
                 self.focus_newest(focus);
             }
             TaskMsg::GoOn if !self.view.posed.traced.is_empty() => {

@@ -9,7 +9,7 @@ use crate::page::widgets::buttons::Button;
 use crate::page::widgets::cited::cited;
 use crate::page::widgets::part::{on_click, on_event};
 use raftglass_exam::Table;
-use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt, QuestionFilter, Weak};
+use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt, QuestionFilter, WeakKind};
 use raftglass_text::{exams, practice as words, practising, scripts, study, traces};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, classes, html};
@@ -245,7 +245,7 @@ impl QuestionView {
         let next = if self.result_is_next() { practising::TO_RESULT } else { practising::NEXT };
         html! {
             <>
-                if posed.question.is_shown(answer) {
+                if posed.question.has_demonstration(answer) {
                     { Button { tooltip: practising::WATCH_ABOUT.say(), ..watch }.view(on) }
                 }
                 { for place.map(|place| place.view(on)) }
@@ -256,7 +256,7 @@ impl QuestionView {
         }
     }
 
-    fn result(&self, weak: &[Weak], on: &Callback<Msg>) -> Html {
+    fn result(&self, weak: &[WeakKind], on: &Callback<Msg>) -> Html {
         // Questions about a trace have no result code.
         let traced = !self.posed.traced.is_empty();
         let named = self.posed.series.given().any(|(name, answer)| {
@@ -293,8 +293,8 @@ impl QuestionView {
     }
 }
 
-fn weak_kind(weak: &Weak, on: &Callback<Msg>) -> Html {
-    let Weak { kind, right, of, why } = *weak;
+fn weak_kind(weak: &WeakKind, on: &Callback<Msg>) -> Html {
+    let WeakKind { kind, right, of, why } = *weak;
     let more = Button::new(practising::MORE, practise(kind));
     html! {
         <li>

@@ -172,7 +172,7 @@ pub struct QuestionGenerator {
     wanted: QuestionFilter,
     random: Generator,
     next: NextQuestion,
-    making: practice::Making,
+    making: practice::QuestionGenerator,
     tries: usize,
 }
 
@@ -181,7 +181,7 @@ impl QuestionGenerator {
     pub fn new(wanted: QuestionFilter, last: Option<Kind>) -> QuestionGenerator {
         let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
         let next = progress_storage::learner().next(wanted, last, &mut random);
-        let making = practice::Making::new(draw_name(next, wanted, &mut random));
+        let making = practice::QuestionGenerator::new(draw_name(next, wanted, &mut random));
         QuestionGenerator { wanted, random, next, making, tries: 0 }
     }
 
@@ -194,7 +194,8 @@ impl QuestionGenerator {
                     return Some(question);
                 }
                 self.tries += 1;
-                self.making = practice::Making::new(draw_name(self.next, self.wanted, &mut self.random));
+                self.making =
+                    practice::QuestionGenerator::new(draw_name(self.next, self.wanted, &mut self.random));
             }
             if clock() >= end {
                 return None;

@@ -5,8 +5,8 @@ use super::read::{Task, field, read_log};
 use super::words::{self, says};
 use crate::letter;
 use raftglass_practice::{
-    Arrives, Because, Elected, Existence, Outcome, Possible, Prompt, Refusals, Scene, ServerInScene, Stated,
-    Statement,
+    Elected, EvaluatedStatement, Evidence, Existence, IncomingMessage, Outcome, Possible, Prompt, Refusals,
+    Scene, ServerInScene, Statement,
 };
 use raftglass_raft::{EntryId, Index, Message, ServerId, ServerSet, Term};
 use raftglass_text::practice::{self as practice_text, sentences, terms};
@@ -38,7 +38,7 @@ impl Answer {
         let leader = match asked {
             Prompt::Committed(committed) => Some(committed.leader),
             Prompt::Statements(all) => all.iter().find_map(|stated| match stated.because {
-                Because::CommitIndex(leader, _) => Some(leader),
+                Evidence::CommitIndex(leader, _) => Some(leader),
                 _ => None,
             }),
             _ => None,
@@ -51,7 +51,7 @@ impl Answer {
         Answer { right, told }
     }
 
-    fn stated(right: RightAnswer, all: Vec<Stated>, scene: &Scene) -> Answer {
+    fn stated(right: RightAnswer, all: Vec<EvaluatedStatement>, scene: &Scene) -> Answer {
         Answer::of(right, &Prompt::Statements(all), scene)
     }
 }
@@ -177,22 +177,22 @@ fn truth(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
 }
 
 /// Without a leader, committed is what can no longer be lost.
-fn judged(task: &Task<'_>, statement: Statement) -> Option<Stated> {
+fn judged(task: &Task<'_>, statement: Statement) -> Option<EvaluatedStatement> {
     let scene = &task.scene;
     match statement {
         Statement::Committed(entry) if scene.servers.iter().all(|server| !server.leads) => {
             let stated = scene.judge(Statement::Lost(entry))?;
-            Some(Stated { statement, holds: !stated.holds, ..stated })
+            Some(EvaluatedStatement { statement, holds: !stated.holds, ..stated })
         }
         _ => scene.judge(statement),
     }
 }
 
 /// Whether somebody who has an entry can be elected.
-fn committable(scene: &Scene, entry: EntryId) -> Stated {
+fn committable(scene: &Scene, entry: EntryId) -> EvaluatedStatement {
     let winner = scene.committed_by(entry);
-    let because = winner.map_or(Because::NobodyWinsWith, Because::CanWinWith);
-    Stated { statement: Statement::Committed(entry), holds: winner.is_some(), because }
+    let because = winner.map_or(Evidence::NobodyWinsWith, Evidence::CanWinWith);
+    EvaluatedStatement { statement: Statement::Committed(entry), holds: winner.is_some(), because }
 }
 
 /// Each entry of any log is tried.
@@ -209,7 +209,7 @@ fn entries(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
         Query::Committable => Some(committable(scene, entry)),
         _ => judged(task, Statement::Committed(entry)),
     };
-    let stated: Vec<Stated> = all.iter().filter_map(|entry| try_out(*entry)).collect();
+    let stated: Vec<EvaluatedStatement> = all.iter().filter_map(|entry| try_out(*entry)).collect();
     if stated.is_empty() {
         return Err(messages::no_field("servers"));
     }
@@ -239,7 +239,7 @@ fn entries(task: &Task<'_>, asks: &Query) -> Result<Answer, String> {
 fn replied(scene: &Scene, message: Message) -> Result<Answer, String> {
     let server = scene.server(message.to).ok_or_else(|| messages::no_argument("to"))?;
     let outcome = server.answer(&message).ok_or_else(|| messages::IMPOSSIBLE_MESSAGE.to_string())?;
-    let asked = Prompt::Message(Arrives { message, late: false });
+    let asked = Prompt::Message(IncomingMessage { message, late: false });
     Ok(Answer::of(RightAnswer::Outcome(outcome), &asked, scene))
 }
 
@@ -353,7 +353,7 @@ fn whole_cluster(scene: &Scene) -> Result<Answer, String> {
         let told = Sentence::new("§5.4", messages::uncommitted(server, commit));
         return Ok(Answer { right: RightAnswer::Truth(false), told });
     }
-    let (right, sentence) = match scene.is_whole_cluster() {
+    let (right, sentence) = match scene.cluster_existence() {
         Existence::Reached(servers) => (true, messages::reached(servers)),
         Existence::Unreachable(servers) => (false, messages::unreachable(servers)),
         _ => {

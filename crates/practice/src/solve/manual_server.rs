@@ -2,7 +2,7 @@
 
 use raftglass_raft::{Durable, Message, Options, Output, Raft, Rules, ServerId, ServerSet};
 
-/// A server whose disk writes complete at once.
+/// A Raft server whose disk writes complete immediately and whose messages the caller delivers.
 pub(super) struct ManualServer {
     pub(super) raft: Raft,
     disk: Durable,

@@ -1,6 +1,7 @@
-//! Who can be elected, found in another way: servers try in every order, and each time another part of the others hears them.
+//! Cross-checks the possible election winners by exhaustive search over the order of candidates and the
+//! voters that each reaches.
 
-use super::scenes::{scene, winners};
+use super::scene_helpers::{scene, winners};
 use raftglass_practice::Scene;
 use raftglass_raft::{
     Durable, Entry, Log, Message, Options, Output, Raft, Role, Rules, ServerId, ServerSet, Timer,
@@ -34,10 +35,11 @@ impl Servers {
         Servers { rafts: members.iter().zip(&disks).map(start).collect(), disks }
     }
 
-    /// An election of which only some of the others hear; who wins it does not tell anybody.
-    fn elect(&mut self, candidate: ServerId, heard_by: ServerSet) -> bool {
+    /// Runs an election whose requests reach only `reachable`, and returns whether `candidate` wins. The
+    /// winner's heartbeats are dropped.
+    fn elect(&mut self, candidate: ServerId, reachable: ServerSet) -> bool {
         let requests = self.call(candidate, |raft, output| raft.timeout(Timer::Election, output));
-        for request in requests.into_iter().filter(|request| heard_by.contains(request.to)) {
+        for request in requests.into_iter().filter(|request| reachable.contains(request.to)) {
             for reply in self.call(request.to, |raft, output| raft.receive(request, output)) {
                 self.call(candidate, |raft, output| raft.receive(reply, output));
             }
@@ -58,30 +60,31 @@ impl Servers {
         sent
     }
 
-    /// Terms and votes, terms from the lowest on: all else stays until somebody wins.
+    /// Returns each server's vote and its term relative to the lowest. Nothing else changes until a candidate
+    /// wins.
     fn key(&self) -> Vec<(u64, Option<ServerId>)> {
         let lowest = self.rafts.iter().map(|raft| raft.term().0).min().unwrap_or_default();
         self.rafts.iter().map(|raft| (raft.term().0 - lowest, raft.voted_for())).collect()
     }
 }
 
-/// Everybody who can be the first to win, in so many elections at most.
+/// Returns every server that can be the first winner within `elections` elections.
 fn first_winners(scene: &Scene, elections: usize) -> ServerSet {
     let members = ServerSet::up_to(scene.servers.len() as u8);
     let (mut winners, mut seen) = (ServerSet::EMPTY, BTreeSet::new());
-    let mut now = vec![Servers::of(scene)];
+    let mut frontier = vec![Servers::of(scene)];
     for _ in 0..elections {
         let mut next = Vec::new();
-        for servers in now {
+        for servers in frontier {
             for candidate in members.iter() {
-                for part in 0..1_u32 << members.len() {
-                    let heard_by: ServerSet =
-                        members.iter().filter(|server| part >> server.position() & 1 == 1).collect();
-                    if heard_by.contains(candidate) {
+                for mask in 0..1_u32 << members.len() {
+                    let reachable: ServerSet =
+                        members.iter().filter(|server| mask >> server.position() & 1 == 1).collect();
+                    if reachable.contains(candidate) {
                         continue;
                     }
                     let mut servers = servers.clone();
-                    if servers.elect(candidate, heard_by) {
+                    if servers.elect(candidate, reachable) {
                         winners.insert(candidate);
                     } else if seen.insert(servers.key()) {
                         next.push(servers);
@@ -89,12 +92,12 @@ fn first_winners(scene: &Scene, elections: usize) -> ServerSet {
                 }
             }
         }
-        now = next;
+        frontier = next;
     }
     winners
 }
 
-/// All logs of up to `length` entries with terms up to `terms`.
+/// Returns all logs of up to `length` entries with terms up to `terms`.
 fn logs(length: usize, terms: u64) -> Vec<String> {
     let mut all = vec![String::new()];
     let mut last: Vec<(String, u64)> = vec![(String::new(), 1)];

@@ -1,6 +1,7 @@
-//! What holds for all questions: the simulator comes to the state that they show, and each answer is shown by its run.
+//! Tests for all kinds of questions: the simulator reaches the state shown, and each answer's run
+//! demonstrates it.
 
-use super::second;
+use super::reference_solver;
 use raftglass_exam::json;
 use raftglass_practice::Misconception::*;
 use raftglass_practice::{
@@ -13,15 +14,17 @@ use raftglass_text::practice as words;
 use std::collections::BTreeMap;
 use std::env;
 
-/// So many of a kind; fewer of those whose right answer is what a search finds.
+/// Returns the number of questions to test for a kind. Kinds that need a search get fewer.
 fn count(kind: Kind) -> u64 {
-    const USUAL: u64 = 50;
+    const DEFAULT_COUNT: u64 = 50;
     let asked = env::var("RAFTGLASS_PRACTICE_SEEDS").ok();
-    let count = asked.map_or(USUAL, |count| count.parse().expect("RAFTGLASS_PRACTICE_SEEDS is a number"));
-    if matches!(kind, Kind::Rule | Kind::Lost) { (count / 20).max(USUAL) } else { count }
+    let count =
+        asked.map_or(DEFAULT_COUNT, |count| count.parse().expect("RAFTGLASS_PRACTICE_SEEDS is a number"));
+    if matches!(kind, Kind::Rule | Kind::Lost) { (count / 20).max(DEFAULT_COUNT) } else { count }
 }
 
-/// The questions of a kind, all levels in turn, by the first generator and, where that is another one, by the newest.
+/// Returns questions of a kind, cycling through the levels, from generator version 1 and, where it differs,
+/// from the newest version.
 pub fn questions(kind: Kind) -> impl Iterator<Item = Question> {
     let seed = |number| Seed::new(number).expect("a seed");
     let changed = matches!(kind, Kind::Rule | Kind::Lost | Kind::Applied | Kind::Statements);
@@ -37,8 +40,8 @@ fn run(script: &Script) -> World {
     script::run(script).unwrap_or_else(|failure| panic!("{failure:?}\n{script}"))
 }
 
-/// What a server of the simulator looks like.
-fn seen(server: &Server) -> (bool, bool, Vec<u64>) {
+/// Returns whether a simulated server is running, whether it is a leader, and the terms of its log.
+fn server_state(server: &Server) -> (bool, bool, Vec<u64>) {
     let durable: &Durable = server.disk().durable();
     let log = durable.log().iter_from(Index(1)).map(|(_, entry)| entry.term.0).collect();
     let leads = server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));
@@ -50,9 +53,13 @@ fn check(question: &Question) {
     let world = run(&Script { lines: question.before.clone() });
     assert_eq!(world.violations(), []);
     for shown in &question.scene.servers {
-        let server = world.server(shown.id).expect("it is in the cluster");
+        let server = world.server(shown.id).expect("the server is in the cluster");
         let ServerInScene { up, leads, log, term, commit, .. } = shown;
-        assert_eq!(seen(server), (*up, *leads, log.iter().map(|term| term.0).collect()), "{name}: {shown:?}");
+        assert_eq!(
+            server_state(server),
+            (*up, *leads, log.iter().map(|term| term.0).collect()),
+            "{name}: {shown:?}"
+        );
         assert_eq!(server.disk().durable().term(), *term, "{name}: {shown:?}");
         assert!(commit.is_none() || server.raft().map(Raft::commit_index) == *commit, "{name}: {shown:?}");
     }
@@ -60,33 +67,36 @@ fn check(question: &Question) {
     let right = question.right();
     assert!(question.is_right(&right) && question.misconception(&right).is_none());
     assert!(question.mistakes.len() >= 2, "{name}");
-    for (why, mistake) in &question.mistakes {
-        assert!(!question.is_right(mistake), "{name}: {why:?}");
-        assert_eq!(question.misconception(mistake), Some(*why), "{name}");
+    for (misconception, mistake) in &question.mistakes {
+        assert!(!question.is_right(mistake), "{name}: {misconception:?}");
+        assert_eq!(question.misconception(mistake), Some(*misconception), "{name}");
     }
     check_options(question);
-    if let Some(second) = second::answer(question) {
+    if let Some(second) = reference_solver::answer(question) {
         assert_eq!(second, right, "{name}: {}", json(question));
     }
     let script = question.watch(&right);
     check_story(question, &run(&script), &script);
     assert_eq!(Script::parse(&script.to_string()), Ok(script), "{name}");
-    // How many servers there are is seen in a table of all, or told.
+    // The cluster size must be visible in the table or stated in the text.
     let servers = world.servers().count();
     let is_counted = words::assumed(question).contains(&format!("There are {servers} servers."));
-    let is_told = matches!(question.name.kind, Kind::Rule | Kind::Lost | Kind::Applied | Kind::Timing);
+    let must_state_size =
+        matches!(question.name.kind, Kind::Rule | Kind::Lost | Kind::Applied | Kind::Timing);
     assert!(
-        is_counted || !is_told && (question.story.is_empty() || question.scene.servers.len() == servers),
+        is_counted
+            || !must_state_size && (question.story.is_empty() || question.scene.servers.len() == servers),
         "{name}"
     );
     check_reasons(question);
-    let told = words::reason(question);
-    for text in [words::asked(question), words::assumed(question), told.sentence, told.section.to_owned()] {
+    let reason = words::reason(question);
+    for text in [words::asked(question), words::assumed(question), reason.sentence, reason.section.to_owned()]
+    {
         assert!(!text.is_empty() && !text.contains(['{', '}']), "{name}: {text}");
     }
 }
 
-/// Each option has a reason of its own, and its run can be watched from shortly before what decides.
+/// Checks that each option has a reason and a demonstration that runs.
 fn check_reasons(question: &Question) {
     let (name, options) = (question.name, question.options());
     let reasons = words::reasons(question);
@@ -94,29 +104,30 @@ fn check_reasons(question: &Question) {
     for (option, reason) in options.iter().zip(&reasons) {
         assert!(!reason.is_empty() && !reason.contains(['{', '}']), "{name}, {:?}: {reason}", option.claim);
     }
-    for place in 0..options.len() {
-        let answer = Answer::Chosen(vec![place]);
+    for position in 0..options.len() {
+        let answer = Answer::Chosen(vec![position]);
         let shown = question.demonstrate(&answer);
         assert!(shown.from >= question.before.len() && shown.from < shown.script.lines.len(), "{name}");
         run(&shown.script);
     }
     run(&question.demonstrate(&question.right()).script);
-    // Each step of a story begins at a line of its own.
-    let (steps, course) = (question.steps(), question.course());
-    assert_eq!((steps.len(), course.len()), (question.story.len(), question.story.len()), "{name}");
+    // Each step of a story begins at a separate line.
+    let (steps, scenes) = (question.steps(), question.story_scenes());
+    assert_eq!((steps.len(), scenes.len()), (question.story.len(), question.story.len()), "{name}");
     assert!(steps.is_sorted_by(|one, next| one < next), "{name}");
 }
 
-/// What the simulator itself finds in a story: the first violation, or how often a command is applied.
+/// Checks a story's answer against the simulator: the first violation, or how often a command is applied.
 fn check_story(question: &Question, world: &World, script: &Script) {
     let right = question.options().iter().find(|option| option.right).map(|option| &option.claim);
     if let (Prompt::Changed(..) | Prompt::Forgotten(..), Some(Claim::Breaks(claimed))) =
         (&question.asked, right)
     {
-        // Those that Figure 3 names; each follows from smaller ones, which the simulator checks, too.
+        // Consider only the properties of Figure 3. The simulator also checks the smaller invariants that
+        // they follow from.
         let named = |claim: &Claim| matches!(claim, Claim::Breaks(Some(_)));
         let named: Vec<&Claim> =
-            question.options().iter().map(|option| &option.claim).filter(|it| named(it)).collect();
+            question.options().iter().map(|option| &option.claim).filter(|claim| named(claim)).collect();
         let broken = world.violations().iter().map(|violation| violation.invariant);
         let first = broken.into_iter().find(|broken| named.contains(&&Claim::Breaks(Some(*broken))));
         assert_eq!(first, *claimed, "{}", question.name);
@@ -126,31 +137,31 @@ fn check_story(question: &Question, world: &World, script: &Script) {
     }
 }
 
-/// How often a command is applied in a run, by all servers together.
+/// Returns how often a command is applied in a run, summed over all servers.
 fn count_applies(script: &Script, command: &str) -> u64 {
-    let mut world = script.world().expect("it has a set-up");
+    let mut world = script.world().expect("the script has a setup line");
     let mut runner = Runner::new(script);
     let (mut count, mut before) = (0, vec![Index::ZERO; 9]);
     loop {
-        let goes_on = runner.advance(&mut world).expect("the run was shown before");
+        let has_more = runner.advance(&mut world).expect("the script already ran successfully");
         for (server, before) in world.servers().zip(&mut before) {
             let now = server.raft().map_or(Index::ZERO, Raft::last_applied);
-            let is_it = |index: u64| {
+            let is_command = |index: u64| {
                 let entry = server.raft().and_then(|raft| raft.log().get(Index(index)));
                 entry.is_some_and(|entry| LogEntry::of(entry).command.as_deref() == Some(command))
             };
-            // Who restarts begins at 0.
+            // lastApplied is reset to 0 by a restart.
             let from = if now < *before { 0 } else { before.0 };
-            count += (from + 1..=now.0).filter(|index| is_it(*index)).count() as u64;
+            count += (from + 1..=now.0).filter(|index| is_command(*index)).count() as u64;
             *before = now;
         }
-        if !goes_on {
+        if !has_more {
             return count;
         }
     }
 }
 
-/// No two options are equal, and each is shown by its own run.
+/// Checks that the options are distinct and that each is demonstrated by its own run.
 fn check_options(question: &Question) {
     let (name, options) = (question.name, question.options());
     let right = options.iter().filter(|option| option.right).count();
@@ -164,35 +175,36 @@ fn check_options(question: &Question) {
     claims.sort();
     claims.dedup();
     assert_eq!(claims.len(), options.len(), "{name}: two options are equal");
-    for (place, option) in options.iter().enumerate() {
-        // Only this option is answered wrongly, so it is the one that is shown.
-        let wrong = |(at, option): (usize, &Choice)| option.right != (at == place);
-        let chosen = options.iter().enumerate().filter(|it| wrong(*it)).map(|(at, _)| at);
+    for (position, option) in options.iter().enumerate() {
+        // Only this option is misjudged, so it is the one that is demonstrated.
+        let wrong = |(at, option): (usize, &Choice)| option.right != (at == position);
+        let chosen = options.iter().enumerate().filter(|pair| wrong(*pair)).map(|(at, _)| at);
         let script = question.watch(&Answer::Chosen(chosen.collect()));
         assert!(script.lines.ends_with(&option.shows), "{name}");
         run(&script);
     }
 }
 
-/// Asks all questions of a kind. Each of these misconceptions errs somewhere.
-fn check_all(kind: Kind, mut mistaken: Vec<Misconception>) {
+/// Checks all questions of a kind, and that each misconception in `expected` leads to a wrong answer in at
+/// least one.
+fn check_all(kind: Kind, mut expected: Vec<Misconception>) {
     for question in questions(kind) {
         check(&question);
-        mistaken.retain(|why| question.mistakes.iter().all(|(known, _)| known != why));
+        expected.retain(|misconception| question.mistakes.iter().all(|(known, _)| known != misconception));
     }
-    assert_eq!(mistaken, [], "they never err");
+    assert_eq!(expected, [], "these misconceptions never lead to a wrong answer");
 }
 
-/// Guessing by place does not help: among questions with as many options, each place is right about as often as the others.
-/// Entries of a log and commands of a story have an order of their own.
+/// Guessing by position must not help: among questions with equally many options, each position is correct
+/// about equally often. Log entries and commands are exempt, because their order is fixed.
 #[test]
-fn right_answers_are_spread_over_the_places() {
-    const EACH: u64 = 120;
+fn correct_options_are_spread_evenly_over_positions() {
+    const QUESTIONS_PER_KIND: u64 = 120;
     let mut lost = [0_u64; 4];
     for kind in Kind::ALL {
-        // By the number of options: how many questions there are, and how often each place is right.
-        let mut places: BTreeMap<usize, (f64, Vec<f64>)> = BTreeMap::new();
-        for number in 0..EACH {
+        // For each number of options: the number of questions, and how often each position is correct.
+        let mut positions: BTreeMap<usize, (f64, Vec<f64>)> = BTreeMap::new();
+        for number in 0..QUESTIONS_PER_KIND {
             let level = Level::ALL[(number % 3) as usize];
             let question =
                 Name { kind: *kind, level, seed: Seed::new(1_000 + number).expect("a seed") }.question();
@@ -202,7 +214,7 @@ fn right_answers_are_spread_over_the_places() {
                 None | Some(Claim::Command(_)) => {}
                 Some(_) => {
                     let (count, right) =
-                        places.entry(options.len()).or_insert_with(|| (0.0, vec![0.0; options.len()]));
+                        positions.entry(options.len()).or_insert_with(|| (0.0, vec![0.0; options.len()]));
                     *count += 1.0;
                     right
                         .iter_mut()
@@ -211,24 +223,24 @@ fn right_answers_are_spread_over_the_places() {
                 }
             }
         }
-        for (options, (count, right)) in places {
+        for (options, (count, right)) in positions {
             let share = right.iter().sum::<f64>() / count / options as f64;
             let deviation = (count * share * (1.0 - share)).sqrt();
             let is_usual = |right: &f64| (right - count * share).abs() <= 4.0 * deviation;
             assert!(right.iter().all(is_usual), "{}, {count} with {options} options: {right:?}", kind.name());
         }
     }
-    // What can be lost is the end of a log: who always chooses the last entry is mostly wrong.
-    assert!(lost[1..].iter().all(|count| *count > EACH / 3 / 6), "{lost:?}");
+    // Losable entries form a suffix of the log. Always choosing only the last entry must usually be wrong.
+    assert!(lost[1..].iter().all(|count| *count > QUESTIONS_PER_KIND / 3 / 6), "{lost:?}");
 }
 
 #[test]
-fn elected() {
+fn elected_questions_are_valid() {
     check_all(Kind::Elected, vec![LongerLog, LastTermAlone, NewestLog, HighestTerm, MajorityOfRunning]);
 }
 
 #[test]
-fn committed() {
+fn committed_questions_are_valid() {
     check_all(
         Kind::Committed,
         vec![StoredIsCommitted, LeaderDecides, AllMustStore, LeaderNotCounted, OldTermsAreLost],
@@ -236,7 +248,7 @@ fn committed() {
 }
 
 #[test]
-fn possible() {
+fn possible_questions_are_valid() {
     check_all(
         Kind::Possible,
         vec![
@@ -251,7 +263,7 @@ fn possible() {
 }
 
 #[test]
-fn message() {
+fn message_questions_are_valid() {
     check_all(
         Kind::Message,
         vec![
@@ -269,27 +281,27 @@ fn message() {
 }
 
 #[test]
-fn story() {
+fn story_questions_are_valid() {
     check_all(Kind::Story, vec![TakenIsKept, FirstLeaderWins, LastLeaderAlone, LeaderStays, TermIsForgotten]);
 }
 
 #[test]
-fn rule() {
+fn rule_questions_are_valid() {
     check_all(Kind::Rule, vec![NothingBreaks, NamesTheDamage, TwoLeaders]);
 }
 
 #[test]
-fn lost() {
+fn lost_questions_are_valid() {
     check_all(Kind::Lost, vec![NothingBreaks, NamesTheDamage, TwoLeaders]);
 }
 
 #[test]
-fn applied() {
+fn applied_questions_are_valid() {
     check_all(Kind::Applied, vec![AppliedByAll, NeverAppliedAgain, AppliedByLeader]);
 }
 
 #[test]
-fn timing() {
+fn timing_questions_are_valid() {
     check_all(
         Kind::Timing,
         vec![
@@ -304,7 +316,7 @@ fn timing() {
 }
 
 #[test]
-fn statements() {
+fn statements_questions_are_valid() {
     check_all(
         Kind::Statements,
         vec![LongerLog, StoredIsCommitted, LeaderDecides, NewestLog, HighestTerm, LeaderStays],
@@ -312,15 +324,15 @@ fn statements() {
 }
 
 #[test]
-fn each_misconception_has_a_name_and_is_told() {
-    for why in Misconception::all() {
-        assert_eq!(Misconception::named(why.name()), Some(why));
-        assert!(!words::misconception(why).is_empty());
+fn each_misconception_has_a_name_and_an_explanation() {
+    for misconception in Misconception::all() {
+        assert_eq!(Misconception::named(misconception.name()), Some(misconception));
+        assert!(!words::misconception(misconception).is_empty());
     }
 }
 
 #[test]
-fn names_lead_back() {
+fn kind_names_and_level_numbers_round_trip() {
     for kind in Kind::ALL {
         assert_eq!(Kind::named(kind.name()), Some(*kind));
     }

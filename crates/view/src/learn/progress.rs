@@ -164,7 +164,10 @@ impl TaskNote {
         let listed = Bookmark::read(text).map(TaskNote::Lesson);
         listed.or_else(|| ChallengeCard::named(text).map(TaskNote::Challenge)).or_else(|| {
             let (series, length) = text.split_once('*').unwrap_or((text, ""));
-            Some(TaskNote::Questions(series.parse().ok()?, length.parse().unwrap_or(Series::USUAL)))
+            Some(TaskNote::Questions(
+                series.parse().ok()?,
+                length.parse().unwrap_or(Series::DEFAULT_QUESTIONS),
+            ))
         })
     }
 

@@ -1,8 +1,8 @@
-//! Can these be the logs of all servers of a cluster? Every order of elections is tried.
+//! Decides whether a set of logs can be those of a whole cluster, by searching all orders of elections.
 //!
-//! What happens in a term happens at each server before what happens in the next one, so a run can be told term by term: somebody
-//! is elected or nobody, appends some entries, and sends others as much of its log as they get. Who votes and what a log becomes,
-//! the servers say.
+//! Every server handles the events of one term before those of the next, so the search proceeds term by term:
+//! at most one server is elected, appends some entries, and replicates a prefix of its log to each follower.
+//! Votes and log updates are computed by Raft servers.
 
 use crate::{Existence, Outcome, Scene, ServerInScene};
 use raftglass_raft::{Body, Entry, EntryId, Index, Message, ServerId, Term};
@@ -12,19 +12,19 @@ type Log = Vec<Term>;
 /// The log of each server.
 type Logs = Vec<Log>;
 
-/// After so many states the search gives up.
-const MOST: usize = 60_000;
-/// So many terms may follow in which no entry is made that stays.
-const LATER: u64 = 2;
+/// Maximum number of states, after which the search gives up.
+const MAX_STATES: usize = 60_000;
+/// Number of terms searched beyond the last term in the target logs.
+const EXTRA_TERMS: u64 = 2;
 
 impl Scene {
-    /// Whether a run of just these servers leads to their logs.
+    /// Searches for a run in which a cluster of exactly the scene's servers ends up with their logs.
     #[must_use]
-    pub fn is_whole_cluster(&self) -> Existence {
+    pub fn cluster_existence(&self) -> Existence {
         let goal: Logs = self.servers.iter().map(|server| server.log.clone()).collect();
         let servers = u8::try_from(goal.len()).unwrap_or(u8::MAX);
         let mut search = Search { goal, votes: BTreeMap::new(), appends: BTreeMap::new() };
-        // First what is needed alone, then all that can be.
+        // Try a pruned search first, then the exhaustive one.
         let reached = if search.run(true) == Some(true) { Some(true) } else { search.run(false) };
         match reached {
             Some(true) => Existence::Reached(servers),
@@ -36,27 +36,27 @@ impl Scene {
 
 struct Search {
     goal: Logs,
-    /// Whether the second one votes for the first.
+    /// Cache of whether a voter grants its vote, by the logs of candidate and voter.
     votes: BTreeMap<(Log, Log), bool>,
-    /// What the second log becomes when the first one is sent.
+    /// Cache of a follower's log after an AppendEntries, by the entries sent and its previous log.
     appends: BTreeMap<(Log, Log), Log>,
 }
 
 impl Search {
-    /// Whether the goal is reached; `None` if there is too much to try.
+    /// Returns whether the goal is reachable, or `None` if the search exceeds its limits.
     fn run(&mut self, only_needed: bool) -> Option<bool> {
         let last = self.goal.iter().flatten().copied().max().unwrap_or_default();
         let mut reached: BTreeSet<Logs> = [vec![Log::new(); self.goal.len()]].into();
-        for term in (1..=last.0.saturating_add(LATER)).map(Term) {
-            // Terms that are far apart are for nothing but more elections.
+        for term in (1..=last.0.saturating_add(EXTRA_TERMS)).map(Term) {
+            // Give up on large terms, which only add more elections.
             if term.0 > 40 {
                 return None;
             }
             for logs in reached.clone() {
                 for leader in 0..logs.len() {
-                    self.lead(&logs, leader, term, only_needed, &mut reached);
+                    self.explore_term(&logs, leader, term, only_needed, &mut reached);
                 }
-                if reached.len() > MOST {
+                if reached.len() > MAX_STATES {
                     return None;
                 }
             }
@@ -67,8 +67,8 @@ impl Search {
         Some(false)
     }
 
-    /// All that can come of a server's leadership.
-    fn lead(
+    /// Adds to `reached` every state that can result from `leader` leading `term`.
+    fn explore_term(
         &mut self,
         logs: &Logs,
         leader: usize,
@@ -81,14 +81,15 @@ impl Search {
         if votes <= logs.len() / 2 {
             return;
         }
-        // Of entries that do not stay, one is enough: it makes a log newer than all before.
-        let stays = self.goal.iter().map(|log| log.iter().filter(|other| **other == term).count()).max();
-        let most = stays.unwrap_or_default().max(usize::from(!only_needed));
-        let mut now: BTreeSet<Logs> = [logs.clone()].into();
-        for appended in 0..=most {
+        // One entry that is later overwritten is enough: it makes a log more up-to-date than all earlier
+        // ones.
+        let surviving = self.goal.iter().map(|log| log.iter().filter(|other| **other == term).count()).max();
+        let max_appended = surviving.unwrap_or_default().max(usize::from(!only_needed));
+        let mut states: BTreeSet<Logs> = [logs.clone()].into();
+        for appended in 0..=max_appended {
             if appended > 0 {
                 log.push(term);
-                now = now
+                states = states
                     .into_iter()
                     .map(|mut logs| {
                         logs[leader].clone_from(&log);
@@ -101,7 +102,7 @@ impl Search {
                 .filter(|sent| appended == 0 || sent.len() == log.len())
             {
                 for follower in (0..logs.len()).filter(|follower| *follower != leader) {
-                    let more = now.iter().filter_map(|logs| {
+                    let more = states.iter().filter_map(|logs| {
                         let log = self.appends(sent, &logs[follower]);
                         let is_new =
                             log != logs[follower] && (!only_needed || self.is_needed(follower, &log, term));
@@ -112,21 +113,22 @@ impl Search {
                         })
                     });
                     let more: Vec<Logs> = more.collect();
-                    now.extend(more);
+                    states.extend(more);
                 }
             }
-            reached.extend(now.iter().cloned());
-            if reached.len() > MOST {
+            reached.extend(states.iter().cloned());
+            if reached.len() > MAX_STATES {
                 return;
             }
         }
     }
 
-    /// Whether a log is the one that a server has in the end, or that with which somebody begins a later term.
-    fn is_needed(&self, server: usize, log: &Log, now: Term) -> bool {
-        let begins =
-            |goal: &Log| goal.starts_with(log) && goal.get(log.len()).is_some_and(|next| *next > now);
-        self.goal.get(server) == Some(log) || self.goal.iter().any(begins)
+    /// Returns whether `log` is the server's final log, or a prefix with which the leader of a later term
+    /// starts.
+    fn is_needed(&self, server: usize, log: &Log, term: Term) -> bool {
+        let starts_later_term =
+            |goal: &Log| goal.starts_with(log) && goal.get(log.len()).is_some_and(|next| *next > term);
+        self.goal.get(server) == Some(log) || self.goal.iter().any(starts_later_term)
     }
 
     fn votes(&mut self, candidate: &Log, voter: &Log) -> bool {
@@ -136,30 +138,41 @@ impl Search {
                 term: candidate.last().copied().unwrap_or_default(),
                 index: Index(candidate.len() as u64),
             };
-            matches!(answer(voter, Body::RequestVote { last_log }), Some(Outcome::Votes { grants: true, .. }))
+            matches!(
+                request_outcome(voter, Body::RequestVote { last_log }),
+                Some(Outcome::Votes { grants: true, .. })
+            )
         })
     }
 
     fn appends(&mut self, sent: &[Term], log: &Log) -> Log {
         let key = (sent.to_vec(), log.clone());
-        let become_ = || {
+        let compute = || {
             let entries = sent.iter().map(|term| Entry::command(*term, *b"x")).collect();
             let body =
                 Body::AppendEntries { prev_log: EntryId::default(), entries, leader_commit: Index::ZERO };
-            match answer(log, body) {
+            match request_outcome(log, body) {
                 Some(Outcome::Appends { log, .. }) => log,
                 _ => log.clone(),
             }
         };
-        self.appends.entry(key).or_insert_with(become_).clone()
+        self.appends.entry(key).or_insert_with(compute).clone()
     }
 }
 
-/// What a server with this log does in a term that is new to it.
-fn answer(log: &Log, body: Body) -> Option<Outcome> {
+/// Returns the outcome of a request from a newer term on a server with `log`.
+fn request_outcome(log: &Log, body: Body) -> Option<Outcome> {
     let [id, from] = [ServerId::new(1)?, ServerId::new(2)?];
     let term = log.last().copied().unwrap_or_default();
     let server =
         ServerInScene { id, up: true, leads: false, term, vote: None, log: log.clone(), commit: None };
     server.answer(&Message { from, to: id, term: Term(u64::from(u32::MAX)), body })
+}
+
+// Names from earlier releases.
+impl Scene {
+    #[doc(hidden)]
+    pub fn is_whole_cluster(&self) -> Existence {
+        self.cluster_existence()
+    }
 }

@@ -1,15 +1,15 @@
-//! Questions that are read from a file are answered as their authors did, and as this program does itself.
+//! Tests that the solver for JSON questions agrees with the questions' authors and with the generator.
 
 use super::questions::questions;
 use raftglass_exam::{Solved, json, solve};
 use raftglass_practice::Kind;
 
-/// The worked examples of universities' questions, each with the answer that was worked out by hand.
+/// Questions from university exams, each with an answer that was worked out by hand.
 const REFERENCE: &str = include_str!("reference.jsonl");
 
 fn solved(text: &str) -> Vec<Solved> {
-    let all = solve(text.as_bytes()).unwrap_or_else(|why| panic!("{why}\n{text}"));
-    all.into_iter().map(|one| one.unwrap_or_else(|why| panic!("{why}\n{text:.400}"))).collect()
+    let all = solve(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    all.into_iter().map(|one| one.unwrap_or_else(|error| panic!("{error}\n{text:.400}"))).collect()
 }
 
 #[test]
@@ -21,9 +21,9 @@ fn worked_examples_have_the_answers_of_their_authors() {
     }
 }
 
-/// Entry 4 of term 2 is on both, and entry 3 is not the same.
+/// S1 and S2 share entry 4 of term 2 but differ at entry 3.
 #[test]
-fn a_state_that_cannot_be_is_told() {
+fn reports_impossible_state() {
     let ask = |other: &str| {
         let text =
             format!(r#"{{"question":"Who can win?","servers":{{"S1":[1,1,1,2],"S2":{other},"S3":[1]}}}}"#);
@@ -37,17 +37,17 @@ fn a_state_that_cannot_be_is_told() {
     assert!(ask("[1,1,1,2,2]").starts_with("The votes"));
 }
 
-/// S1 leads term 3 and has committed four entries: whoever led term 4 had them, and a majority has them.
+/// S1 leads term 3 and has committed four entries, so a majority and the leader of term 4 must have them.
 #[test]
-fn a_state_that_contradicts_a_commit_index_is_told() {
+fn reports_state_that_contradicts_commit_index() {
     let leader = r#"{"id":"S1","leader":true,"term":3,"log":[1,1,2,2,3],"commit":4}"#;
     let logs = format!(
         r#"{{"question":"Which logs can a follower have?","servers":[{leader}],"options":["1 1 4","1 1 2 2","1 1 2 2 4"]}}"#
     );
     let one = &solved(&logs)[0];
     assert_eq!(one.answer, "B. 1 1 2 2; C. 1 1 2 2 4");
-    let why = "S1 has committed entry 3, so the leader of term 4 had the same entry.";
-    assert!(one.reason.sentence.contains(why), "{one:#?}");
+    let explanation = "S1 has committed entry 3, so the leader of term 4 had the same entry.";
+    assert!(one.reason.sentence.contains(explanation), "{one:#?}");
 
     let ask = |question: &str, second: &str, third: &str| {
         let servers = format!(r#"[{leader},{{"id":"S2","log":{second}}},{{"id":"S3","log":{third}}}]"#);
@@ -55,7 +55,7 @@ fn a_state_that_contradicts_a_commit_index_is_told() {
     };
     let one = ask("Who can win?", "[1,1,4]", "[1,1,2,2]");
     assert!(one.reason.sentence.starts_with("The logs shown cannot exist together: 1 1 4."), "{one:#?}");
-    assert!(one.reason.sentence.contains(why), "{one:#?}");
+    assert!(one.reason.sentence.contains(explanation), "{one:#?}");
     let one = ask("Who can win?", "[1,1,2]", "[1,1]");
     assert!(one.reason.sentence.starts_with("The logs shown contradict S1's commitIndex, 4:"), "{one:#?}");
     assert!(ask("Who can win?", "[1,1,2]", "[1,1,2,2]").reason.sentence.starts_with("The votes"));
@@ -63,9 +63,9 @@ fn a_state_that_contradicts_a_commit_index_is_told() {
     assert_eq!(ask("Are these logs possible?", "[1,1]", "[1,1,2,2]").answer, "Yes");
 }
 
-/// What the leader knew when it was elected decides, and only the first question says it.
+/// The answer depends on the leader's commitIndex at its election, which only the first question states.
 #[test]
-fn an_assumed_commit_index_is_told() {
+fn reports_assumed_commit_index() {
     let ask = |known: &str| {
         let servers = r#"{"S1":[1,2,2,4],"S2":[1,2,2],"S3":[1],"S4":[1,2,2],"S5":[1]}"#;
         let text = format!(
@@ -81,7 +81,7 @@ fn an_assumed_commit_index_is_told() {
 }
 
 #[test]
-fn a_wrong_answer_in_the_file_is_named() {
+fn reports_wrong_answer_in_file() {
     let changed = [
         ("\"answer\":4}", "\"answer\":3}"),
         ("\"right\":true", "\"right\":false"),
@@ -95,9 +95,9 @@ fn a_wrong_answer_in_the_file_is_named() {
     }
 }
 
-/// The answer is found from what the question shows: what the file says of it is taken out before.
+/// The solver must use only the state shown, so the marks are removed from the options.
 #[test]
-fn own_questions_are_answered_as_they_were_made() {
+fn solves_generated_questions_correctly() {
     for kind in Kind::ALL {
         for question in questions(*kind).take(24) {
             let written = json(&question);
@@ -115,7 +115,7 @@ fn own_questions_are_answered_as_they_were_made() {
 }
 
 #[test]
-fn files_are_read_as_people_save_them() {
+fn accepts_common_file_formats_and_encodings() {
     let lines: Vec<&str> = REFERENCE.lines().take(3).collect();
     let expected: Vec<String> = solved(&lines.join("\n")).into_iter().map(|one| one.answer).collect();
     let array = format!("[{}]", lines.join(","));
@@ -136,16 +136,16 @@ fn files_are_read_as_people_save_them() {
 }
 
 #[test]
-fn what_is_missing_is_named() {
+fn reports_missing_or_invalid_input() {
     let one = |text: &str| solve(text.as_bytes()).map(|mut all| all.remove(0).map(|one| one.answer));
-    for (text, why) in [
+    for (text, message) in [
         ("", "This file contains no questions."),
         ("{\"kind\":\"elected\",\n\"servers\" []}", "Line 2 is not valid JSON."),
         ("\"elected\"", "Line 1 is not valid JSON."),
     ] {
-        assert_eq!(one(text), Err(why.to_owned()), "{text}");
+        assert_eq!(one(text), Err(message.to_owned()), "{text}");
     }
-    for (text, why) in [
+    for (text, message) in [
         (r#"{"kind":"elected"}"#, "“servers” is missing."),
         (r#"{"kind":"elections"}"#, "Unknown question kind “elections”."),
         (r#"{"kind":"elected","servers":[{"id":"S1"}]}"#, "“log” is missing for S1"),
@@ -186,7 +186,7 @@ fn what_is_missing_is_named() {
             "The message has no “prevLogIndex”.",
         ),
     ] {
-        let found = one(text).expect("it is read").expect_err(text);
-        assert!(found.starts_with(why), "{text}: {found}");
+        let found = one(text).expect("the file is valid JSON").expect_err(text);
+        assert!(found.starts_with(message), "{text}: {found}");
     }
 }

@@ -1,35 +1,38 @@
-//! The quiz of the Raft user study: what our runs say is what its authors say.
+//! Tests that the computed answers to the quiz of the Raft user study agree with its authors' answers.
 
 use raftglass_exam::{points, study_key, study_sheet};
 use raftglass_practice::{Answer, Kind, Prompt, QuestionFilter, Series, Study};
 use raftglass_script::script::{self, Script};
 use raftglass_text::{practice as words, study};
 
-/// The right answers in appendix A.1 of the dissertation, as places from 0 on.
-const AUTHORS: [&[usize]; 7] = [&[1, 2], &[0, 1], &[2, 4], &[0], &[1], &[3], &[2]];
+/// Correct answers from appendix A.1 of the dissertation, as zero-based option positions.
+const AUTHORS_ANSWERS: [&[usize]; 7] = [&[1, 2], &[0, 1], &[2, 4], &[0], &[1], &[3], &[2]];
 
 #[test]
 fn runs_agree_with_the_authors() {
-    for (question, right) in Study::questions().zip(AUTHORS) {
+    for (question, right) in Study::questions().zip(AUTHORS_ANSWERS) {
         assert_eq!(question.right(), Answer::Chosen(right.to_vec()), "{question:#?}");
-        for place in 0..question.options().len() {
-            let answer = Answer::Chosen(vec![place]);
+        for position in 0..question.options().len() {
+            let answer = Answer::Chosen(vec![position]);
             let run = question.watch(&answer);
-            assert!(!question.is_shown(&answer) || script::run(&run).is_ok(), "{place} {question:#?}");
-            assert!(!words::claim(&question.options()[place].claim).is_empty());
+            assert!(
+                !question.has_demonstration(&answer) || script::run(&run).is_ok(),
+                "{position} {question:#?}"
+            );
+            assert!(!words::claim(&question.options()[position].claim).is_empty());
         }
         assert!(!words::reason(&question).sentence.is_empty() && !words::asked(&question).is_empty());
-        script::run(&Script { lines: question.shown() }).expect("what is seen while it is asked");
+        script::run(&Script { lines: question.shown() }).expect("the script for the question's state runs");
     }
 }
 
 #[test]
-fn it_is_asked_from_its_first_question_to_its_last() {
-    let wanted: QuestionFilter = "study".parse().expect("a kind");
-    assert_eq!((wanted.kind, wanted.length()), (Some(Kind::Study), 7));
+fn quiz_questions_are_asked_in_order() {
+    let filter: QuestionFilter = "study".parse().expect("a kind");
+    assert_eq!((filter.kind, filter.length()), (Some(Kind::Study), 7));
     let mut series = Series::default();
     for question in Study::questions() {
-        assert_eq!(wanted.after(&series).seed, Some(question.name.seed));
+        assert_eq!(filter.after(&series).seed, Some(question.name.seed));
         series.ask(question.name);
         series.answer(&question, question.right());
     }
@@ -47,7 +50,7 @@ fn the_sheet_can_be_compared_with_the_study() {
     let (sheet, key) = (study_sheet(), study_key());
     for (question, number) in Study::questions().zip(1..) {
         assert_eq!(question.name.study(), Some(number));
-        // Only logs are given to choose from.
+        // Only questions about possible logs list their options.
         let option = format!(">A. {}<", words::claim(&question.options()[0].claim));
         assert_eq!(sheet.contains(&option), matches!(question.asked, Prompt::Possible(_)), "{option}");
         let rules = raftglass_exam::escaped(study::marking(number));

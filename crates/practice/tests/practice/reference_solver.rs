@@ -1,5 +1,5 @@
-//! The right answers once more, from what the question shows alone: by the rules of the paper in their plainest form, where the
-//! questions were made by running servers.
+//! An independent solver for cross-checking. It applies the paper's rules directly to the state shown,
+//! without running servers.
 
 use raftglass_practice::{
     AfterStory, Answer, Claim, Committed, Existence, Outcome, Prompt, Question, Refusals, Scene,
@@ -7,12 +7,13 @@ use raftglass_practice::{
 };
 use raftglass_raft::{Backtracking, Body, EntryId, Index, Message, ServerId, ServerSet, Term};
 
-/// The answer by another way; `None` for stories, which the simulator tells again.
+/// Computes the correct answer. Returns `None` for stories, which are checked against the simulator, and for
+/// prewritten options.
 pub fn answer(question: &Question) -> Option<Answer> {
     let scene = &question.scene;
-    let chosen = |is: &dyn Fn(&Claim) -> bool| {
-        let right = question.options().iter().enumerate().filter(|(_, option)| is(&option.claim));
-        Some(Answer::Chosen(right.map(|(place, _)| place).collect()))
+    let chosen = |predicate: &dyn Fn(&Claim) -> bool| {
+        let right = question.options().iter().enumerate().filter(|(_, option)| predicate(&option.claim));
+        Some(Answer::Chosen(right.map(|(position, _)| position).collect()))
     };
     match &question.asked {
         Prompt::Elected(elected) => match elected.candidate {
@@ -32,10 +33,13 @@ pub fn answer(question: &Question) -> Option<Answer> {
             fits
         }),
         Prompt::Message(arrives) => {
-            let outcome = figure_2(scene.server(arrives.message.to).expect("it is shown"), &arrives.message);
+            let outcome = figure_2(
+                scene.server(arrives.message.to).expect("the server is in the scene"),
+                &arrives.message,
+            );
             chosen(&|claim| matches!(claim, Claim::Outcome(other) if *other == outcome))
         }
-        Prompt::Refusals(refusals) => Some(Answer::Number(refused(scene, refusals))),
+        Prompt::Refusals(refusals) => Some(Answer::Number(count_rejections(scene, refusals))),
         Prompt::Story(AfterStory::NextLeader { term, .. }) => {
             let winners: ServerSet =
                 scene.servers.iter().map(|server| server.id).filter(|id| wins(scene, *id, None)).collect();
@@ -73,9 +77,10 @@ fn server(claim: &Claim) -> ServerId {
     if let Claim::Server(server) = claim { *server } else { panic!("{claim:?}") }
 }
 
-/// §5.4.1: the term of the last entry first, then the length.
+/// Returns the servers that vote for `candidate`, comparing the last term first and then the log length
+/// (§5.4.1).
 fn votes(scene: &Scene, candidate: ServerId) -> ServerSet {
-    let mine = scene.server(candidate).expect("it is shown");
+    let mine = scene.server(candidate).expect("the server is in the scene");
     let last = |log: &[Term]| (log.last().copied(), log.len());
     let grants = |voter: &&ServerInScene| voter.up && last(&voter.log) <= last(&mine.log);
     scene.servers.iter().filter(grants).map(|voter| voter.id).collect()
@@ -99,7 +104,7 @@ fn can_be_lost(scene: &Scene, entry: EntryId) -> bool {
 
 /// “If there exists an N such that N > commitIndex, a majority of matchIndex\[i\] ≥ N, and log\[N\].term == currentTerm”.
 fn commit_index(scene: &Scene, leader: ServerId, term: Term) -> Index {
-    let log = &scene.server(leader).expect("it is shown").log;
+    let log = &scene.server(leader).expect("the server is in the scene").log;
     let commits = |index: &usize| {
         let same = |server: &&ServerInScene| server.log.get(..*index) == log.get(..*index);
         log[index - 1] == term && scene.servers.iter().filter(same).count() > scene.servers.len() / 2
@@ -107,13 +112,13 @@ fn commit_index(scene: &Scene, leader: ServerId, term: Term) -> Index {
     Index((1..=log.len()).rev().find(commits).unwrap_or(0) as u64)
 }
 
-/// Log Matching: up to the last entry that is the same, all are.
+/// Returns whether two logs satisfy Log Matching: they are equal up to their last shared entry.
 fn matches_log(one: &[Term], other: &[Term]) -> bool {
     let shared = one.iter().zip(other).rposition(|(one, other)| one == other);
     shared.is_none_or(|last| one[..=last] == other[..=last])
 }
 
-/// What the receiver of a request does, line by line.
+/// Applies the receiver rules of Figure 2 to a request.
 fn figure_2(server: &ServerInScene, message: &Message) -> Outcome {
     let (term, vote) =
         if message.term > server.term { (message.term, None) } else { (server.term, server.vote) };
@@ -134,11 +139,11 @@ fn figure_2(server: &ServerInScene, message: &Message) -> Outcome {
                 return refused;
             }
             let mut log = server.log.clone();
-            for (place, entry) in (previous..).zip(entries.iter()) {
-                if log.get(place).is_some_and(|own| *own != entry.term) {
-                    log.truncate(place);
+            for (position, entry) in (previous..).zip(entries.iter()) {
+                if log.get(position).is_some_and(|own| *own != entry.term) {
+                    log.truncate(position);
                 }
-                if place == log.len() {
+                if position == log.len() {
                     log.push(entry.term);
                 }
             }
@@ -149,9 +154,10 @@ fn figure_2(server: &ServerInScene, message: &Message) -> Outcome {
     }
 }
 
-/// nextIndex goes back until the entry before it is the same: by one, or over a whole term with the follower's hint.
-fn refused(scene: &Scene, refusals: &Refusals) -> u64 {
-    let log = |id| &scene.server(id).expect("it is shown").log;
+/// Counts rejections while nextIndex decreases until the logs match, by one entry or by a whole term using
+/// the follower's hint.
+fn count_rejections(scene: &Scene, refusals: &Refusals) -> u64 {
+    let log = |id| &scene.server(id).expect("the server is in the scene").log;
     let (leader, follower) = (log(refusals.leader), log(refusals.follower));
     let (mut previous, mut count) = (leader.len(), 0);
     while previous > 0 && follower.get(previous - 1) != leader.get(previous - 1) {
@@ -163,7 +169,10 @@ fn refused(scene: &Scene, refusals: &Refusals) -> u64 {
                 // The leader's last entry of the conflicting term, or the one before the follower's first.
                 let mine = leader[..previous].iter().rposition(|term| term == conflict).map(|last| last + 1);
                 mine.unwrap_or_else(|| {
-                    follower.iter().position(|term| term == conflict).expect("it is there")
+                    follower
+                        .iter()
+                        .position(|term| term == conflict)
+                        .expect("the follower has the conflicting term")
                 })
             }
         };
@@ -171,12 +180,13 @@ fn refused(scene: &Scene, refusals: &Refusals) -> u64 {
     count
 }
 
-/// Each server votes for itself when its timer runs out, or before that for whoever asks first.
+/// Returns the election's winner and the time of its victory. Each server votes for the first candidate whose
+/// request arrives, or for itself if its timer fires earlier.
 fn election(timing: &Timing) -> Option<(ServerId, u64)> {
     let members = timing.members();
-    let asked = |voter: ServerId| {
-        let asks = timing.timers.iter().filter(|(candidate, at)| {
-            // Who has voted for another one by then does not stand.
+    let first_request = |voter: ServerId| {
+        let candidates = timing.timers.iter().filter(|(candidate, at)| {
+            // A server that has already voted does not become a candidate.
             let earlier = timing.timers.iter().find(|(other, _)| other != candidate);
             earlier.is_none_or(|(other, other_at)| {
                 other_at + timing.between(*other, *candidate).unwrap_or(0) > *at
@@ -186,21 +196,21 @@ fn election(timing: &Timing) -> Option<(ServerId, u64)> {
             let delay = if *candidate == voter { Some(0) } else { timing.between(*candidate, voter) };
             Some((at + delay?, *candidate))
         };
-        asks.filter_map(reaches).min()
+        candidates.filter_map(reaches).min()
     };
     let first: Vec<(ServerId, u64, ServerId)> = members
         .iter()
         .filter(|voter| *voter != timing.crashed)
-        .filter_map(|voter| asked(voter).map(|(at, candidate)| (voter, at, candidate)))
+        .filter_map(|voter| first_request(voter).map(|(at, candidate)| (voter, at, candidate)))
         .collect();
     let wins = |(candidate, _): &(ServerId, u64)| {
-        let mut back: Vec<u64> = first
+        let mut reply_times: Vec<u64> = first
             .iter()
             .filter(|(_, _, vote)| vote == candidate)
             .map(|(voter, at, _)| at + timing.between(*candidate, *voter).unwrap_or(0))
             .collect();
-        back.sort_unstable();
-        back.get(members.len() / 2).map(|at| (*candidate, *at))
+        reply_times.sort_unstable();
+        reply_times.get(members.len() / 2).map(|at| (*candidate, *at))
     };
     timing.timers.iter().find_map(wins)
 }

@@ -1,4 +1,5 @@
-//! Checks that the simulator reaches a question's state and answer, although messages and disks take time there.
+//! Checks that the simulator, in which messages and disk writes take time, reproduces a question's state and
+//! answer.
 
 use super::question::Question;
 use super::scene::ServerInScene;
@@ -7,17 +8,18 @@ use raftglass_script::script::{self, Script};
 use raftglass_sim::Server;
 
 impl Question {
-    /// Whether a simulated cluster comes to the state that it shows, and goes on from there to its right answer.
-    pub(super) fn is_reached(&self) -> bool {
+    /// Returns whether a simulated cluster reaches the question's state and then demonstrates the correct
+    /// answer.
+    pub(super) fn is_reproducible(&self) -> bool {
         let Ok(world) = script::run(&Script { lines: self.before.clone() }) else { return false };
         let mut servers = self.scene.servers.iter();
-        servers.all(|shown| world.server(shown.id).is_some_and(|server| shown.is_like(server)))
+        servers.all(|shown| world.server(shown.id).is_some_and(|server| shown.matches(server)))
             && script::run(&self.watch(&self.right())).is_ok()
     }
 }
 
 impl ServerInScene {
-    fn is_like(&self, server: &Server) -> bool {
+    fn matches(&self, server: &Server) -> bool {
         let disk = server.disk().durable();
         let log = disk.log().iter_from(Index(1)).map(|(_, entry)| entry.term);
         let leads = server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));

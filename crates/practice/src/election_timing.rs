@@ -1,9 +1,10 @@
-//! Election timing (§5.2): the leader has crashed, and timers run out one after the other. The simulator runs the election.
+//! Generates questions about election timing (§5.2): the leader has crashed, and election timers fire one
+//! after the other. The simulator computes the result.
 
 use super::misconception::Misconception;
-use super::name::{Level, Name};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
-use super::scenario::{act, expect, one, step, wait};
+use super::question_name::{Level, Name};
+use super::scenario::{act, expect, random_server, step, wait};
 use super::scene::Scene;
 use super::shuffle::shuffle;
 use raftglass_raft::{Options, Raft, Role, ServerId, ServerSet, Term};
@@ -12,49 +13,50 @@ use raftglass_script::script::{
 };
 use raftglass_sim::{Action, Generator, Micros, Setup, Span, World};
 
-/// An election, in milliseconds from the crash of the leader.
+/// Setup and result of an election after the leader's crash. Times are in milliseconds since the crash.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Timing {
-    /// Who has crashed.
+    /// Leader that crashed.
     pub crashed: ServerId,
-    /// The term of the election.
+    /// Term of the election.
     pub term: Term,
-    /// Whose election timers run out, and when; those of the others run for much longer.
+    /// Servers whose election timers fire, each with its time in milliseconds. All other timers are much
+    /// longer.
     pub timers: Vec<(ServerId, u64)>,
-    /// How long a message takes between two servers, in both directions, for each two that run.
+    /// One-way message delay in milliseconds for each pair of running servers, equal in both directions.
     pub delays: Vec<(ServerId, ServerId, u64)>,
-    /// The votes that each candidate gets in that term.
+    /// Votes that each candidate receives in the election's term.
     pub votes: Vec<(ServerId, ServerSet)>,
-    /// Who wins, and when.
+    /// Winner and the time of its victory in milliseconds, or `None` for a split vote.
     pub won: Option<(ServerId, u64)>,
-    /// Whether it is asked when there is a leader, and not who it is.
+    /// Whether the question asks for the time of the victory rather than for the winner.
     pub asks_when: bool,
 }
 
 impl Timing {
-    /// The servers of the cluster.
+    /// Returns all servers of the cluster, including the crashed leader.
     #[must_use]
     pub fn members(&self) -> ServerSet {
         let pairs = self.delays.iter().flat_map(|(one, other, _)| [*one, *other]);
         pairs.chain([self.crashed]).collect()
     }
 
-    /// How long a message takes, if it is the same for all.
+    /// Returns the message delay in milliseconds if it is the same for all pairs of servers.
     #[must_use]
     pub fn delay(&self) -> Option<u64> {
         let (_, _, first) = self.delays.first()?;
         self.delays.iter().all(|(_, _, delay)| delay == first).then_some(*first)
     }
 
-    /// How long a message takes between two servers.
+    /// Returns the message delay between two running servers, in milliseconds.
     #[must_use]
     pub fn between(&self, one: ServerId, other: ServerId) -> Option<u64> {
-        let is =
+        let is_pair =
             |(from, to, _): &&(ServerId, ServerId, u64)| [(one, other), (other, one)].contains(&(*from, *to));
-        self.delays.iter().find(is).map(|(_, _, delay)| *delay)
+        self.delays.iter().find(is_pair).map(|(_, _, delay)| *delay)
     }
 
-    /// When the candidates that run have the replies of others, in this order.
+    /// Returns the times at which `candidate` receives the other servers' replies, in ascending order.
     fn replies(&self, candidate: ServerId) -> Vec<u64> {
         let start = self.timers.iter().find(|(server, _)| *server == candidate).map_or(0, |(_, at)| *at);
         let others = self.members().iter().filter_map(|other| self.between(candidate, other));
@@ -63,30 +65,32 @@ impl Timing {
         replies
     }
 
-    /// When there is a leader, or the last reply has come without one.
-    pub(super) fn decided(&self) -> u64 {
+    /// Returns the time at which a candidate wins or, in a split vote, the last reply arrives.
+    pub(super) fn decided_at(&self) -> u64 {
         let last = self.timers.iter().filter_map(|(candidate, _)| self.replies(*candidate).last().copied());
         self.won.map(|(_, at)| at).or(last.max()).unwrap_or_default()
     }
 }
 
-/// All is over by then: the last timer, and a message there and back.
-const END: Micros = Micros::from_millis(400);
+/// Upper bound for an election's duration: the last timer plus one round trip.
+const MAX_DURATION: Micros = Micros::from_millis(400);
 
-pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
+/// Makes one attempt to generate a question. Returns `None` if the random election is unsuitable.
+pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     let servers = if name.level == Level::Easy && rng.below(2) == 0 { 3 } else { 5 };
     let members = ServerSet::up_to(servers);
-    let crashed = one(members, rng)?;
+    let crashed = random_server(members, rng)?;
     let mut running: Vec<ServerId> = members.iter().filter(|server| *server != crashed).collect();
-    // Timers lie an odd number of milliseconds apart and messages take an even one, so that nothing comes at the same time.
-    let same = 2 * (3 + rng.below(8));
+    // Timers are an odd number of milliseconds apart and delays are even, so that the candidates' events
+    // never coincide.
+    let uniform_delay = 2 * (3 + rng.below(8));
     let mut delays = Vec::new();
-    for (place, one) in running.iter().enumerate() {
-        for other in running.iter().skip(place + 1) {
+    for (position, one) in running.iter().enumerate() {
+        for other in running.iter().skip(position + 1) {
             delays.push((
                 *one,
                 *other,
-                if name.level == Level::Easy { same } else { 2 * (2 + rng.below(14)) },
+                if name.level == Level::Easy { uniform_delay } else { 2 * (2 + rng.below(14)) },
             ));
         }
     }
@@ -95,24 +99,24 @@ pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
     let timers: Vec<(ServerId, u64)> =
         running.iter().copied().zip([first, first + 1 + 2 * rng.below(12)]).collect();
     let asks_when = name.level == Level::Hard;
-    // By the seed alone: some ends are much rarer than others.
-    let end = name.seed.chance("end", 0).below(3);
+    // Chosen by the seed, not per attempt, because some outcomes are much rarer than others.
+    let outcome = name.seed.rng("end", 0).below(3);
     let timing = Timing { crashed, term: Term(1), timers, delays, votes: Vec::new(), won: None, asks_when };
     let timing = timing.elect()?;
     let before = timing.lines();
     let (first, second) = (timing.timers.first()?.0, timing.timers.get(1)?.0);
-    let (scene, story, asked) = (Scene { servers: Vec::new() }, Vec::new(), Prompt::Timing(timing.clone()));
+    let (scene, story, prompt) = (Scene { servers: Vec::new() }, Vec::new(), Prompt::Timing(timing.clone()));
     if asks_when {
         let (winner, at) = timing.won?;
         let start = timing.timers.iter().find(|(server, _)| *server == winner)?.1;
         let replies = timing.replies(winner);
         let needed = members.majority() - 1;
-        let beliefs = [
+        let wrong_answers = [
             (Misconception::ReplyTakesNoTime, start + (at - start) / 2),
             (Misconception::OwnVoteForgotten, *replies.get(needed)?),
             (Misconception::FirstVoteIsEnough, *replies.first()?),
         ];
-        let mistakes = beliefs.map(|(why, at)| (why, Answer::Number(at))).to_vec();
+        let mistakes = wrong_answers.map(|(misconception, at)| (misconception, Answer::Number(at))).to_vec();
         let leads = Fact::Is(ServerStatus::Leader);
         let shows = vec![
             wait(Micros::from_millis(at - 1)),
@@ -121,11 +125,11 @@ pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
             expect(winner, leads),
         ];
         let answers = Answers::Number { right: at, shows };
-        return Question { name, scene, story, asked, answers, mistakes, before }.accepted();
+        return Question { name, scene, story, asked: prompt, answers, mistakes, before }.validated();
     }
     let winner = timing.won.map(|(winner, _)| winner);
     // With equal delays, the second candidate cannot win.
-    let wanted = match end {
+    let wanted = match outcome {
         0 => None,
         1 if name.level != Level::Easy => Some(second),
         _ => Some(first),
@@ -136,27 +140,27 @@ pub(super) fn draw(name: Name, rng: &mut Generator) -> Option<Question> {
     let mut claims = vec![Some(first), Some(second)];
     claims.sort_unstable();
     claims.push(None);
-    let place = |claim: Option<ServerId>| Answer::chosen(claims.iter().map(|other| *other == claim));
+    let answer_for = |claim: Option<ServerId>| Answer::chosen(claims.iter().map(|other| *other == claim));
     let mistakes = vec![
-        (Misconception::FirstTimeoutWins, place(Some(first))),
-        (Misconception::LaterCandidateWins, place(Some(second))),
-        (Misconception::VotesAlwaysSplit, place(None)),
+        (Misconception::FirstTimeoutWins, answer_for(Some(first))),
+        (Misconception::LaterCandidateWins, answer_for(Some(second))),
+        (Misconception::VotesAlwaysSplit, answer_for(None)),
     ];
-    let ends = match winner {
+    let final_check = match winner {
         Some(winner) => expect(winner, Fact::Is(ServerStatus::Leader)),
         None => step(Step::Expect(Condition::Servers(ServerSelector::None, Fact::Is(ServerStatus::Leader)))),
     };
     let option = |claim: &Option<ServerId>| Choice {
         claim: claim.map_or(Claim::Nobody, Claim::Server),
         right: *claim == winner,
-        shows: vec![wait(END), ends.clone()],
+        shows: vec![wait(MAX_DURATION), final_check.clone()],
     };
     let answers = Answers::One(claims.iter().map(option).collect());
-    Question { name, scene, story, asked, answers, mistakes, before }.accepted()
+    Question { name, scene, story, asked: prompt, answers, mistakes, before }.validated()
 }
 
 impl Timing {
-    /// A leader is elected and crashes, and the timers are set.
+    /// Returns script lines that elect a leader, crash it, and set the link delays and timers.
     fn lines(&self) -> Vec<Line> {
         let timing = self;
         let servers = u8::try_from(self.members().len()).unwrap_or(u8::MAX);
@@ -187,7 +191,8 @@ impl Timing {
         lines
     }
 
-    /// Runs the election: finds out its term, its votes and who wins. `None` if there is more than one, or no such cluster.
+    /// Simulates the election and fills in `term`, `votes` and `won`. Returns `None` if the setup is invalid
+    /// or the servers do not all end in the election's term.
     #[must_use]
     pub fn elect(self) -> Option<Timing> {
         let mut timing = self;
@@ -198,7 +203,7 @@ impl Timing {
             let leads = |raft: &&Raft| matches!(raft.role(), Role::Leader(_));
             world.servers().filter_map(|server| server.raft()).find(leads).map(Raft::id)
         };
-        while world.next_event_at().is_some_and(|at| at <= start.plus(END)) {
+        while world.next_event_at().is_some_and(|at| at <= start.plus(MAX_DURATION)) {
             world.step();
             if let Some(winner) = leader(&world).filter(|_| timing.won.is_none()) {
                 timing.won = Some((winner, world.now().since(start).0 / 1_000));

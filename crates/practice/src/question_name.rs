@@ -1,0 +1,225 @@
+//! Question names (kind, level and seed), and generation of the question that a name identifies.
+
+use super::question::Question;
+use super::{
+    apply_count, committed_entries, election_timing, election_winners, message_handling, possible_logs,
+    safety_violation, story_outcome, true_statements, user_study,
+};
+use raftglass_sim::Generator;
+use std::fmt;
+
+/// Topic of a question.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Kind {
+    /// Asks which servers can be elected, or which vote for a candidate.
+    Elected,
+    /// Asks which entries are committed or can still be lost.
+    Committed,
+    /// Asks which logs can exist.
+    Possible,
+    /// Asks how a server handles a message.
+    Message,
+    /// Asks for the outcome of a sequence of partitions and crashes.
+    Story,
+    /// Asks which safety property is violated first when a rule is changed.
+    Rule,
+    /// Asks which safety property is violated first when a server loses state.
+    Lost,
+    /// Asks how often a command is applied.
+    Applied,
+    /// Asks which server wins an election, or when, given timeouts and message delays.
+    Timing,
+    /// Asks which statements about a cluster state are true.
+    Statements,
+    /// The fixed quiz of the Raft user study. Its questions are asked only on explicit request.
+    Study,
+}
+
+/// Difficulty of a question, measured by the number of rules that must be combined rather than by cluster
+/// size.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Level {
+    /// Requires one rule.
+    Easy,
+    /// Requires two rules.
+    Medium,
+    /// Requires three or more rules, or reasoning about future events.
+    Hard,
+}
+
+/// Seed for all randomness in a question. Each version of the generator has its own, equally large range of
+/// seeds.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct Seed(u64);
+
+/// Identifier of a question, from which the question can be generated again.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Name {
+    /// Topic of the question.
+    pub kind: Kind,
+    /// Difficulty of the question.
+    pub level: Level,
+    /// Seed that selects the question among those of its kind and level.
+    pub seed: Seed,
+}
+
+impl Kind {
+    /// All randomly generated kinds, in teaching order. Excludes [`Kind::Study`].
+    pub const ALL: &'static [Kind] = &[
+        Kind::Elected,
+        Kind::Committed,
+        Kind::Possible,
+        Kind::Message,
+        Kind::Story,
+        Kind::Rule,
+        Kind::Lost,
+        Kind::Applied,
+        Kind::Timing,
+        Kind::Statements,
+    ];
+
+    /// Returns the name used in URLs and files, such as `elected`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Kind::Elected => "elected",
+            Kind::Committed => "committed",
+            Kind::Possible => "possible",
+            Kind::Message => "message",
+            Kind::Story => "story",
+            Kind::Rule => "rule",
+            Kind::Lost => "lost",
+            Kind::Applied => "applied",
+            Kind::Timing => "timing",
+            Kind::Statements => "statements",
+            Kind::Study => "study",
+        }
+    }
+
+    /// Returns the kind with the given name, if any.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Kind> {
+        Kind::ALL.iter().copied().chain([Kind::Study]).find(|kind| kind.name() == name)
+    }
+}
+
+impl Level {
+    /// All levels, easiest first.
+    pub const ALL: [Level; 3] = [Level::Easy, Level::Medium, Level::Hard];
+
+    /// Returns the level's number, from 1 (easy) to 3 (hard).
+    #[must_use]
+    pub fn number(self) -> u8 {
+        self as u8 + 1
+    }
+
+    /// Returns the level with the given number, or `None` unless it is 1, 2 or 3.
+    #[must_use]
+    pub fn numbered(number: u8) -> Option<Level> {
+        Level::ALL.into_iter().find(|level| level.number() == number)
+    }
+}
+
+impl Seed {
+    /// Newest version of the question generator. Versions start at 1.
+    pub const VERSION: u64 = 2;
+
+    /// Number of seeds per version, large enough that an exam's seed cannot be found by brute force.
+    const SEEDS_PER_VERSION: u64 = 100_000_000_000_000;
+
+    /// Exclusive upper bound of valid seeds.
+    pub const LIMIT: u64 = Seed::VERSION * Seed::SEEDS_PER_VERSION;
+
+    /// Creates a seed. Returns `None` if `number` belongs to a newer version of the generator.
+    #[must_use]
+    pub const fn new(number: u64) -> Option<Seed> {
+        if number < Seed::LIMIT { Some(Seed(number)) } else { None }
+    }
+
+    /// Returns the seed as a number.
+    #[must_use]
+    pub const fn number(self) -> u64 {
+        self.0
+    }
+
+    /// Returns the generator version that the seed belongs to, starting at 1.
+    pub(super) fn version(self) -> u64 {
+        self.0 / Seed::SEEDS_PER_VERSION + 1
+    }
+
+    /// Derives an independent seed of the newest version for each `number`, for example for the questions of
+    /// an exam.
+    #[must_use]
+    pub fn derive(self, number: u64) -> Seed {
+        Seed::draw(&mut self.rng("exam", number))
+    }
+
+    /// Returns a random seed of the newest version, which generates the widest variety of states.
+    #[must_use]
+    pub fn draw(rng: &mut Generator) -> Seed {
+        Seed(Seed::LIMIT - Seed::SEEDS_PER_VERSION + rng.below(Seed::SEEDS_PER_VERSION))
+    }
+
+    /// Returns an independent random number generator for each `purpose` and `number`.
+    pub(super) fn rng(self, purpose: &str, number: u64) -> Generator {
+        Generator::new(self.0, purpose.as_bytes(), number)
+    }
+}
+
+impl Name {
+    /// Generates the question. The same name always gives the same question.
+    #[must_use]
+    pub fn question(self) -> Question {
+        let mut generator = QuestionGenerator::new(self);
+        loop {
+            if let Some(question) = generator.attempt() {
+                return question;
+            }
+        }
+    }
+}
+
+/// Generates a question incrementally. Many random states are unsuitable, so generation takes several short
+/// attempts, between which the caller can do other work.
+#[derive(Clone, Debug)]
+pub struct QuestionGenerator {
+    name: Name,
+    purpose: String,
+    attempt: u64,
+}
+
+impl QuestionGenerator {
+    /// Creates a generator for the question with the given name.
+    #[must_use]
+    pub fn new(name: Name) -> QuestionGenerator {
+        QuestionGenerator { name, purpose: format!("practice {name}"), attempt: 0 }
+    }
+
+    /// Makes one attempt. Returns `None` if its state was unsuitable; the first question returned is the one
+    /// that the name identifies.
+    pub fn attempt(&mut self) -> Option<Question> {
+        let name = self.name;
+        let mut rng = name.seed.rng(&self.purpose, self.attempt);
+        self.attempt += 1;
+        let generated = match name.kind {
+            Kind::Elected => election_winners::generate(name, &mut rng),
+            Kind::Committed => committed_entries::generate(name, &mut rng),
+            Kind::Possible => possible_logs::generate(name, &mut rng),
+            Kind::Message => message_handling::generate(name, &mut rng),
+            Kind::Story => story_outcome::generate(name, &mut rng),
+            Kind::Rule | Kind::Lost => safety_violation::generate(name, &mut rng),
+            Kind::Applied => apply_count::generate(name, &mut rng),
+            Kind::Timing => election_timing::generate(name, &mut rng),
+            Kind::Statements => true_statements::generate(name, &mut rng),
+            Kind::Study => return user_study::question(name),
+        };
+        generated.filter(Question::is_reproducible)
+    }
+}
+
+impl fmt::Display for Name {
+    /// Formats the name as kind, level and seed, for example `elected-2-71`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-{}-{}", self.kind.name(), self.level.number(), self.seed.0)
+    }
+}
