@@ -6,8 +6,8 @@
 //! host measures the time.
 
 use raftglass::raft::{Role, ServerId};
-use raftglass::run::travel::{Boarding, Stride};
-use raftglass::run::{Session, Travel, WhyMemory};
+use raftglass::run::travel::{HistoryRebuild, Stride};
+use raftglass::run::{MemoryOnlyReason, Session, Travel};
 use raftglass::sim::{Action, Micros, Place, Record, ReplayEnd, Server, Setup, World};
 use raftglass::store::KeyValues;
 use std::alloc::{GlobalAlloc, Layout, System};
@@ -71,9 +71,9 @@ struct Costs {
 
 impl Lived {
     fn begin() -> Option<Lived> {
-        let mut session = Session::in_memory(Setup::new(1, 5), WhyMemory::Asked).ok()?;
+        let mut session = Session::in_memory(Setup::new(1, 5), MemoryOnlyReason::Asked).ok()?;
         session.pass(Micros::from_millis(2_000));
-        let travel = Boarding::begin(&session).ok()?.finish(&mut session).ok()?;
+        let travel = HistoryRebuild::begin(&session).ok()?.finish(&mut session).ok()?;
         Some(Lived { session, travel, drawn: 0 })
     }
 

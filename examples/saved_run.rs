@@ -8,7 +8,7 @@
 //! Nothing of it is made up: a cluster runs, a client proposes, and the same mirror as in the page writes the disks.
 
 use raftglass::raft::{Role, ServerId};
-use raftglass::run::{Alone, Opening, RunId, Session, remember};
+use raftglass::run::{AlwaysPermit, Opening, RunId, Session, remember};
 use raftglass::sim::{Action, Micros, Setup};
 use raftglass::store::{KeyValues, Storage, StorageError};
 use std::cell::RefCell;
@@ -39,7 +39,7 @@ fn run() -> Result<(), Box<dyn Error>> {
     let run = RunId::new("bench").ok_or("invalid run name")?;
     remember(&mut storage.clone(), &run);
     let setup = Setup::new(SEED, SERVERS);
-    let mut session = Opening::begin(storage.clone(), run, setup, Box::new(Alone))
+    let mut session = Opening::begin(storage.clone(), run, setup, Box::new(AlwaysPermit))
         .and_then(|progress| progress.finish())
         .map_err(|error| format!("{error:?}"))?;
     fill(&mut session, argument.parse()?)?;

@@ -5,7 +5,7 @@ use super::options::{OptionValue, lacks_unit};
 use super::trace::too_large;
 use js_sys::{Array, Function, JsString, Reflect, Uint8Array};
 use raftglass_embed::view::Window;
-use raftglass_run::share::LONGEST_FILE;
+use raftglass_run::share::MAX_FILE_BYTES;
 use raftglass_sim::{Micros, Setup};
 use raftglass_text::Language;
 use raftglass_trace::MAX_TRACE_BYTES;
@@ -63,7 +63,7 @@ fn micros(millis: f64) -> Micros {
 /// A script, a saved run or a link: a text, or the bytes of a file in whatever encoding it was saved.
 pub(super) fn file(value: &JsValue) -> Result<Vec<u8>, JsValue> {
     // One more than there may be, to see that there are more.
-    let most = LONGEST_FILE as u32 + 1;
+    let most = MAX_FILE_BYTES as u32 + 1;
     let bytes = value.dyn_ref::<Uint8Array>().map(|bytes| bytes.subarray(0, most).to_vec());
     let file = bytes.or_else(|| value.as_string().map(String::into_bytes));
     file.ok_or_else(|| wrong_type("a script, saved run or link must be a string or a Uint8Array"))
@@ -98,7 +98,7 @@ pub(super) fn lines(value: &JsValue) -> Result<String, JsValue> {
 
 /// One call does as many lines as a file may have.
 fn fitting(length: u64) -> Result<(), JsValue> {
-    let most = LONGEST_FILE as u64;
+    let most = MAX_FILE_BYTES as u64;
     if length <= most {
         return Ok(());
     }

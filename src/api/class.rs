@@ -9,7 +9,7 @@ use super::run::{MOST_EVENTS, Run};
 use super::{search, trace};
 use crate::lessons;
 use raftglass_embed::view::{View, millis};
-use raftglass_run::result::{self, Uncheckable};
+use raftglass_run::result_code::{self, Uncheckable};
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::search::Question;
 use raftglass_sim::SetupError;
@@ -55,9 +55,9 @@ pub fn read_trace(source: &JsValue) -> Result<JsValue, JsValue> {
 /// A `ScriptError` for a script with mistakes, a `ResultError` for a code that does not belong to it or is damaged.
 #[wasm_bindgen(js_name = checkResult)]
 pub fn check_result(script: &JsValue, code: &str) -> Result<JsValue, JsValue> {
-    if let Some(series) = result::series(code) {
+    if let Some(series) = result_code::series(code) {
         let (right, of) = series.map_err(|why| no_result(&text::result_error(&why)))?.marks();
-        return plain(&ResultView::from(result::Reached::Answers(right, of)));
+        return plain(&ResultView::from(result_code::Reached::Answers(right, of)));
     }
     if let Some(checked) = script.as_string().and_then(|name| lessons::check(&name, code)) {
         return plain(&ResultView::from(checked.map_err(|why| no_result(&text::result_error(&why)))?));
@@ -67,7 +67,7 @@ pub fn check_result(script: &JsValue, code: &str) -> Result<JsValue, JsValue> {
         Ok(FromFile::Run(_)) => Err(no_result(&text::result_error(&Uncheckable::Script(None)))),
         Err(error) => Err(cannot_open(&CannotOpen::Share(error))),
     }?;
-    let reached = result::check(&script, code).map_err(|why| no_result(&text::result_error(&why)))?;
+    let reached = result_code::check(&script, code).map_err(|why| no_result(&text::result_error(&why)))?;
     plain(&ResultView::from(reached))
 }
 

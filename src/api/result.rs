@@ -1,6 +1,6 @@
 //! What the code of a student's result says, as plain data.
 
-use raftglass_run::result::Reached;
+use raftglass_run::result_code::Reached;
 use serde::Serialize;
 
 /// What was reached.

@@ -1,10 +1,10 @@
 //! What the program needs of the machine that it runs on.
 
 use super::Outcome;
-use raftglass_run::share::LONGEST_FILE;
+use raftglass_run::share::MAX_FILE_BYTES;
 
 /// No script is longer, in bytes.
-pub const LONGEST_SCRIPT: usize = LONGEST_FILE;
+pub const LONGEST_SCRIPT: usize = MAX_FILE_BYTES;
 
 /// Reads and prints for the program.
 pub trait Host {

@@ -13,7 +13,7 @@ use super::host::{Host, LONGEST_SCRIPT, Unread};
 use super::messages::{plain, unread};
 use super::outcome::Outcome;
 use marked::Marked;
-use raftglass_run::result::is_code;
+use raftglass_run::result_code::is_code;
 use raftglass_text::{self as text, cli as words};
 use table::Table;
 

@@ -25,7 +25,7 @@ pub use introduction::again as introduction;
 use last_command::LastCommand;
 use raftglass_embed::{Layout, Speed};
 use raftglass_raft::{Index, ServerId};
-use raftglass_run::{Keeping, OpenResult, RunId};
+use raftglass_run::{OpenResult, Persistence, RunId};
 use raftglass_script::script::Script;
 use raftglass_sim::{Happening, World};
 use raftglass_view::kit::geometry::Ring;
@@ -40,7 +40,7 @@ pub struct OpenRun {
     introduction: Option<Introduction>,
     /// Whether an introduction has ended: the panels fade in then.
     introduced: bool,
-    keeping: Keeping,
+    keeping: Persistence,
     painter: Option<Painter>,
     snapshot: Snapshot,
     narrator: Narrator,
@@ -115,14 +115,14 @@ impl OpenRun {
         on: Callback<Msg>,
     ) -> OpenRun {
         // One that was shared begins where it was.
-        if playing && !matches!(session.how(), OpenResult::Shared(_)) {
+        if playing && !matches!(session.open_result(), OpenResult::Shared(_)) {
             opening::skip_the_wait(&mut session, opening::LEAD);
             session.flush();
         }
         let open = Rc::new(Cell::new(true));
         let on = while_open(&open, on);
         let (mut playback, mut selection) = (Playback { playing, speed }, Selection::Nothing);
-        let mut arrival = session.take_arrival();
+        let mut arrival = session.take_import_metadata();
         let made_by = arrival.as_mut().and_then(|arrival| arrival.script.take());
         let mut run = RunState {
             session: &mut session,
@@ -136,7 +136,7 @@ impl OpenRun {
         let timeline = Timeline::new(&mut run, arrival);
         let mut run = OpenRun {
             snapshot: Snapshot::new(session.world()),
-            keeping: session.keeping(),
+            keeping: session.persistence(),
             session,
             playback,
             introduction: None,

@@ -8,7 +8,7 @@ use crate::page::message::order::Access;
 use raftglass_embed::{Options, Persist};
 use raftglass_node::store::StorageError;
 use raftglass_raft::ServerSet;
-use raftglass_run::{Keeping, OpenResult, RunId, WhyMemory};
+use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, RunId};
 use raftglass_sim::{Micros, Server, Setup, State, StopReason, World};
 use raftglass_text::{self as text, Label};
 use std::rc::Rc;
@@ -125,7 +125,7 @@ pub fn skip_the_wait(session: &mut PageSession, lead: Micros) {
     let Some(first) = session.world().next_event_at() else { return };
     let Micros(skipped) = first.since(session.now()).since(lead);
     // At a thousand times real time a nanosecond of it is a microsecond.
-    session.advance(skipped as f64 / 1e6, raftglass_run::Pace::FASTEST);
+    session.advance(skipped as f64 / 1e6, raftglass_run::Pace::MAX_SPEED);
 }
 
 pub fn notices(session: &PageSession) -> Vec<String> {
@@ -133,7 +133,7 @@ pub fn notices(session: &PageSession) -> Vec<String> {
 }
 
 fn opening_notice(session: &PageSession) -> Option<String> {
-    match session.how() {
+    match session.open_result() {
         OpenResult::New => None,
         OpenResult::Resumed => Some(text::RESUMED.to_string()),
         OpenResult::Changed { cells } => Some(text::resumed_changed(cells)),
@@ -152,21 +152,27 @@ fn refused_notice(world: &World) -> Option<String> {
 }
 
 /// Why a run is not saved; `None` if it is, or was not meant to be.
-pub fn keeping_notice(keeping: &Keeping) -> Option<String> {
+pub fn keeping_notice(keeping: &Persistence) -> Option<String> {
     match keeping {
-        Keeping::Saved | Keeping::Memory(WhyMemory::Asked | WhyMemory::Shared) => None,
-        Keeping::Memory(WhyMemory::View) => Some(text::VIEW.to_string()),
-        Keeping::Memory(WhyMemory::TakenOver) => Some(text::TAKEN_OVER.to_string()),
-        Keeping::Memory(WhyMemory::Refused(StorageError::Blocked)) => Some(text::STORAGE_BLOCKED.to_string()),
-        Keeping::Memory(WhyMemory::Refused(StorageError::Full)) => Some(text::STORAGE_FULL.to_string()),
-        Keeping::Memory(WhyMemory::Refused(StorageError::Failed(said))) => Some(text::storage_failed(said)),
+        Persistence::Saved | Persistence::Memory(MemoryOnlyReason::Asked | MemoryOnlyReason::Shared) => None,
+        Persistence::Memory(MemoryOnlyReason::View) => Some(text::VIEW.to_string()),
+        Persistence::Memory(MemoryOnlyReason::TakenOver) => Some(text::TAKEN_OVER.to_string()),
+        Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Blocked)) => {
+            Some(text::STORAGE_BLOCKED.to_string())
+        }
+        Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)) => {
+            Some(text::STORAGE_FULL.to_string())
+        }
+        Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Failed(said))) => {
+            Some(text::storage_failed(said))
+        }
     }
 }
 
 /// The header's label.
-pub fn keeping_words(keeping: &Keeping) -> Label {
+pub fn keeping_words(keeping: &Persistence) -> Label {
     match keeping {
-        Keeping::Saved => text::SAVED_RUN,
-        Keeping::Memory(_) => text::UNSAVED_RUN,
+        Persistence::Saved => text::SAVED_RUN,
+        Persistence::Memory(_) => text::UNSAVED_RUN,
     }
 }

@@ -68,7 +68,8 @@ fn header(storage: &WebStorage, run: &RunId) -> Option<Header> {
 fn is_leftover(run: &RunId, header: Option<&Header>, untouched: bool) -> bool {
     let nothing_done =
         |header: &Header| header.actions == 0 && header.incarnations.iter().all(|starts| *starts == 1);
-    let untouched = || untouched && run.is_drawn() && !run.is_of_script() && header.is_some_and(nothing_done);
+    let untouched =
+        || untouched && run.is_generated() && !run.is_of_script() && header.is_some_and(nothing_done);
     browser::used_last(run).is_some() && (progress_storage::questions_in(run).is_some() || untouched())
 }
 

@@ -17,13 +17,13 @@ impl SafetyStop {
     /// Time is going to pass: whoever lets it goes on in spite of the violation.
     pub fn before_time(&mut self, run: &mut RunState) {
         if self.0.take().is_some() {
-            run.session.condone();
+            run.session.ignore_past_violations();
         }
     }
 
     /// Something has happened: a new violation stops the run.
     pub fn after_change(&mut self, run: &mut RunState) {
-        if !run.session.broken() {
+        if !run.session.has_new_violations() {
             self.0 = None;
             return;
         }

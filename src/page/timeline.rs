@@ -24,7 +24,7 @@ use drawing::Drawing;
 use gloo_timers::callback::Timeout;
 use painting::Painter;
 pub use past::{Past, PastAccess};
-use raftglass_run::Arrival;
+use raftglass_run::ImportMetadata;
 use raftglass_run::travel::Stride;
 use raftglass_sim::{BranchId, Journal, Micros, Place, ReplayEnd};
 use raftglass_view::kit::keys::Command;
@@ -61,13 +61,13 @@ pub struct Timeline {
     was_playing: bool,
     work_scheduled: bool,
     /// The branches and place of a shared run, held until the past is open.
-    arrival: Option<Box<Arrival>>,
+    arrival: Option<Box<ImportMetadata>>,
     /// Whether the storage has room for the other branches.
     branches_fit: bool,
 }
 
 impl Timeline {
-    pub fn new(run: &mut RunState, arrival: Option<Box<Arrival>>) -> Timeline {
+    pub fn new(run: &mut RunState, arrival: Option<Box<ImportMetadata>>) -> Timeline {
         let mut timeline = Timeline {
             access: PastAccess::begin(run.session),
             journal: Journal::default(),

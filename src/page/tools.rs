@@ -103,5 +103,5 @@ pub fn step(context: &mut PanelContext, mut notify: impl FnMut(&mut PanelContext
         context.timeline.step(context.run);
     }
     context.safety.after_change(context.run);
-    !context.run.session.broken() && !notify(context, RunEvent::AfterStep)
+    !context.run.session.has_new_violations() && !notify(context, RunEvent::AfterStep)
 }

@@ -7,8 +7,9 @@ pub use crate::page::browser::{
     set_preference as prefer, *,
 };
 pub use raftglass_run::{
-    Alone, Arrival, FoundCells, Header, HeaderError, HeaderLine, Keeping, Lease, OpenError,
-    OpenResult as How, OpenResult, Opening, Pace, Permit, Progress, RecordText, Refused, Reserve, Rewritten,
-    RunId, Saved, Session, StoredRun, Travel, Unreadable, WhyMemory, delete, last, read_cells, remember,
-    result, share, stored_runs, travel,
+    AlwaysPermit as Alone, FoundCells, Header, HeaderError, HeaderLine, ImportMetadata as Arrival, Lease,
+    MemoryOnlyReason as WhyMemory, OpenError, OpenResult as How, OpenResult, Opening, Pace, Permit,
+    Persistence as Keeping, Progress, RecordText, Refused, Reserve, Rewritten, RunId, Saved, Session,
+    StoredRun, Travel, Unreadable, delete, last, read_cells, remember, result_code as result, share,
+    stored_runs, travel,
 };

@@ -6,8 +6,7 @@ use super::engine::check;
 use bolero::TypeGenerator;
 use raftglass::raft::ServerId;
 use raftglass::run::share::{
-    FromFile, Gathering, MOST_EVENTS, Reopening, SharedRun, View, from_file, from_fragment, to_file,
-    to_fragment,
+    Export, FromFile, MAX_EVENTS, Reopening, SharedRun, View, from_file, from_fragment, to_file, to_fragment,
 };
 use raftglass::sim::{Action, Micros, Place, Setup, World};
 
@@ -21,7 +20,7 @@ fn run() -> SharedRun {
     world.advance_to(Micros::from_millis(500));
     let view = View { speed: Some(50_000), playing: true, ..View::default() };
     let shown = Some(Place::of(&other));
-    let mut gathering = Gathering::new(("", &world), [("other", &other)], shown, view).expect("a world");
+    let mut gathering = Export::new(("", &world), [("other", &other)], shown, view).expect("a world");
     assert!(gathering.advance(u64::MAX).expect("a world has its record"));
     gathering.into_run()
 }
@@ -74,7 +73,7 @@ fn written_again(run: &SharedRun) {
 fn replayed(run: SharedRun) {
     let events = run.events();
     let Ok(mut reopening) = Reopening::new(run) else { return };
-    assert!(events <= MOST_EVENTS);
+    assert!(events <= MAX_EVENTS);
     for _ in 0..PATIENCE / 100 {
         match reopening.advance(100) {
             Ok(Err(going)) => reopening = going,

@@ -5,7 +5,7 @@ use super::damage::Damages;
 use super::engine::check;
 use bolero::TypeGenerator;
 use raftglass::raft::{Role, ServerId};
-use raftglass::run::{Alone, Header, Opening, Progress, RunId, Session, read_cells};
+use raftglass::run::{AlwaysPermit, Header, Opening, Progress, RunId, Session, read_cells};
 use raftglass::script;
 use raftglass::sim::{Action, ENGINE, Micros, Place, Replay, ReplayError, Setup, World};
 use raftglass::store::{Change, KeyValues, Storage, StorageError};
@@ -121,7 +121,7 @@ fn a_saved_run_goes_on_with_what_its_disks_hold_or_is_left_alone() {
             }]);
         }
         let storage = Shared(Arc::new(Mutex::new(cells.clone())));
-        let opened = Opening::begin(storage.clone(), run.clone(), Setup::new(8, 3), Box::new(Alone));
+        let opened = Opening::begin(storage.clone(), run.clone(), Setup::new(8, 3), Box::new(AlwaysPermit));
         // To the place in the header, to the disks, and what is left.
         let opened = (0..3).fold(opened, |opened, _| match opened {
             Ok(Progress::Going(opening)) => opening.advance(PATIENCE),
@@ -140,7 +140,7 @@ fn a_saved_run_goes_on_with_what_its_disks_hold_or_is_left_alone() {
 /// A run with its record and its disks, as a page leaves it.
 fn saved(run: &RunId) -> KeyValues {
     let storage = Shared::default();
-    let mut session = Session::fresh(storage.clone(), run.clone(), Setup::new(7, 3), Box::new(Alone))
+    let mut session = Session::fresh(storage.clone(), run.clone(), Setup::new(7, 3), Box::new(AlwaysPermit))
         .expect("a sound setup");
     session.pass(Micros::from_millis(400));
     let server = leader(session.world());

@@ -1,7 +1,7 @@
 //! Scripts that are watched, or run in slices: what comes of them does not depend on who looks.
 
 use super::golden::{parse, scripts};
-use raftglass::run::{Session, WhyMemory};
+use raftglass::run::{MemoryOnlyReason, Session};
 use raftglass::script::{self, PlayerState, Script, ScriptPlayer, Stage, WhyFailed};
 use raftglass::sim::{Invariant, Micros, World};
 use raftglass::store::KeyValues;
@@ -16,7 +16,7 @@ fn shipped(name: &str) -> Script {
 }
 
 fn session(script: &Script) -> Session<KeyValues> {
-    Session::in_memory(script.setup(), WhyMemory::Asked).expect("a set-up that fits")
+    Session::in_memory(script.setup(), MemoryOnlyReason::Asked).expect("a set-up that fits")
 }
 
 /// Watches a script in frames of so much virtual time, and reads everything at once.
@@ -118,7 +118,7 @@ fn a_broken_invariant_stops_a_script_at_the_event_until_it_is_let_go_on() {
             assert_eq!((newest.event, newest.at), (session.world().events(), session.now()), "{newest:?}");
             kinds.push(newest.invariant);
             assert!(!performance.run(50, &mut session), "it has not been let go on");
-            session.condone();
+            session.ignore_past_violations();
             performance.resume();
         }
     }

@@ -1,7 +1,7 @@
 //! Codes of results: what somebody has reached in a lesson or challenge, checked by running it.
 
 use super::golden::parse;
-use raftglass::run::result::{
+use raftglass::run::result_code::{
     Reached, Uncheckable, check, check_named, code_of_answers, code_of_lesson, code_of_run,
 };
 use raftglass::run::share::ShareError;

@@ -85,7 +85,7 @@ pub async fn close(session: PageSession) {
 /// Lets virtual time pass in frames of 16 ms at the speed of wall time, whatever a lost disk breaks.
 pub fn play<S: Storage>(session: &mut raftglass::run::Session<S>, milliseconds: u64) {
     for _ in 0..milliseconds / 16 {
-        session.condone();
+        session.ignore_past_violations();
         session.advance(16.0, 1_000_000);
         session.flush();
     }

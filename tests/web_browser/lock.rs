@@ -86,14 +86,14 @@ async fn a_lease_lives_as_long_as_its_tab_and_can_be_lost() {
     let _altered = without_locks();
     let held = try_lock(&storage, "free").await.expect("nobody has it");
     let said = storage.get("raftglass/lease/free").unwrap();
-    sleep(Lease::BEAT_MS + 400).await;
+    sleep(Lease::RENEW_INTERVAL_MS + 400).await;
     assert_ne!(storage.get("raftglass/lease/free"), Some(said), "it is renewed");
     assert!(held.is_held());
 
     // This tab was frozen, and another one has taken the run.
     storage.set("raftglass/lease/free", &"00000000000000aa 9999999999999".into()).unwrap();
     assert!(!held.is_held());
-    sleep(Lease::BEAT_MS + 400).await;
+    sleep(Lease::RENEW_INTERVAL_MS + 400).await;
     assert!(!held.is_held(), "it does not take it back");
     drop(held);
     assert!(storage.get("raftglass/lease/free").is_some(), "nor away");

@@ -6,7 +6,7 @@ use super::harness::{
 };
 use raftglass::browser::{Opened, WebStorage};
 use raftglass::raft::ServerId;
-use raftglass::run::{Alone, Keeping, OpenResult, Opening, Session};
+use raftglass::run::{AlwaysPermit, OpenResult, Opening, Persistence, Session};
 use raftglass::sim::{Action, Place, Setup, State, StopReason};
 use raftglass::store::{Storage, StorageError};
 use std::cell::Cell;
@@ -18,7 +18,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 async fn every_flush_leaves_the_disks_byte_for_byte() {
     clean();
     let mut session = ready("free").await;
-    assert_eq!((session.how(), session.keeping()), (&OpenResult::New, Keeping::Saved));
+    assert_eq!((session.open_result(), session.persistence()), (&OpenResult::New, Persistence::Saved));
     for number in 0..80 {
         commit(&mut session, &format!("set x {number}"));
         if number % 10 == 0 {
@@ -43,7 +43,7 @@ async fn a_reload_of_the_page_keeps_what_was_committed() {
     close(session).await;
 
     let mut session = ready("free").await;
-    assert_eq!((session.how(), Place::of(session.world())), (&OpenResult::Resumed, place));
+    assert_eq!((session.open_result(), Place::of(session.world())), (&OpenResult::Resumed, place));
     assert!(session.world().servers().all(|server| server.incarnation() == 2));
     assert_eq!(committed(&mut session), before + 1, "the old entries and the new leader's no-op");
     assert_mirrored("free", session.world());
@@ -66,7 +66,7 @@ async fn a_corrupt_cell_keeps_its_server_from_starting_until_it_is_repaired_or_w
 
         let mut session = ready("free").await;
         let server = ServerId::new(2).unwrap();
-        assert_eq!(session.how(), &OpenResult::Changed { cells: vec![(server, "state".to_owned())] });
+        assert_eq!(session.open_result(), &OpenResult::Changed { cells: vec![(server, "state".to_owned())] });
         let state = session.world().server(server).unwrap().state();
         assert!(matches!(state, State::Stopped(StopReason::Corrupt(_))), "{state:?}");
         commit(&mut session, "set y 1");
@@ -93,7 +93,7 @@ async fn an_unreadable_header_is_told_and_the_disks_are_kept() {
     let Opened::Unreadable(unreadable) = try_open("free").await else { panic!("it was opened") };
     assert_eq!(unreadable.run(), &run("free"));
     let mut session = ready_from(unreadable.start_from_disks(unheard()).await);
-    assert_eq!(session.how(), &OpenResult::FromDisks);
+    assert_eq!(session.open_result(), &OpenResult::FromDisks);
     assert_eq!(committed(&mut session), 3, "a no-op, the command, and the new leader's no-op");
     assert_eq!(below("raftglass/1/free/"), before);
     close(session).await;
@@ -133,7 +133,7 @@ impl Storage for Mortal {
 /// A short life, cut off after so many changes. Returns how many were left.
 fn life(storage: &WebStorage, changes: usize) -> usize {
     let storage = Mortal(storage.clone(), Rc::new(Cell::new(changes)));
-    let begun = Opening::begin(storage.clone(), run("free"), Setup::new(7, 3), Box::new(Alone));
+    let begun = Opening::begin(storage.clone(), run("free"), Setup::new(7, 3), Box::new(AlwaysPermit));
     let mut session: Session<Mortal> = begun.and_then(|begun| begun.finish()).unwrap();
     session.save();
     for number in 0..8 {
@@ -149,7 +149,7 @@ async fn after_each_set_call_the_run_goes_on() {
     for changes in 11..=all {
         life(&clean(), changes);
         let mut session = ready("free").await;
-        assert_eq!(session.how(), &OpenResult::Resumed, "after {changes} calls");
+        assert_eq!(session.open_result(), &OpenResult::Resumed, "after {changes} calls");
         assert_mirrored("free", session.world());
         commit(&mut session, "set y 1");
         assert_mirrored("free", session.world());
@@ -166,7 +166,7 @@ async fn runs_do_not_touch_each_other() {
     free.save();
     let before = below("raftglass/1/free/");
     let mut lesson = ready("free-2").await;
-    assert_eq!(lesson.how(), &OpenResult::New);
+    assert_eq!(lesson.open_result(), &OpenResult::New);
     commit(&mut lesson, "set x 2");
     assert_eq!(below("raftglass/1/free/"), before);
     close(lesson).await;

@@ -2,7 +2,7 @@
 
 use super::harness::{assert_mirrored, clean, close, commit, committed, elect, leader, play, ready};
 use raftglass::browser::WebStorage;
-use raftglass::run::{Keeping, OpenResult, Refused, WhyMemory};
+use raftglass::run::{MemoryOnlyReason, OpenResult, Persistence, Refused};
 use raftglass::sim::{Action, State, StopReason};
 use raftglass::store::{Storage, StorageError};
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -41,7 +41,7 @@ async fn a_full_storage_is_a_full_disk() {
         play(&mut session, 48);
         assert_mirrored("free", session.world());
     }
-    assert_eq!(session.keeping(), Keeping::Saved);
+    assert_eq!(session.persistence(), Persistence::Saved);
     let stopped = |state: &State| matches!(state, State::Stopped(StopReason::DiskFull));
     let full = session.world().servers().filter(|server| stopped(server.state())).count();
     assert!(full >= 2, "{full} disks are full");
@@ -53,7 +53,7 @@ async fn a_full_storage_is_a_full_disk() {
     session.save();
     close(session).await;
     let mut session = ready("free").await;
-    assert_eq!((session.how(), session.keeping()), (&OpenResult::Resumed, Keeping::Saved));
+    assert_eq!((session.open_result(), session.persistence()), (&OpenResult::Resumed, Persistence::Saved));
     clear_filler(&mut storage);
     for server in servers {
         session.act(Action::FreeDisk { server }).unwrap();
@@ -73,7 +73,7 @@ async fn a_storage_that_others_have_filled_is_told() {
     let mut storage = clean();
     fill(&mut storage, 1);
     let mut session = ready("free").await;
-    assert_eq!(session.keeping(), Keeping::Memory(WhyMemory::Refused(StorageError::Full)));
+    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
     commit(&mut session, "set x 1");
     close(session).await;
     clean();

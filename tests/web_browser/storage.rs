@@ -2,7 +2,7 @@
 
 use super::harness::{Altered, clean, script, try_open};
 use raftglass::browser::{Opened, WebStorage};
-use raftglass::run::{Keeping, WhyMemory};
+use raftglass::run::{MemoryOnlyReason, Persistence};
 use raftglass::store::{Storage, StorageError};
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -56,7 +56,7 @@ async fn a_blocked_storage_is_memory_and_told() {
     );
     assert_eq!(WebStorage::local().map(|_| ()), Err(StorageError::Blocked));
     let Opened::Ready(mut session) = try_open("free").await else { panic!("it must open") };
-    assert_eq!(session.keeping(), Keeping::Memory(WhyMemory::Refused(StorageError::Blocked)));
+    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Blocked)));
     super::harness::commit(&mut *session, "set x 1");
     assert!(raftglass::browser::runs().is_empty());
     drop(altered);
@@ -73,6 +73,6 @@ async fn a_storage_that_takes_nothing_is_memory_and_told() {
         "Storage.prototype.setItem = window.__setItem",
     );
     let Opened::Ready(session) = try_open("free").await else { panic!("it must open") };
-    assert_eq!(session.keeping(), Keeping::Memory(WhyMemory::Refused(StorageError::Full)));
+    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
     assert_eq!(script("localStorage.length").as_f64(), Some(0.0));
 }

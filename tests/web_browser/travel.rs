@@ -4,7 +4,7 @@ use super::harness::{
     Altered, assert_mirrored, below, clean, close, commit, elect, leader, play, ready, script,
 };
 use raftglass::run::OpenResult;
-use raftglass::run::travel::Boarding;
+use raftglass::run::travel::HistoryRebuild;
 use raftglass::sim::{Action, Micros, Place, ReplayEnd};
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -31,7 +31,7 @@ async fn the_past_is_looked_at_without_a_call_and_another_way_writes_what_differ
         commit(&mut session, &format!("set x {number}"));
     }
     session.save();
-    let mut travel = Boarding::begin(&session).unwrap().finish(&mut session).unwrap();
+    let mut travel = HistoryRebuild::begin(&session).unwrap().finish(&mut session).unwrap();
     let (root, head, before) = (travel.active(), Place::of(session.world()), below(""));
     let counted = Altered::new(COUNT, COUNT_NO_MORE);
     for share in [3, 1, 4, 2] {
@@ -58,7 +58,7 @@ async fn the_past_is_looked_at_without_a_call_and_another_way_writes_what_differ
     close(session).await;
 
     let session = ready("free").await;
-    assert_eq!((session.how(), session.now()), (&OpenResult::Resumed, now));
+    assert_eq!((session.open_result(), session.now()), (&OpenResult::Resumed, now));
     assert!(session.world().record().actions().iter().any(|placed| placed.place() == place));
     assert_mirrored("free", session.world());
     close(session).await;

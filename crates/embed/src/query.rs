@@ -1,6 +1,6 @@
 //! A query's names and values, as browsers write them.
 
-use raftglass_run::percent::decoded;
+use raftglass_run::percent::url_decode;
 
 /// The pairs of a query in order, decoded. Those that track readers are left out. A name without `=` has no value.
 pub(super) fn pairs(query: &str) -> impl Iterator<Item = (String, Option<String>)> {
@@ -8,8 +8,8 @@ pub(super) fn pairs(query: &str) -> impl Iterator<Item = (String, Option<String>
     // A link that is copied from the source of a page has `&amp;` between them.
     let pairs = query.split('&').map(|pair| pair.strip_prefix("amp;").unwrap_or(pair));
     let pairs = pairs.filter(|pair| !pair.is_empty()).map(|pair| match pair.split_once('=') {
-        Some((name, value)) => (decoded(name), Some(decoded(value))),
-        None => (decoded(pair), None),
+        Some((name, value)) => (url_decode(name), Some(url_decode(value))),
+        None => (url_decode(pair), None),
     });
     pairs.filter(|(name, _)| !tracks_readers(name))
 }
@@ -62,7 +62,7 @@ mod tests {
     #[test]
     fn what_is_encoded_is_decoded_to_the_same() {
         let all: String = (0..0x250).filter_map(char::from_u32).collect();
-        assert_eq!(decoded(&encoded(&all)), all);
+        assert_eq!(url_decode(&encoded(&all)), all);
         assert_eq!(encoded("elect S1 & \"x\"\n"), "elect+S1+%26+%22x%22%0A");
         assert_eq!(pairs(&format!("a={}&b", encoded("c&d=e"))).count(), 2);
     }

@@ -1,11 +1,11 @@
-//! A run's header: what it was made from, and how far it has come.
+//! The header of a stored run: its setup and its position.
 
 use raftglass_raft::ServerId;
 use raftglass_script::script::{self, LineError};
 use raftglass_sim::{Micros, Place, Setup, World};
 use std::fmt;
 
-/// What a run's header cell says, line by line.
+/// The header of a stored run, which holds its setup and last saved position. Stored as text:
 ///
 /// ```text
 /// raftglass run 1
@@ -17,26 +17,27 @@ use std::fmt;
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Header {
-    /// What the world is made from, with the number of the engine that made it.
+    /// Setup of the simulated cluster, including the engine version.
     pub setup: Setup,
-    /// How often each server was started, S1 first.
+    /// Number of times each server was started, S1 first.
     pub incarnations: Vec<u64>,
-    /// How many actions of the record come before the place.
+    /// Number of recorded actions before `place`.
     pub actions: usize,
-    /// How far the run had come.
+    /// Position of the run when the header was written.
     pub place: Place,
 }
 
+/// First line of an ordinary header.
 pub(super) const FORMAT: &str = "raftglass run 1";
 
-/// The first line.
+/// First line of a header written during a branch switch.
 pub(super) const REDO_FORMAT: &str = "raftglass run 2";
 
 impl Header {
-    /// How many lines it has.
+    /// Number of lines in an ordinary header.
     pub(super) const LINES: usize = 6;
 
-    /// The header of a run that has come as far as `world`.
+    /// Returns the header for the current state of `world`.
     #[must_use]
     pub fn of(world: &World) -> Header {
         Header {
@@ -47,31 +48,33 @@ impl Header {
         }
     }
 
-    /// Reads a header.
+    /// Parses a header from its text form.
     ///
     /// # Errors
-    /// The first line that does not fit.
+    /// Returns an error for the first line that is missing or invalid.
     pub fn parse(text: &str) -> Result<Header, HeaderError> {
-        let mut lines = Lines { lines: text.lines(), number: 0 };
+        let mut lines = LineReader { lines: text.lines(), number: 0 };
         let format = HeaderLine::Exactly(FORMAT.to_owned());
         lines.read(&format, |line| [FORMAT, REDO_FORMAT].contains(&line).then_some(()))?;
         let setup = lines.next_line(&HeaderLine::Setup)?;
         let setup = script::parse_setup(setup).map_err(|error| HeaderError::Setup { error })?;
-        let named = members(&setup);
-        lines.read(&HeaderLine::Exactly(named.clone()), |line| (line == named).then_some(()))?;
+        let expected_members = members_line(&setup);
+        lines.read(&HeaderLine::Exactly(expected_members.clone()), |line| {
+            (line == expected_members).then_some(())
+        })?;
         let incarnations = lines.read(&HeaderLine::Incarnations { servers: setup.servers }, |line| {
             let numbers = line.strip_prefix("incarnations ")?.split(' ').map(|number| number.parse().ok());
             numbers.collect::<Option<Vec<u64>>>().filter(|all| all.len() == usize::from(setup.servers))
         })?;
         let actions = lines.read(&HeaderLine::Actions, |line| line.strip_prefix("actions ")?.parse().ok())?;
-        let place = lines.read(&HeaderLine::Place, place)?;
+        let place = lines.read(&HeaderLine::Place, parse_place)?;
         Ok(Header { setup, incarnations, actions, place })
     }
 }
 
 impl fmt::Display for Header {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{FORMAT}\n{}\n{}", script::print_setup(&self.setup), members(&self.setup))?;
+        writeln!(f, "{FORMAT}\n{}\n{}", script::print_setup(&self.setup), members_line(&self.setup))?;
         f.write_str("incarnations")?;
         for incarnation in &self.incarnations {
             write!(f, " {incarnation}")?;
@@ -80,65 +83,65 @@ impl fmt::Display for Header {
     }
 }
 
-fn members(setup: &Setup) -> String {
+fn members_line(setup: &Setup) -> String {
     let members = (1..=setup.servers).filter_map(ServerId::new).map(|server| format!(" {server}"));
     format!("members{}", members.collect::<String>())
 }
 
-fn place(line: &str) -> Option<Place> {
+fn parse_place(line: &str) -> Option<Place> {
     let (at, events) = line.strip_prefix("place @")?.split_once(' ')?;
     let events = events.strip_prefix('#')?;
     Some(Place { at: Micros(at.parse().ok()?), events: events.parse().ok()? })
 }
 
-/// Why a text is not a header.
+/// An error from parsing a [`Header`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum HeaderError {
-    /// The setup's line cannot be read.
+    /// The setup line is invalid.
     Setup {
-        /// What is wrong with it.
+        /// The parse error.
         error: LineError,
     },
-    /// A line is not what has to stand there.
+    /// A line is missing or does not have the expected form.
     Line {
-        /// The line, from 1.
+        /// Line number, starting at 1.
         line: usize,
-        /// What it says; `None` when the text ends before it.
+        /// Content of the line, or `None` if the text ends before it.
         found: Option<String>,
-        /// What would fit.
+        /// The expected kind of line.
         expected: HeaderLine,
     },
 }
 
-/// A line that a header has to have.
+/// The kind of header line that the parser expected, reported in [`HeaderError::Line`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum HeaderLine {
-    /// This one, to the letter.
+    /// Exactly this text.
     Exactly(String),
     /// The setup: `raftglass engine=1 …`.
     Setup,
-    /// How often each server was started: `incarnations 1 1 …`.
+    /// The number of times each server was started: `incarnations 1 1 …`.
     Incarnations {
-        /// How many servers there are.
+        /// Expected number of servers.
         servers: u8,
     },
     /// The number of actions: `actions 12`.
     Actions,
-    /// How far the run had come: `place @1234567 #890`.
+    /// The position of the run: `place @1234567 #890`.
     Place,
-    /// How many actions stand before those to be redone: `redo after 64`.
+    /// The number of actions to take from the record blocks during a branch switch: `redo after 64`.
     Redo,
-    /// An action with its place: `@1200000 #870 crash S1`.
+    /// An action with its position: `@1200000 #870 crash S1`.
     Action,
 }
 
-/// The lines of a text, counted.
-struct Lines<'a> {
+/// A line reader that tracks the line number for error reports.
+struct LineReader<'a> {
     lines: std::str::Lines<'a>,
     number: usize,
 }
 
-impl<'a> Lines<'a> {
+impl<'a> LineReader<'a> {
     fn next_line(&mut self, expected: &HeaderLine) -> Result<&'a str, HeaderError> {
         self.number += 1;
         self.lines.next().ok_or_else(|| self.error(None, expected))

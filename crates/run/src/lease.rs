@@ -1,11 +1,11 @@
-//! A lease on a run, kept in the storage itself: for browsers without locks between tabs.
+//! A lease that lets only one tab write a run, for browsers without locks between tabs.
 
-use super::stored::RunId;
+use super::catalog::RunId;
 use raftglass_node::store::Storage;
 
-/// A tab's claim on a run: a key that holds the tab's name and until when it counts, unless renewed.
+/// A browser tab's time-limited exclusive claim on a run, kept in storage as the tab's ID and an expiry time.
 ///
-/// Time is an argument: milliseconds of a clock that all tabs share.
+/// Callers pass the current time, in milliseconds of a clock that all tabs share.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lease {
     key: String,
@@ -13,23 +13,26 @@ pub struct Lease {
 }
 
 impl Lease {
-    /// How long a lease counts without being renewed, in milliseconds.
+    /// Time after which a lease expires unless it is renewed, in milliseconds.
     pub const LIFE_MS: u64 = 5_000;
-    /// The same of a hidden tab: browsers may run its timers only once a minute.
+    /// Lease duration for a hidden tab, in milliseconds. Browsers may run the timers of hidden tabs only once
+    /// a minute.
     pub const HIDDEN_LIFE_MS: u64 = 90_000;
-    /// How often it is renewed, in milliseconds.
-    pub const BEAT_MS: i32 = 1_000;
-    /// How long after a claim its owner looks whether another tab has claimed it too, in milliseconds.
+    /// Interval between lease renewals, in milliseconds.
+    pub const RENEW_INTERVAL_MS: i32 = 1_000;
+    /// Time to wait after a claim before checking that no other tab claimed the lease concurrently, in
+    /// milliseconds.
     pub const SETTLE_MS: i32 = 60;
 
-    /// The claim of the tab with this number; numbers are drawn at random.
+    /// Creates an unclaimed lease on `run` for the tab with the random ID `tab`.
     #[must_use]
     pub fn new(run: &RunId, tab: u64) -> Lease {
         Lease { key: format!("raftglass/lease/{run}"), tab: format!("{tab:016x}") }
     }
 
-    /// Takes the lease if nobody else has it. Two tabs that claim in the same moment may both be told yes: ask
-    /// [`Lease::is_mine`] after [`Lease::SETTLE_MS`].
+    /// Acquires the lease unless another tab holds it, and returns whether that succeeded.
+    ///
+    /// Concurrent claims may both succeed, so check [`Lease::is_mine`] after [`Lease::SETTLE_MS`].
     pub fn claim(&self, storage: &mut impl Storage, now_ms: u64) -> bool {
         let free = storage.get(&self.key).is_none_or(|held| match parse(&held) {
             Some((tab, until)) => {
@@ -40,27 +43,27 @@ impl Lease {
         free && self.write(storage, now_ms + Lease::LIFE_MS)
     }
 
-    /// Makes the lease count for another [`Lease::LIFE_MS`]; false when another tab has taken it, and then nothing
-    /// is written.
+    /// Extends the lease to [`Lease::LIFE_MS`] from now. Returns `false` if this tab no longer holds it or
+    /// the write fails.
     pub fn renew(&self, storage: &mut impl Storage, now_ms: u64) -> bool {
         self.is_mine(storage) && self.write(storage, now_ms + Lease::LIFE_MS)
     }
 
-    /// The same for [`Lease::HIDDEN_LIFE_MS`], of a tab that nobody sees.
+    /// Like [`Lease::renew`], but extends the lease by [`Lease::HIDDEN_LIFE_MS`], for a hidden tab.
     pub fn renew_hidden(&self, storage: &mut impl Storage, now_ms: u64) -> bool {
         self.is_mine(storage) && self.write(storage, now_ms + Lease::HIDDEN_LIFE_MS)
     }
 
-    /// Whether the lease says this tab's name.
+    /// Returns whether the stored lease has this tab's ID, even if it has expired.
     #[must_use]
     pub fn is_mine(&self, storage: &impl Storage) -> bool {
         storage.get(&self.key).is_some_and(|held| parse(&held).is_some_and(|(tab, _)| tab == self.tab))
     }
 
-    /// Gives the lease back if it is still this tab's.
+    /// Releases the lease if this tab still holds it.
     pub fn give_back(&self, storage: &mut impl Storage) {
         if self.is_mine(storage) {
-            // What cannot be removed ends by itself.
+            // If the removal fails, the lease still expires.
             let _ = storage.remove(&self.key);
         }
     }
@@ -76,6 +79,12 @@ fn parse(text: &str) -> Option<(&str, u64)> {
     Some((tab, until.parse().ok()?))
 }
 
+// Names from earlier releases.
+impl Lease {
+    #[doc(hidden)]
+    pub const BEAT_MS: i32 = Self::RENEW_INTERVAL_MS;
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -87,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_tab_is_refused_until_the_first_gives_back() {
+    fn second_tab_is_refused_until_first_releases() {
         let (first, second, mut storage) = leases();
         assert!(first.claim(&mut storage, 1_000));
         assert!(!second.claim(&mut storage, 1_001));
@@ -98,14 +107,14 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_of_a_tab_that_died_ends() {
+    fn lease_expires_without_renewal() {
         let (first, second, mut storage) = leases();
         assert!(first.claim(&mut storage, 1_000));
         assert!(second.claim(&mut storage, 1_000 + Lease::LIFE_MS));
         assert!(!first.renew(&mut storage, 7_000), "the first must notice that it has lost");
         assert!(!first.is_mine(&storage));
         first.give_back(&mut storage);
-        assert!(second.is_mine(&storage), "nobody gives back what another holds");
+        assert!(second.is_mine(&storage), "a tab cannot release another tab's lease");
     }
 
     #[test]
@@ -113,21 +122,21 @@ mod tests {
         let (first, second, mut storage) = leases();
         assert!(first.claim(&mut storage, 1_000) && first.renew_hidden(&mut storage, 2_000));
         assert!(!second.claim(&mut storage, 62_000));
-        assert!(first.renew(&mut storage, 62_000), "it is seen again");
+        assert!(first.renew(&mut storage, 62_000), "the tab is visible again");
         assert!(second.claim(&mut storage, 62_000 + Lease::LIFE_MS));
     }
 
     #[test]
-    fn of_two_claims_in_one_moment_one_counts() {
+    fn only_one_concurrent_claim_wins() {
         let (first, second, mut storage) = leases();
         assert!(first.claim(&mut storage, 1_000));
-        // The second read before the first wrote.
+        // The second tab read the lease before the first wrote it.
         assert!(second.write(&mut storage, 6_000));
         assert_eq!([first.is_mine(&storage), second.is_mine(&storage)], [false, true]);
     }
 
     #[test]
-    fn a_clock_that_was_set_back_or_a_broken_lease_locks_nobody_out() {
+    fn claim_succeeds_after_clock_rollback_or_corrupt_lease() {
         let (first, second, mut storage) = leases();
         assert!(first.claim(&mut storage, 1_000_000_000));
         assert!(second.claim(&mut storage, 1_000));
@@ -136,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn runs_are_leased_one_by_one() {
+    fn leases_of_different_runs_are_independent() {
         let (first, _, mut storage) = leases();
         let other = Lease::new(&RunId::new("lesson-1").expect("a name"), 2);
         assert!(first.claim(&mut storage, 1_000) && other.claim(&mut storage, 1_000));

@@ -1,41 +1,45 @@
-//! The run that is open: its copy in a storage, its past and branches, and how it is shared. Nothing here needs a browser.
+//! The open run: its persistence, history, branches, and sharing as links and files.
 //!
 //! This crate must never use a browser API, or fail to open data that a release has stored. It is public API,
 //! re-exported as `raftglass::run`.
 //!
-//! | to read | look into |
+//! | topic | files |
 //! |---|---|
-//! | the run that is open, and its mirror in a storage | `session.rs`, `mirror.rs` and its folder, `header.rs`, `record.rs`, `reserve.rs` |
-//! | the past of a run and its branches, and the mirror of another branch | `travel.rs`, `mirror/switch.rs`, `redo.rs` |
-//! | opening a run again | `opening.rs`, `saved.rs`, `search.rs`, `differences.rs` |
-//! | the runs of a storage and their keys | `stored.rs` |
-//! | runs that are shared, as links and files | `share.rs` and its folder |
-//! | codes of what was reached in lessons and challenges | `result.rs` |
-//! | what addresses make of letters | `percent.rs` |
-//! | wall time into virtual time | `pace.rs` |
-//! | one tab writes a run | `lease.rs` |
+//! | the open run and its copy in storage | `session.rs`, `mirror.rs` and its folder, `header.rs`, `record_blocks.rs`, `reserve.rs` |
+//! | history, branches, and switching the stored branch | `travel.rs`, `mirror/switch.rs`, `redo_header.rs` |
+//! | reopening a stored run | `opening.rs`, `saved_run.rs`, `recovery.rs`, `disk_diff.rs` |
+//! | names and keys of stored runs | `catalog.rs` |
+//! | sharing runs as links and files | `share.rs` and its folder |
+//! | result codes of lessons and challenges | `result_code.rs` |
+//! | percent-decoding of URLs | `percent.rs` |
+//! | converting wall time to virtual time | `pace.rs` |
+//! | allowing only one tab to write a run | `lease.rs` |
 //!
 //! # The mirror
 //!
-//! A run's keys begin with `raftglass/1/<run>/`: `header`, `record/1`, `record/2`, …, and for each server `S1/` with
-//! the cells of its disk, byte for byte. Once a frame, before it is drawn, what has changed is written in an order
-//! that can be cut off between any two `set` calls: new lines of the record, then the disks' changes in the order in
-//! which they happened, then the header, which names the place that the run has come to.
+//! The *mirror* is the copy of a run in a key-value storage. Its keys begin with `raftglass/1/<run>/`:
+//! `header`, `record/1`, `record/2`, …, and for each server a prefix such as `S1/` with an exact copy of the
+//! *cells* (key-value pairs) of its disk. Changes are written once per frame, before drawing, in an order
+//! that is safe to interrupt between any two `set` calls: new lines of the record, then disk changes in
+//! chronological order, then the header, which holds the run's position.
 //!
-//! Opening a run replays the record to that place, and goes on from there until the world's disks are those that
-//! were found. So what was cut off is made good: nothing that was durable on any server is lost, and no server sees
-//! another's disk at an older moment than its own. Only when they are never found has somebody changed them; then
-//! what is there enters the record. Either way the reload of the page is an action in the record.
+//! Opening a run replays the record to that position, and continues until the simulated disks match the
+//! stored ones. This recovers from an interrupted write: nothing that was durable on any server is lost, and
+//! all disks are from the same moment. If the disks never match, they were modified externally, and their
+//! stored contents are added to the record. In both cases the page reload is recorded as an action.
 //!
-//! Beside them, `branches` has the other branches as a file holds them, as long as nothing else needs the room.
+//! The key `branches` holds the inactive branches in the file format, as long as nothing else needs the
+//! space.
 //!
-//! While the past is looked at, nothing is written. When another branch goes on, the header is set first, with the end of
-//! the new record in it; then what differs of record and disks; then an ordinary header. Cut off after the first of
-//! these, the run is the new branch, and opening it writes what is missing.
+//! Nothing is written while the past is being viewed. Switching branches first writes a header that contains
+//! the end of the new record, then the record blocks and cells that differ, then an ordinary header. If the
+//! switch is interrupted after the first step, the stored run is the new branch, and opening it writes the
+//! rest.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-mod differences;
+mod catalog;
+mod disk_diff;
 #[doc(hidden)]
 pub mod header;
 mod lease;
@@ -44,31 +48,37 @@ mod opening;
 mod pace;
 #[doc(hidden)]
 pub mod percent;
-mod record;
-mod redo;
+mod record_blocks;
+mod record_text;
+mod recovery;
+mod redo_header;
 mod reserve;
-pub mod result;
+pub mod result_code;
 #[doc(hidden)]
-pub mod saved;
-mod search;
+pub mod saved_run;
 mod session;
 pub mod share;
-mod stored;
-mod text;
 pub mod travel;
 
+pub use catalog::{RunId, StoredRun, delete, last, remember, run_names, stored_runs};
 pub use header::{Header, HeaderError, HeaderLine};
 pub use lease::Lease;
 pub use mirror::Rewritten;
 pub use opening::{OpenError, Opening, Progress};
 pub use pace::Pace;
+pub use record_text::RecordText;
 pub use reserve::Reserve;
-pub use saved::{FoundCells, Saved, Unreadable, read_cells};
-pub use session::{Alone, Arrival, Keeping, OpenResult, Permit, Refused, Session, WhyMemory};
-pub use stored::{RunId, StoredRun, delete, last, remember, run_names, stored_runs};
-pub use text::RecordText;
+pub use saved_run::{FoundCells, Saved, Unreadable, read_cells};
+pub use session::{
+    AlwaysPermit, ImportMetadata, MemoryOnlyReason, OpenResult, Permit, Persistence, Refused, Session,
+};
 pub use travel::Travel;
 
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::OpenResult as How;
+#[doc(hidden)]
+pub use self::{
+    AlwaysPermit as Alone, ImportMetadata as Arrival, MemoryOnlyReason as WhyMemory, Persistence as Keeping,
+    result_code as result, saved_run as saved,
+};

@@ -1,97 +1,97 @@
-//! The mirror of a run in a storage: what is written when, so that it can be cut off between any two `set` calls.
+//! Writes a run to storage in an order that is safe to interrupt between any two `set` calls.
 
 mod branches;
 mod switch;
 
 pub use switch::Rewritten;
 
+use super::catalog::{RunId, delete};
 use super::header::Header;
-use super::record::RecordBlocks;
+use super::record_blocks::RecordBlocks;
 use super::reserve::Reserve;
-use super::stored::{RunId, delete};
 use raftglass_node::store::{Change, Storage, StorageError};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{DiskChange, Micros, Place, World};
 use std::sync::Arc;
 
-/// A run's mirror in a storage.
+/// The copy of a run in storage, updated incrementally.
 ///
-/// What is written at once is written in this order: the record's new lines, the disks' changes in the order in
-/// which they happened, the header. Cut off anywhere, the header names a place from which the record leads to the
-/// disks; and the disks by themselves are those of a moment of the run.
+/// Each flush writes the new lines of the record, then the disk changes in chronological order, then the
+/// header. Wherever it is interrupted, replaying the record from the header's position reaches the stored
+/// disks, and the stored disks are a consistent snapshot of the run.
 #[derive(Debug)]
 pub struct Mirror<S> {
     storage: S,
     run: RunId,
     reserve: Reserve,
     record: RecordBlocks,
-    /// Changes of the disks that the storage has not got, older than any that the world still has to tell.
+    /// Disk changes not yet written to storage. They precede those still queued in the world.
     unwritten: Vec<DiskChange>,
-    /// What the header in the storage says; `None` before the first.
-    header: Option<Written>,
-    /// How often nothing but time has changed since.
+    /// Position in the last header written, or `None` before the first write.
+    header: Option<HeaderPosition>,
+    /// Number of flushes since the last header write in which only time advanced.
     idle_flushes: u32,
-    /// Whether the storage has the other branches, if there are any.
+    /// Whether the stored inactive branches, if any, are still in storage.
     has_branches: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Written {
+struct HeaderPosition {
     place: Place,
     actions: usize,
 }
 
 impl<S: Storage> Mirror<S> {
-    /// How far virtual time may leave the header behind while nothing but time changes.
-    pub const HEADER_LAG: Micros = Micros::from_millis(1_000);
-    /// After how many flushes in which nothing but time has changed the header is written all the same.
-    const IDLE_FLUSHES: u32 = 16;
+    /// Virtual time after which the header is rewritten even if only time has advanced.
+    pub const MAX_HEADER_LAG: Micros = Micros::from_millis(1_000);
+    /// Number of flushes after which the header is rewritten even if only time has advanced.
+    const MAX_IDLE_FLUSHES: u32 = 16;
 
-    /// The mirror of a run of which the storage has this much of the record, and all of the disks but what is
-    /// `unwritten`.
+    /// Creates a mirror and allocates the storage reserve. `record` describes the blocks already stored, and
+    /// `unwritten` lists the disk changes that storage lacks.
     pub(super) fn new(
         mut storage: S,
         run: RunId,
         record: RecordBlocks,
         unwritten: Vec<DiskChange>,
     ) -> Mirror<S> {
-        let reserve = Reserve::lay(&mut storage);
+        let reserve = Reserve::allocate(&mut storage);
         Mirror { storage, run, reserve, record, unwritten, header: None, idle_flushes: 0, has_branches: true }
     }
 
-    /// The run.
     pub(super) fn run(&self) -> &RunId {
         &self.run
     }
 
-    /// Takes what the storage has not got, from before and from the world.
+    /// Takes all disk changes not yet written: the mirror's backlog, then those queued in `world`.
     pub(super) fn take_changes(&mut self, world: &mut World) -> Vec<DiskChange> {
         let mut changes = std::mem::take(&mut self.unwritten);
         changes.extend(world.take_disk_changes());
         changes
     }
 
-    /// How many actions of the record are written.
+    /// Returns the number of actions written to storage.
     pub(super) fn actions(&self) -> usize {
         self.record.actions()
     }
 
-    /// Tries to have the whole reserve back; whether it is there.
-    pub(super) fn make_room(&mut self) -> bool {
+    /// Tries to refill the storage reserve, and returns whether it is fully restored.
+    pub(super) fn refill_reserve(&mut self) -> bool {
         self.reserve.refill(&mut self.storage)
     }
 
-    /// Removes a run that did not fit from the beginning on: without a header nobody can open it, and others need the room.
-    pub(super) fn withdraw(&mut self) {
+    /// Deletes the run if its header was never written, since it could not be opened and would waste space.
+    /// Then refills the reserve.
+    pub(super) fn discard_if_headerless(&mut self) {
         if self.storage.get(&self.run.header_key()).is_none() {
-            // What cannot be removed is listed, and can be deleted by hand.
+            // Keys that cannot be removed appear in the list of runs, where the user can delete them.
             let _ = delete(&mut self.storage, &self.run);
         }
         self.reserve.refill(&mut self.storage);
     }
 
-    /// Writes the actions that are new, then the disks' changes. Returns the servers for whose cells there was room
-    /// only in the reserve.
+    /// Writes the new actions, then the disk changes. Returns the servers whose writes needed space from the
+    /// reserve.
     pub(super) fn write(&mut self, world: &World, changes: &[DiskChange]) -> Result<ServerSet, StorageError> {
         for (key, block) in self.record.append(&self.run, world.record().actions()) {
             self.put(&key, &block)?;
@@ -102,32 +102,32 @@ impl<S: Storage> Mirror<S> {
     fn write_cells(&mut self, changes: &[DiskChange]) -> Result<ServerSet, StorageError> {
         let mut full = ServerSet::EMPTY;
         for DiskChange { server, change } in changes {
-            if self.change(*server, change)? == Room::Reserve {
+            if self.apply_change(*server, change)? == Space::Reserve {
                 full.insert(*server);
             }
         }
         Ok(full)
     }
 
-    fn change(&mut self, server: ServerId, change: &Change) -> Result<Room, StorageError> {
+    fn apply_change(&mut self, server: ServerId, change: &Change) -> Result<Space, StorageError> {
         match change {
             Change::Set { key, value } => self.put(&self.run.cell_key(server, key), value),
             Change::Remove { key } => {
-                self.storage.remove(&self.run.cell_key(server, key)).map(|()| Room::Free)
+                self.storage.remove(&self.run.cell_key(server, key)).map(|()| Space::Free)
             }
         }
     }
 
-    /// Writes the header if it says something new: at once when an action or a disk has `changed`, else when time
-    /// has moved on far enough.
+    /// Writes the header if it is out of date: immediately if `changed` is set, otherwise after
+    /// `MAX_IDLE_FLUSHES` calls or `MAX_HEADER_LAG` of virtual time.
     pub(super) fn write_header(&mut self, world: &World, changed: bool) -> Result<(), StorageError> {
-        let now = Written { place: Place::of(world), actions: world.record().actions().len() };
+        let now = HeaderPosition { place: Place::of(world), actions: world.record().actions().len() };
         if self.header == Some(now) {
             return Ok(());
         }
         self.idle_flushes += 1;
         let lag = self.header.map_or(Micros(u64::MAX), |header| now.place.at.since(header.place.at));
-        if changed || self.idle_flushes >= Self::IDLE_FLUSHES || lag >= Self::HEADER_LAG {
+        if changed || self.idle_flushes >= Self::MAX_IDLE_FLUSHES || lag >= Self::MAX_HEADER_LAG {
             self.put(&self.run.header_key(), &Header::of(world).to_string().into())?;
             self.header = Some(now);
             self.idle_flushes = 0;
@@ -135,14 +135,16 @@ impl<S: Storage> Mirror<S> {
         Ok(())
     }
 
-    fn put(&mut self, key: &str, value: &Arc<str>) -> Result<Room, StorageError> {
-        let mut room = Room::Free;
+    /// Sets a key. If storage is full, frees space by evicting the inactive branches first, then pieces of
+    /// the reserve.
+    fn put(&mut self, key: &str, value: &Arc<str>) -> Result<Space, StorageError> {
+        let mut space = Space::Free;
         loop {
             match self.storage.set(key, value) {
-                Ok(()) => return Ok(room),
-                Err(StorageError::Full) if self.give_up_branches() => {}
+                Ok(()) => return Ok(space),
+                Err(StorageError::Full) if self.evict_branches() => {}
                 Err(StorageError::Full) if self.reserve.give_up_one(&mut self.storage) => {
-                    room = Room::Reserve
+                    space = Space::Reserve
                 }
                 Err(error) => return Err(error),
             }
@@ -150,9 +152,9 @@ impl<S: Storage> Mirror<S> {
     }
 }
 
-/// Where a cell found room.
+/// The kind of storage space that a write used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Room {
+enum Space {
     Free,
     Reserve,
 }

@@ -1,61 +1,62 @@
-//! Opening a run: from what a storage holds to a session, in slices.
+//! Opens a stored run incrementally and produces a session.
 
-use super::differences::Differences;
+use super::catalog::{self, RunId};
+use super::disk_diff::DiskDiff;
 use super::mirror::Mirror;
-use super::record::RecordBlocks;
-use super::saved::{FoundCells, Saved, Unreadable};
-use super::search::{RecordMatch, Search};
-use super::session::{Alone, OpenResult, Permit, Session, WhyMemory, whole_disks};
-use super::stored::{self, RunId};
+use super::record_blocks::RecordBlocks;
+use super::recovery::{RecordMatch, RecoverySearch};
+use super::saved_run::{FoundCells, Saved, Unreadable};
+use super::session::{AlwaysPermit, MemoryOnlyReason, OpenResult, Permit, Session, all_cells_as_changes};
 use raftglass_node::store::{STATE, Storage};
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, DiskChange, ENGINE, Record, Replay, ReplayError, Setup, SetupError, World};
 use std::mem;
 
-/// A run on its way to being open.
+/// A stored run that is being opened. Call [`Opening::advance`] repeatedly to replay it without blocking the
+/// page.
 pub struct Opening<S> {
     saved: Box<Saved>,
     stage: Stage<S>,
 }
 
 enum Stage<S> {
-    /// To the place that the header names.
+    /// Replaying to the header's position.
     Replay(Replay, Target<S>),
-    /// From there to where the disks are those that were found.
-    Search(Box<Search>, Target<S>),
-    /// To the header's place, for a run of its own, or for one that is only looked at.
+    /// Continuing from the header's position until the simulated disks match the stored ones.
+    Search(Box<RecoverySearch>, Target<S>),
+    /// Replaying to the header's position, for a copy or, without a target, an in-memory view.
     Copy(Replay, Option<Target<S>>),
 }
 
-/// Where the run will be written.
+/// The storage, name and write permit of the run being opened.
 struct Target<S> {
     storage: S,
     run: RunId,
     permit: Box<dyn Permit>,
 }
 
-/// How far an opening is.
+/// The state of an [`Opening`] after a step: in progress or finished.
 pub enum Progress<S> {
-    /// There is more to do.
+    /// More replay is needed.
     Going(Opening<S>),
-    /// The run is open. What is new in it is not written before [`Session::flush`].
+    /// The run is open. Changes made while opening it are not written before [`Session::flush`].
     Open(Session<S>),
 }
 
-/// Why a run that is there could not be opened. Nothing of it has been changed.
+/// An error from opening a run. The storage is unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum OpenError {
-    /// No world can be made from the setup of a new run.
+    /// The setup for a new run is invalid.
     Setup(SetupError),
-    /// The run is there, but its header or record is not what it was.
+    /// The stored run's header or record is missing or corrupt.
     Unreadable(Unreadable),
 }
 
 impl<S: Storage> Opening<S> {
-    /// Begins to open a run of `storage`; if there is nothing of it, a new one with this setup is made at once.
+    /// Starts opening `run` from `storage`. If the run does not exist, immediately creates it from `setup`.
     ///
     /// # Errors
-    /// [`OpenError`]; nothing has been changed.
+    /// Returns [`OpenError`] if the stored run is unreadable or `setup` is invalid. The storage is unchanged.
     pub fn begin(
         storage: S,
         run: RunId,
@@ -63,7 +64,9 @@ impl<S: Storage> Opening<S> {
         permit: Box<dyn Permit>,
     ) -> Result<Progress<S>, OpenError> {
         match Saved::read(&storage, &run).map_err(OpenError::Unreadable)? {
-            Some(saved) => going(saved, |replay| Stage::Replay(replay, Target { storage, run, permit })),
+            Some(saved) => {
+                start_replay(saved, |replay| Stage::Replay(replay, Target { storage, run, permit }))
+            }
             None => {
                 let session = Session::fresh(storage, run, setup, permit).map_err(OpenError::Setup)?;
                 Ok(Progress::Open(session))
@@ -71,10 +74,11 @@ impl<S: Storage> Opening<S> {
         }
     }
 
-    /// Begins to copy a run of `source`, as its header and record say, to a new run of `storage`.
+    /// Starts copying the run `from` in `source` to the new run `run` in `storage`, by replaying its record
+    /// to the header's position.
     ///
     /// # Errors
-    /// [`OpenError`]; nothing has been changed.
+    /// Returns [`OpenError::Unreadable`] if the source run is missing or corrupt. The storage is unchanged.
     pub fn copy(
         source: &impl Storage,
         from: &RunId,
@@ -83,23 +87,26 @@ impl<S: Storage> Opening<S> {
         permit: Box<dyn Permit>,
     ) -> Result<Progress<S>, OpenError> {
         let target = Target { storage, run, permit };
-        going(read(source, from)?, |replay| Stage::Copy(replay, Some(target)))
+        start_replay(read_saved(source, from)?, |replay| Stage::Copy(replay, Some(target)))
     }
 
-    /// Begins to open a run of `source`, as its header and record say, in memory only.
+    /// Starts opening an in-memory copy of the run `from` in `source`, by replaying its record to the
+    /// header's position.
     ///
     /// # Errors
-    /// [`OpenError::Unreadable`].
+    /// Returns [`OpenError::Unreadable`] if the run is missing or corrupt.
     pub fn view(source: &impl Storage, from: &RunId) -> Result<Progress<S>, OpenError> {
-        going(read(source, from)?, |replay| Stage::Copy(replay, None))
+        start_replay(read_saved(source, from)?, |replay| Stage::Copy(replay, None))
     }
 
-    /// Makes a new run from nothing but the disks that were found under another name: for one whose header or
-    /// record cannot be read. That run stays as it is. There are as many servers as the setup says, or as disks
-    /// were found, up to the most that a world can have.
+    /// Creates a new run from the disks of another run, for recovery when that run's header or record is
+    /// unreadable.
+    ///
+    /// The other run is unchanged. The number of servers in `setup` is raised to cover all disks, up to
+    /// `Setup::MAX_SERVERS`.
     ///
     /// # Errors
-    /// [`OpenError::Setup`].
+    /// Returns [`OpenError::Setup`] if `setup` is invalid.
     pub fn from_disks(
         disks: &FoundCells,
         mut setup: Setup,
@@ -111,64 +118,67 @@ impl<S: Storage> Opening<S> {
         setup.servers = setup.servers.max(found.min(Setup::MAX_SERVERS));
         let mut world = World::new(setup).map_err(OpenError::Setup)?;
         world.watch_disks(true);
-        put(&mut world, disks.iter().map(|((server, key), value)| (*server, &**key, Some(&**value))));
+        restore_cells_and_reload(
+            &mut world,
+            disks.iter().map(|((server, key), value)| (*server, &**key, Some(&**value))),
+        );
         let unwritten = world.take_disk_changes();
         let target = Target { storage, run, permit };
         Ok(target.open(world, OpenResult::FromDisks, RecordBlocks::default(), unwritten))
     }
 
-    /// How many events have been done, and how many lie before the place that the header names; the search after it
-    /// is short.
+    /// Returns the number of events replayed and the total up to the header's position. The short recovery
+    /// search after that position is not counted.
     #[must_use]
     pub fn progress(&self) -> (u64, u64) {
-        let all = self.saved.header.place.events;
+        let total = self.saved.header.place.events;
         match &self.stage {
-            Stage::Replay(replay, _) | Stage::Copy(replay, _) => (replay.progress().0, all),
-            Stage::Search(..) => (all, all),
+            Stage::Replay(replay, _) | Stage::Copy(replay, _) => (replay.progress().0, total),
+            Stage::Search(..) => (total, total),
         }
     }
 
-    /// Goes on by about this many events.
+    /// Replays about `max_events` more events.
     ///
     /// # Errors
-    /// [`OpenError::Unreadable`] for a record that cannot have happened; nothing has been changed.
+    /// Returns [`OpenError::Unreadable`] if the record cannot be replayed. The storage is unchanged.
     pub fn advance(self, max_events: u64) -> Result<Progress<S>, OpenError> {
         let Opening { mut saved, stage } = self;
         let stage = match stage {
             Stage::Copy(mut replay, target) => {
-                if replay.advance(max_events).map_err(impossible)? {
-                    return Ok(Progress::Open(copied(replay.into_world(), target)));
+                if replay.advance(max_events).map_err(replay_error)? {
+                    return Ok(Progress::Open(open_copy(replay.into_world(), target)));
                 }
                 Stage::Copy(replay, target)
             }
             Stage::Replay(mut replay, target) => {
-                if replay.advance(max_events).map_err(impossible)? {
+                if replay.advance(max_events).map_err(replay_error)? {
                     let world = replay.into_world();
                     if saved.unfinished {
-                        return Ok(Progress::Open(target.finished(world, &mut saved)));
+                        return Ok(Progress::Open(target.finish_switch(world, &mut saved)));
                     }
-                    let search = search(world, &mut saved);
+                    let search = start_recovery(world, &mut saved);
                     Stage::Search(Box::new(search), target)
                 } else {
                     Stage::Replay(replay, target)
                 }
             }
-            Stage::Search(search, target) => match search.advance(max_events).map_err(impossible)? {
-                Ok(found) => return Ok(Progress::Open(target.resumed(found, &saved))),
+            Stage::Search(search, target) => match search.advance(max_events).map_err(replay_error)? {
+                Ok(found) => return Ok(Progress::Open(target.resume(found, &saved))),
                 Err(search) => Stage::Search(search, target),
             },
         };
         Ok(Progress::Going(Opening { saved, stage }))
     }
 
-    /// Goes on to the end, however long that takes.
+    /// Replays all remaining events and returns the session.
     ///
     /// # Errors
     /// As [`Opening::advance`].
     pub fn finish(mut self) -> Result<Session<S>, OpenError> {
         loop {
             match self.advance(u64::MAX)? {
-                Progress::Going(going) => self = going,
+                Progress::Going(opening) => self = opening,
                 Progress::Open(session) => return Ok(session),
             }
         }
@@ -176,7 +186,7 @@ impl<S: Storage> Opening<S> {
 }
 
 impl<S: Storage> Progress<S> {
-    /// Goes on to the end, however long that takes.
+    /// Replays all remaining events, if any, and returns the session.
     ///
     /// # Errors
     /// As [`Opening::advance`].
@@ -188,57 +198,60 @@ impl<S: Storage> Progress<S> {
     }
 }
 
-fn read(source: &impl Storage, from: &RunId) -> Result<Saved, OpenError> {
+fn read_saved(source: &impl Storage, from: &RunId) -> Result<Saved, OpenError> {
     let saved = Saved::read(source, from).map_err(OpenError::Unreadable)?;
     saved.ok_or(OpenError::Unreadable(Unreadable::NoHeader))
 }
 
-/// Begins the replay to the place that the header names.
-fn going<S>(saved: Saved, stage: impl FnOnce(Replay) -> Stage<S>) -> Result<Progress<S>, OpenError> {
-    // A record of another engine is tried with this one: it leads to the disks or it does not.
+/// Starts the replay to the header's position.
+fn start_replay<S>(saved: Saved, stage: impl FnOnce(Replay) -> Stage<S>) -> Result<Progress<S>, OpenError> {
+    // Replay records of other engine versions with the current one. The comparison of the disks detects a
+    // divergence.
     let setup = Setup { engine: ENGINE, ..saved.header.setup.clone() };
     let place = saved.header.place;
     let (before, _) = saved.divided();
     let record = Record::new(setup, before.to_vec());
-    let replay = Replay::new(record, place).map_err(impossible)?;
+    let replay = Replay::new(record, place).map_err(replay_error)?;
     Ok(Progress::Going(Opening { saved: Box::new(saved), stage: stage(replay) }))
 }
 
-fn search(world: World, saved: &mut Saved) -> Search {
+fn start_recovery(world: World, saved: &mut Saved) -> RecoverySearch {
     let found = mem::take(&mut saved.cells);
     let (before, after) = saved.divided();
-    Search::new(world, after.to_vec().into(), before.len(), found)
+    RecoverySearch::new(world, after.to_vec().into(), before.len(), found)
 }
 
-fn impossible(error: ReplayError) -> OpenError {
+fn replay_error(error: ReplayError) -> OpenError {
     OpenError::Unreadable(Unreadable::Impossible(error))
 }
 
-/// All of a copied run has to be written.
-fn copied<S: Storage>(world: World, target: Option<Target<S>>) -> Session<S> {
+/// Creates the session for a copy, with all its disks queued for writing, or an in-memory view if `target` is
+/// `None`.
+fn open_copy<S: Storage>(world: World, target: Option<Target<S>>) -> Session<S> {
     let Some(target) = target else {
-        return Session::new(world, OpenResult::Copied, Err(WhyMemory::View), Box::new(Alone));
+        return Session::new(world, OpenResult::Copied, Err(MemoryOnlyReason::View), Box::new(AlwaysPermit));
     };
-    let unwritten = whole_disks(&world);
+    let unwritten = all_cells_as_changes(&world);
     target.open(world, OpenResult::Copied, RecordBlocks::default(), unwritten)
 }
 
 impl<S: Storage> Target<S> {
-    fn resumed(mut self, found: RecordMatch, saved: &Saved) -> Session<S> {
-        let record = self.record(saved);
+    fn resume(mut self, found: RecordMatch, saved: &Saved) -> Session<S> {
+        let record = self.stored_record(saved);
         match found {
-            RecordMatch::Alike { mut world, unwritten } => {
-                put(&mut world, std::iter::empty());
+            RecordMatch::Matched { mut world, unwritten } => {
+                restore_cells_and_reload(&mut world, std::iter::empty());
                 self.open(world, OpenResult::Resumed, record, unwritten)
             }
-            RecordMatch::Unlike { mut world, found } => {
-                let differences = Differences::new(found, &world);
-                let cells = differences.iter().map(|(server, key, _)| (server, key.to_owned())).collect();
-                // A disk without any cell would be a new one: an empty `state` stands for what is gone, and is refused.
-                let lost = differences.lost(&world);
+            RecordMatch::Mismatched { mut world, found } => {
+                let diff = DiskDiff::new(found, &world);
+                let cells = diff.iter().map(|(server, key, _)| (server, key.to_owned())).collect();
+                // A disk without cells would count as new. An empty `state` cell marks it as lost, so that
+                // the server refuses to start.
+                let lost = diff.lost_disks(&world);
                 let empty = lost.iter().map(|server| (server, STATE, Some("")));
-                put(&mut world, differences.iter().chain(empty));
-                // The storage has what was found there.
+                restore_cells_and_reload(&mut world, diff.iter().chain(empty));
+                // All other cells were read from storage and need not be written back.
                 let mut unwritten = world.take_disk_changes();
                 unwritten.retain(|changed| lost.contains(changed.server));
                 self.open(world, OpenResult::Changed { cells }, record, unwritten)
@@ -246,41 +259,45 @@ impl<S: Storage> Target<S> {
         }
     }
 
-    /// The run was about to become another branch: it is that from now on.
-    fn finished(mut self, mut world: World, saved: &mut Saved) -> Session<S> {
-        let record = self.record(saved);
-        let unwritten = Differences::new(mem::take(&mut saved.cells), &world).mend(&world);
+    /// Completes an interrupted branch switch and opens the new branch.
+    fn finish_switch(mut self, mut world: World, saved: &mut Saved) -> Session<S> {
+        let record = self.stored_record(saved);
+        let unwritten = DiskDiff::new(mem::take(&mut saved.cells), &world).changes_to_match(&world);
         world.watch_disks(true);
-        put(&mut world, std::iter::empty());
+        restore_cells_and_reload(&mut world, std::iter::empty());
         self.open(world, OpenResult::Resumed, record, unwritten)
     }
 
-    /// What is there of the record; blocks after it are removed.
-    fn record(&mut self, saved: &Saved) -> RecordBlocks {
-        stored::cut_record(&mut self.storage, &self.run, saved.blocks.len());
-        let (all, last) = (saved.blocks.iter().sum::<usize>(), saved.blocks.last().copied().unwrap_or(0));
-        RecordBlocks::found(&saved.blocks, saved.actions.iter().take(all).skip(all - last))
+    /// Returns the state of the stored record blocks, and removes any stray blocks after them.
+    fn stored_record(&mut self, saved: &Saved) -> RecordBlocks {
+        catalog::truncate_record(&mut self.storage, &self.run, saved.blocks.len());
+        let (total, last) = (saved.blocks.iter().sum::<usize>(), saved.blocks.last().copied().unwrap_or(0));
+        RecordBlocks::from_stored(&saved.blocks, saved.actions.iter().take(total).skip(total - last))
     }
 
     fn open(
         self,
         world: World,
-        how: OpenResult,
+        open_result: OpenResult,
         record: RecordBlocks,
         unwritten: Vec<DiskChange>,
     ) -> Session<S> {
         let mirror = Mirror::new(self.storage, self.run, record, unwritten);
-        Session::new(world, how, Ok(mirror), self.permit)
+        Session::new(world, open_result, Ok(mirror), self.permit)
     }
 }
 
-/// Puts what was found into a world's disks, and restarts its servers from them.
-fn put<'a>(world: &mut World, cells: impl Iterator<Item = (ServerId, &'a str, Option<&'a str>)>) {
+/// Applies stored cells to the simulated disks, then restarts the running servers from them.
+fn restore_cells_and_reload<'a>(
+    world: &mut World,
+    cells: impl Iterator<Item = (ServerId, &'a str, Option<&'a str>)>,
+) {
     for (server, key, value) in cells {
         let action = Action::SetCell { server, key: key.to_owned(), value: value.map(str::to_owned) };
-        // Refused only for a server that is not there: more disks than a world can have.
+        // Fails only for a server that does not exist, when there are more disks than the maximum cluster
+        // size.
         let _ = world.act(action);
     }
-    // Always possible.
+    // This action cannot fail.
     let _ = world.act(Action::ReloadAll);
 }

@@ -1,36 +1,48 @@
-//! Wall time into virtual time, exactly: what is left over of a microsecond is carried to the next frame.
+//! Converts wall time to virtual time without accumulating rounding errors.
 
 use raftglass_sim::Micros;
 
-/// Carries the fraction of a microsecond from frame to frame, so that no frame rate changes how much virtual time
-/// has passed: the sum over any frames is that of one long frame.
+/// A converter from wall time to virtual time. It carries fractions of a microsecond from frame to frame, so
+/// the total does not depend on the frame rate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Pace {
-    /// In units of 10⁻⁹ µs, less than one µs.
-    left_over: u64,
+    /// Carried fraction of a microsecond, in units of 10⁻⁹ µs.
+    remainder: u64,
 }
 
-/// The units of [`Pace::left_over`] in a microsecond: one nanosecond of wall time at one millionth of its speed.
-const UNITS: u64 = 1_000_000_000;
+/// Units of [`Pace::remainder`] per microsecond. One unit is a nanosecond of wall time at a speed of one
+/// millionth.
+const UNITS_PER_MICRO: u64 = 1_000_000_000;
 
 impl Pace {
-    /// The most wall time that one frame counts for, in milliseconds: after a long pause of the browser the cluster
-    /// goes on where it was instead of leaping.
-    pub const LONGEST_FRAME_MS: f64 = 100.0;
-    /// The fastest that virtual time can run, in millionths of wall time: a thousand times as fast.
-    pub const FASTEST: u32 = 1_000_000_000;
+    /// Maximum wall time counted for one frame, in milliseconds. Prevents a jump in virtual time after the
+    /// browser was suspended.
+    pub const MAX_FRAME_MS: f64 = 100.0;
+    /// Maximum playback speed, in millionths of real time (1000×).
+    pub const MAX_SPEED: u32 = 1_000_000_000;
 
-    /// The virtual time that passes in `wall_ms` milliseconds of wall time at a speed of so many millionths of it.
-    /// The wall time is cut to [`Pace::LONGEST_FRAME_MS`], the speed to [`Pace::FASTEST`]; negative times and what
-    /// is not a number count as none.
+    /// Returns the virtual time that corresponds to `wall_ms` milliseconds of wall time, at a speed given in
+    /// millionths of real time.
+    ///
+    /// The wall time is capped at [`Pace::MAX_FRAME_MS`] and the speed at [`Pace::MAX_SPEED`]. Negative and
+    /// NaN times count as zero.
     pub fn pass(&mut self, wall_ms: f64, millionths: u32) -> Micros {
-        let nanos = (wall_ms.clamp(0.0, Pace::LONGEST_FRAME_MS) * 1e6).round();
-        // At most 10⁸ ns times 10⁹ millionths; what is not a number becomes 0.
+        let nanos = (wall_ms.clamp(0.0, Pace::MAX_FRAME_MS) * 1e6).round();
+        // The product is at most 10⁸ ns × 10⁹ millionths, and NaN casts to 0.
         #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
-        let units = nanos as u64 * u64::from(millionths.min(Pace::FASTEST)) + self.left_over;
-        self.left_over = units % UNITS;
-        Micros(units / UNITS)
+        let units = nanos as u64 * u64::from(millionths.min(Pace::MAX_SPEED)) + self.remainder;
+        self.remainder = units % UNITS_PER_MICRO;
+        Micros(units / UNITS_PER_MICRO)
     }
+}
+
+// Names from earlier releases.
+impl Pace {
+    #[doc(hidden)]
+    pub const LONGEST_FRAME_MS: f64 = Self::MAX_FRAME_MS;
+
+    #[doc(hidden)]
+    pub const FASTEST: u32 = Self::MAX_SPEED;
 }
 
 #[cfg(test)]
@@ -38,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn any_frames_add_up_to_one_long_frame() {
+    fn total_time_is_independent_of_frame_rate() {
         for speed in [1_000, 13_777, 100_000, 1_000_000, 3_300_000, 10_000_000] {
             let sum = |frames: &[f64]| -> u64 {
                 let mut pace = Pace::default();
@@ -53,15 +65,15 @@ mod tests {
     }
 
     #[test]
-    fn a_pause_of_the_browser_is_cut() {
+    fn caps_long_frames() {
         assert_eq!(Pace::default().pass(3_600_000.0, 1_000_000), Micros(100_000));
     }
 
     #[test]
-    fn nonsense_passes_no_time() {
+    fn invalid_wall_time_counts_as_zero() {
         let mut pace = Pace::default();
-        for nonsense in [f64::NAN, f64::NEG_INFINITY, -5.0, 0.0] {
-            assert_eq!(pace.pass(nonsense, 1_000_000), Micros(0));
+        for invalid in [f64::NAN, f64::NEG_INFINITY, -5.0, 0.0] {
+            assert_eq!(pace.pass(invalid, 1_000_000), Micros(0));
         }
     }
 }

@@ -1,10 +1,10 @@
-//! What addresses hold in place of letters that they cannot.
+//! Percent-decoding of URL components.
 
 use percent_encoding::percent_decode_str;
 
-/// A text as it was before it was encoded for an address: `+` is a space and `%41` an A; a percent sign that is not
-/// followed by two hexadecimal digits stands for itself.
-pub fn decoded(text: &str) -> String {
+/// Percent-decodes `text`: `%41` becomes `A` and `+` a space. A percent sign that is not followed by two
+/// hexadecimal digits is kept, and invalid UTF-8 is replaced.
+pub fn url_decode(text: &str) -> String {
     percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
 }
 
@@ -13,12 +13,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_browsers_write_is_read_back() {
-        assert_eq!(decoded("a%2Fb+c%C3%A9"), "a/b cé");
-        assert_eq!(decoded("100%"), "100%");
-        assert_eq!(decoded("%4"), "%4");
-        assert_eq!(decoded("%zz%41"), "%zzA");
-        assert_eq!(decoded("%FF"), "\u{fffd}");
-        assert_eq!(decoded("1%2B1+%252B"), "1+1 %2B");
+    fn decodes_escapes_and_keeps_malformed_ones() {
+        assert_eq!(url_decode("a%2Fb+c%C3%A9"), "a/b cé");
+        assert_eq!(url_decode("100%"), "100%");
+        assert_eq!(url_decode("%4"), "%4");
+        assert_eq!(url_decode("%zz%41"), "%zzA");
+        assert_eq!(url_decode("%FF"), "\u{fffd}");
+        assert_eq!(url_decode("1%2B1+%252B"), "1+1 %2B");
     }
 }

@@ -1,75 +1,76 @@
-//! The run that is open: a world and its mirror.
+//! The open run: a simulated cluster and its copy in storage.
 
-mod arrival;
-mod stage;
-mod unrest;
+mod imported;
+mod random_faults;
+mod script_stage;
 
-pub use arrival::Arrival;
-pub(super) use arrival::whole_disks;
+pub use imported::ImportMetadata;
+pub(super) use imported::all_cells_as_changes;
 
+use super::catalog::RunId;
 use super::mirror::Mirror;
 use super::pace::Pace;
-use super::record::RecordBlocks;
+use super::record_blocks::RecordBlocks;
+use super::record_text::RecordText;
 use super::share::Agreement;
-use super::stored::RunId;
-use super::text::RecordText;
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, ActionError, Micros, Outcome, Place, Placed, Setup, SetupError, World};
 use std::fmt;
 
-/// How a run was opened.
+/// The way in which a session was opened.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum OpenResult {
-    /// It is new.
+    /// The run was newly created.
     New,
-    /// It goes on: its record led to the disks that were found. Every server that ran has been restarted from its
-    /// disk.
+    /// The stored run was resumed: its record reproduced the stored disks. Every running server was restarted
+    /// from its disk.
     Resumed,
-    /// Disks were found changed: what was found is in the record now, and every server that ran has been restarted
-    /// from it.
+    /// The stored disks had been modified. Their contents were added to the record, and every running server
+    /// was restarted from its disk.
     Changed {
         /// The cells that were edited, lost or added.
         cells: Vec<(ServerId, String)>,
     },
-    /// It is a copy or a view of another run, and goes on where that one was.
+    /// The run is a copy or an in-memory view of another run, and continues from that run's position.
     Copied,
-    /// It was begun with the disks of a run whose header or record could not be read.
+    /// The run was created from the disks of a run whose header or record is unreadable.
     FromDisks,
-    /// It was shared, and has been replayed: to the same end or not.
+    /// The run was imported from a link or file. The value indicates whether the replay reproduced the
+    /// original.
     Shared(Agreement),
 }
 
-/// Whether what happens in a run survives the page.
+/// The persistence status of a run: saved to storage or in memory only.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Keeping {
-    /// It is mirrored in the browser's storage.
+pub enum Persistence {
+    /// The run is saved to the browser's storage.
     Saved,
-    /// It lives in memory only, and a reload of the page loses it, or goes back to the last place that was saved.
-    Memory(WhyMemory),
+    /// The run is in memory only. A page reload loses it or returns to the last saved position.
+    Memory(MemoryOnlyReason),
 }
 
-/// Why a run is not saved, or not any more.
+/// The reason why a run is in memory only.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum WhyMemory {
-    /// It was opened to be so: an embedded cluster without a name.
+pub enum MemoryOnlyReason {
+    /// Persistence was not requested, as for an embedded cluster without a name.
     Asked,
-    /// It is a view of a run that another tab has open.
+    /// The run is a view of one that is open in another tab.
     View,
-    /// It was shared, and nobody has [kept](Session::keep) it.
+    /// The run was imported from a link or file and has not been [kept](Session::keep).
     Shared,
-    /// The storage said no.
+    /// A write to storage failed.
     Refused(StorageError),
-    /// Another tab has taken the run over.
+    /// Another tab has taken over the run.
     TakenOver,
 }
 
-/// Why an action was not taken.
+/// An error returned when a session rejects an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Refused {
-    /// It is not possible now.
+    /// The action is invalid in the cluster's current state.
     Action(ActionError),
-    /// The disk cannot be given room: the browser's storage is still full. Deleting old runs helps.
+    /// A simulated disk cannot be freed because the browser's storage is still full. Deleting old runs helps.
     StorageFull,
 }
 
@@ -84,54 +85,55 @@ impl fmt::Display for Refused {
 
 impl std::error::Error for Refused {}
 
-/// What may be written only as long as it is this tab's.
+/// Permission to write a run to storage, such as a lock or lease that another tab can take over.
 pub trait Permit {
-    /// Whether this tab may write the run.
+    /// Returns whether this tab may currently write the run.
     fn holds(&self) -> bool;
 }
 
-/// The permit of one who is alone.
+/// A [`Permit`] that always allows writing, for storage with a single writer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Alone;
+pub struct AlwaysPermit;
 
-impl Permit for Alone {
+impl Permit for AlwaysPermit {
     fn holds(&self) -> bool {
         true
     }
 }
 
-/// How much virtual time passes at most between two flushes.
-const LEAP: Micros = Micros::from_millis(1_000);
+/// Maximum virtual time between two flushes.
+const MAX_FLUSH_INTERVAL: Micros = Micros::from_millis(1_000);
 
-/// The run that is open. All that changes it goes through here; nothing is saved before [`Session::flush`].
+/// The open run: a simulated cluster and its optional copy in storage. All changes go through the session,
+/// and are saved by [`Session::flush`].
 pub struct Session<S> {
     pub(super) world: World,
     pub(super) pace: Pace,
     pub(super) text: RecordText,
-    how: OpenResult,
-    pub(super) mirror: Result<Mirror<S>, WhyMemory>,
+    open_result: OpenResult,
+    pub(super) mirror: Result<Mirror<S>, MemoryOnlyReason>,
     pub(super) permit: Box<dyn Permit>,
-    /// How many violations of invariants the run has been told to go on with.
-    condoned: usize,
-    /// The world is one of the past, of which nothing is written.
+    /// Number of invariant violations that no longer pause the run.
+    ignored_violations: usize,
+    /// Whether `world` is a past state, which is never written to storage.
     pub(super) past: bool,
-    /// What came with a run that was shared.
-    arrival: Option<Box<Arrival>>,
+    /// Metadata of an imported run, until it is taken.
+    import_metadata: Option<Box<ImportMetadata>>,
 }
 
 impl<S: Storage> Session<S> {
-    /// A run in memory.
+    /// Creates a new run that is kept in memory only, for the given reason.
     ///
     /// # Errors
-    /// [`SetupError`] when no world can be made from the setup.
-    pub fn in_memory(setup: Setup, why: WhyMemory) -> Result<Session<S>, SetupError> {
-        Ok(Session::begin(World::new(setup)?, Err(why), Box::new(Alone)))
+    /// Returns [`SetupError`] if `setup` is invalid.
+    pub fn in_memory(setup: Setup, reason: MemoryOnlyReason) -> Result<Session<S>, SetupError> {
+        Ok(Session::begin(World::new(setup)?, Err(reason), Box::new(AlwaysPermit)))
     }
 
-    /// A new run that is mirrored in `storage` under a name that nothing there has.
+    /// Creates a new run that is saved to `storage` under the name `run`, which must be unused.
     ///
     /// # Errors
-    /// [`SetupError`] when no world can be made from the setup.
+    /// Returns [`SetupError`] if `setup` is invalid.
     pub fn fresh(
         storage: S,
         run: RunId,
@@ -141,124 +143,127 @@ impl<S: Storage> Session<S> {
         Ok(Session::begin(World::new(setup)?, Ok((storage, run)), permit))
     }
 
-    /// The session of a world at its beginning.
+    /// Creates a session for a newly created world.
     pub(crate) fn begin(
         world: World,
-        keeping: Result<(S, RunId), WhyMemory>,
+        target: Result<(S, RunId), MemoryOnlyReason>,
         permit: Box<dyn Permit>,
     ) -> Session<S> {
         let mirror =
-            keeping.map(|(storage, run)| Mirror::new(storage, run, RecordBlocks::default(), Vec::new()));
+            target.map(|(storage, run)| Mirror::new(storage, run, RecordBlocks::default(), Vec::new()));
         Session::new(world, OpenResult::New, mirror, permit)
     }
 
     pub(super) fn new(
         mut world: World,
-        how: OpenResult,
-        mirror: Result<Mirror<S>, WhyMemory>,
+        open_result: OpenResult,
+        mirror: Result<Mirror<S>, MemoryOnlyReason>,
         permit: Box<dyn Permit>,
     ) -> Session<S> {
         world.watch_disks(mirror.is_ok());
         let text = RecordText::of(world.record());
-        // What was broken before it was opened was seen then.
-        let condoned = world.violations().len();
+        // Violations from before the run was opened have already been reported.
+        let ignored_violations = world.violations().len();
         Session {
             world,
             pace: Pace::default(),
             text,
-            how,
+            open_result,
             mirror,
             permit,
-            condoned,
+            ignored_violations,
             past: false,
-            arrival: None,
+            import_metadata: None,
         }
     }
 
-    /// The virtual time.
+    /// Returns the current virtual time.
     #[must_use]
     pub fn now(&self) -> Micros {
         self.world.now()
     }
 
-    /// The world, for looking at.
+    /// Returns the simulated cluster.
     #[must_use]
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// How the run was opened.
+    /// Returns how the run was opened.
     #[must_use]
-    pub fn how(&self) -> &OpenResult {
-        &self.how
+    pub fn open_result(&self) -> &OpenResult {
+        &self.open_result
     }
 
-    /// Whether it is saved.
+    /// Returns whether the run is saved to storage, and if not, why.
     #[must_use]
-    pub fn keeping(&self) -> Keeping {
+    pub fn persistence(&self) -> Persistence {
         match &self.mirror {
-            Ok(_) => Keeping::Saved,
-            Err(why) => Keeping::Memory(why.clone()),
+            Ok(_) => Persistence::Saved,
+            Err(reason) => Persistence::Memory(reason.clone()),
         }
     }
 
-    /// Whether the world is one of the past: nothing of it is written ([`Travel`](super::Travel)).
+    /// Returns whether the session shows a past state (see [`Travel`](super::Travel)). Nothing is written to
+    /// storage while it does.
     #[must_use]
     pub fn is_past(&self) -> bool {
         self.past
     }
 
-    /// The run's name; `None` for one in memory.
+    /// Returns the name of the stored run, or `None` if the run is in memory only.
     #[must_use]
     pub fn run(&self) -> Option<&RunId> {
         self.mirror.as_ref().ok().map(Mirror::run)
     }
 
-    /// The record as text, kept up to date.
+    /// Returns a shared handle to the record's text, which is updated with each action.
     #[must_use]
     pub fn record_text(&self) -> &RecordText {
         &self.text
     }
 
-    /// Does something to the world.
+    /// Applies an action to the simulated cluster and records it.
     ///
     /// # Errors
-    /// [`Refused`]; nothing has changed then.
+    /// Returns [`Refused`] if the action is rejected. The cluster is unchanged.
     pub fn act(&mut self, action: Action) -> Result<Outcome, Refused> {
         if let (Action::FreeDisk { .. }, Ok(mirror), false) = (&action, &mut self.mirror, self.past)
-            && !mirror.make_room()
+            && !mirror.refill_reserve()
         {
             return Err(Refused::StorageFull);
         }
-        act(&mut self.world, &self.text, action).map_err(Refused::Action)
+        apply_action(&mut self.world, &self.text, action).map_err(Refused::Action)
     }
 
-    /// Does [`Action::Propose`].
+    /// Proposes `command` to `server`. Shorthand for [`Action::Propose`].
     ///
     /// # Errors
-    /// [`Refused`]; nothing has changed then.
+    /// Returns [`Refused`] if the action is rejected. The cluster is unchanged.
     pub fn propose(&mut self, server: ServerId, command: &str) -> Result<Outcome, Refused> {
         self.act(Action::Propose { server, command: command.to_owned() })
     }
 
-    /// Lets the virtual time pass that belongs to `wall_ms` milliseconds of wall time at a speed of so many
-    /// millionths of it; see [`Pace::pass`]. Returns how many events that took.
+    /// Advances the simulation by `wall_ms` milliseconds of wall time, at a speed given in millionths of real
+    /// time (see [`Pace::pass`]). Returns the number of events processed.
     pub fn advance(&mut self, wall_ms: f64, speed_millionths: u32) -> u64 {
-        let passed = self.pace.pass(wall_ms, speed_millionths);
-        self.pass(passed)
+        let elapsed = self.pace.pass(wall_ms, speed_millionths);
+        self.pass(elapsed)
     }
 
-    /// Lets this much virtual time pass. Returns how many events that took. A leap is flushed on the way, so that
-    /// the header stays near to the disks. The run stays at an event that has broken an invariant, until
-    /// [`Session::condone`].
+    /// Advances the simulation by `time` of virtual time, and returns the number of events processed.
+    ///
+    /// Flushes once per virtual second, so that the header stays close to the disks. Pauses at an event that
+    /// violates an invariant, until [`Session::ignore_past_violations`] is called.
     pub fn pass(&mut self, time: Micros) -> u64 {
         let before = self.world.events();
         let end = self.now().plus(time);
-        // In an earlier world some of what was condoned has not happened yet, and may happen again.
-        self.condoned = self.condoned.min(self.world.violations().len());
+        // After a jump to the past, some ignored violations have not occurred yet and should pause the run
+        // again.
+        self.ignored_violations = self.ignored_violations.min(self.world.violations().len());
         while self.now() < end {
-            let step = end.since(self.now()).min(LEAP);
-            if self.world.advance_until_violation(self.now().plus(step), self.condoned) {
+            let step = end.since(self.now()).min(MAX_FLUSH_INTERVAL);
+            if self.world.advance_until_violation(self.now().plus(step), self.ignored_violations) {
                 break;
             }
             if self.now() < end {
@@ -268,76 +273,80 @@ impl<S: Storage> Session<S> {
         self.world.events() - before
     }
 
-    /// Goes on to the next event. Returns its moment; `None` when nothing is going to happen any more.
+    /// Processes the next event, even if the run is paused at a violation. Returns the event's time, or
+    /// `None` if no events remain.
     pub fn step(&mut self) -> Option<Micros> {
-        self.condone();
+        self.ignore_past_violations();
         self.world.step()
     }
 
-    /// Whether an invariant has been broken since the run was last told to go on.
+    /// Returns whether an invariant has been violated since the last call to
+    /// [`Session::ignore_past_violations`].
     #[must_use]
-    pub fn broken(&self) -> bool {
-        self.world.violations().len() > self.condoned
+    pub fn has_new_violations(&self) -> bool {
+        self.world.violations().len() > self.ignored_violations
     }
 
-    /// Goes on in spite of the invariants that have been broken up to here, until another one is.
-    pub fn condone(&mut self) {
-        self.condoned = self.world.violations().len();
+    /// Lets the run continue despite the invariant violations so far. The next violation pauses it again.
+    pub fn ignore_past_violations(&mut self) {
+        self.ignored_violations = self.world.violations().len();
     }
 
-    /// Writes what has changed since the last time: to be called once a frame, after time has passed and before
-    /// what came of it is drawn. Costs nothing when nothing has changed.
+    /// Writes pending changes to storage, if there are any. Call it once per frame, after advancing time and
+    /// before drawing.
     ///
-    /// When the storage is full, the disk of the server concerned is full from now on ([`Action::FillDisk`]). When
-    /// not even the room in reserve is enough, or the run has become another tab's, the session goes on in memory;
-    /// [`Session::keeping`] says so.
+    /// If storage is full, the affected server's disk is marked as full ([`Action::FillDisk`]). If the
+    /// reserve is exhausted too, or another tab has taken over the run, the session continues in memory; see
+    /// [`Session::persistence`].
     pub fn flush(&mut self) {
         self.write(false);
     }
 
-    /// Like [`Session::flush`], and the time goes with it even when nothing else has changed: for a page that stops
-    /// playing or is about to go.
+    /// Like [`Session::flush`], but also writes the current position if only time has advanced. Call it when
+    /// playback stops or the page is about to close.
     pub fn save(&mut self) {
         self.write(true);
     }
 
-    fn write(&mut self, even_time: bool) {
+    fn write(&mut self, force_header: bool) {
         let Ok(mirror) = &mut self.mirror else { return };
         if self.past {
             return;
         }
         let failure = if self.permit.holds() {
-            write(mirror, &mut self.world, &self.text, even_time).err().map(WhyMemory::Refused)
+            write_changes(mirror, &mut self.world, &self.text, force_header)
+                .err()
+                .map(MemoryOnlyReason::Refused)
         } else {
-            Some(WhyMemory::TakenOver)
+            Some(MemoryOnlyReason::TakenOver)
         };
-        if let Some(why) = failure {
-            if matches!(why, WhyMemory::Refused(_)) {
-                mirror.withdraw();
+        if let Some(reason) = failure {
+            if matches!(reason, MemoryOnlyReason::Refused(_)) {
+                mirror.discard_if_headerless();
             }
             self.world.watch_disks(false);
-            self.mirror = Err(why);
+            self.mirror = Err(reason);
         }
     }
 }
 
-/// The action's line stands in the text before it is carried out: should it bring the program down, the text that
-/// is left shows it.
-fn act(world: &mut World, text: &RecordText, action: Action) -> Result<Outcome, ActionError> {
+/// Applies an action to `world`. Its line is appended to `text` first, so that the text includes the action
+/// if applying it panics.
+fn apply_action(world: &mut World, text: &RecordText, action: Action) -> Result<Outcome, ActionError> {
     let Place { at, events } = Place::of(world);
     let before = text.append(&Placed { at, after: events, action: action.clone() });
     let outcome = world.act(action);
     if outcome.is_err() {
-        text.cut(before);
+        text.truncate(before);
     }
     outcome
 }
 
-fn write<S: Storage>(
+fn write_changes<S: Storage>(
     mirror: &mut Mirror<S>,
     world: &mut World,
     text: &RecordText,
-    even_time: bool,
+    force_header: bool,
 ) -> Result<(), StorageError> {
     let recorded = mirror.actions();
     let mut changes = mirror.take_changes(world);
@@ -346,13 +355,37 @@ fn write<S: Storage>(
         let full = mirror.write(world, &changes)?;
         let mut filled = false;
         for server in full.iter() {
-            // One that is full already writes no more by itself; what was set by hand is mirrored all the same.
-            filled |= act(world, text, Action::FillDisk { server }).is_ok();
+            // Fails harmlessly if the disk is already full. Such a disk only changes through manual edits,
+            // which are still mirrored.
+            filled |= apply_action(world, text, Action::FillDisk { server }).is_ok();
         }
         if !filled {
             break;
         }
         changes = mirror.take_changes(world);
     }
-    mirror.write_header(world, changed || even_time)
+    mirror.write_header(world, changed || force_header)
+}
+
+// Names from earlier releases.
+impl<S: Storage> Session<S> {
+    #[doc(hidden)]
+    pub fn how(&self) -> &OpenResult {
+        self.open_result()
+    }
+
+    #[doc(hidden)]
+    pub fn keeping(&self) -> Persistence {
+        self.persistence()
+    }
+
+    #[doc(hidden)]
+    pub fn broken(&self) -> bool {
+        self.has_new_violations()
+    }
+
+    #[doc(hidden)]
+    pub fn condone(&mut self) {
+        self.ignore_past_violations()
+    }
 }

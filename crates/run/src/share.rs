@@ -1,21 +1,22 @@
-//! Runs that are shared: as a link whose fragment holds all of the run, and as a file that can be read.
+//! Sharing of runs, as a link whose URL fragment holds the whole run, or as a human-readable file.
 //!
-//! A [`SharedRun`] is what was done (its branches, the active one first), how far it came and the digest there, what of it
-//! was shown, and how. [`Gathering`] makes one from a run, [`Reopening`] makes the run again and says whether it has
-//! become the same.
+//! A [`SharedRun`] holds the branches of a run (the active one first) with their records, end positions and
+//! digests, and the sender's position and view settings. [`Export`] creates one from a run. [`Reopening`]
+//! replays it and reports whether the outcome is the same.
 //!
-//! | to read | look into |
+//! | topic | files |
 //! |---|---|
-//! | what is shared | `run.rs`, `view.rs` |
-//! | as a text, for files and (denser) for links | `text.rs`, `reading.rs`, `notes.rs`, `lines.rs` |
-//! | as a link | `link.rs`, `mending.rs`, `squeeze.rs`, `words.rs` |
-//! | scripts that need not be carried, and those that are | `shipped.rs`, `beside.rs` |
-//! | there and back again | `gathering.rs`, `reopening.rs`, `walk.rs`, `performing.rs`, `unwrapping.rs` |
+//! | data types | `shared_run.rs`, `view_settings.rs` |
+//! | text format, for files and (more compact) for links | `serialize.rs`, `parse.rs`, `directives.rs`, `action_lines.rs` |
+//! | link encoding | `link.rs`, `link_repair.rs`, `deflate.rs`, `dictionary.rs` |
+//! | built-in and attached scripts | `shipped.rs`, `attached_script.rs` |
+//! | export and import | `export.rs`, `import.rs`, `reopening.rs`, `script_execution.rs`, `checked_replay.rs` |
 //!
-//! # A file
+//! # File format
 //!
-//! The record of the active branch, as [`raftglass_script::script`] has it, so that a file is a script. What else there is stands
-//! in comments:
+//! A file is the record of the active branch in the syntax of [`raftglass_script::script`], so it is also a
+//! valid script. All other data is in comments: `//:` starts a *directive*, and `//|` an action of an
+//! inactive branch.
 //!
 //! ```text
 //! //: run 1
@@ -30,50 +31,59 @@
 //! //: view selected=S2 tab=network speed=100000 playing
 //! ```
 //!
-//! `checks` are the last digits of the history's digests at so many places evenly spread over the events, to find where
-//! the outcome of another engine differs first. Behind them may stand the script that has made the run, a line each:
-//! `//: script crash S1`. Notes and settings of the view that are not known say nothing.
+//! `checks` lists the low 16 bits of the running digest at evenly spaced events, to locate where another
+//! engine version first diverges. The script that produced the run may follow, one directive per line:
+//! `//: script crash S1`. Unknown directives and view settings are ignored.
 //!
-//! # A link
+//! # Link format
 //!
-//! `#run=1.` and, in base64 for addresses, the length of what is compressed (LEB128), 32 bits of its xxh64 and itself: raw
-//! deflate that begins with a dictionary of what most runs say. The text is the file's, with places told from the action
-//! before, and without `//|`. If it begins like a [shipped script](SHIPPED), it says `//: based on figure_8 HASH engine 1
-//! after 12` in place of the set-up and the first twelve actions.
+//! `#run=1.` is followed by the URL-safe base64 encoding of the compressed data's length (LEB128), 32 bits of
+//! its xxh64 hash, and the data itself: raw deflate with a preset dictionary. The text is that of a file, but
+//! with positions relative to the previous action and without `//|`. If the run begins like a [shipped
+//! script](SHIPPED), a directive such as `//: based on figure_8 HASH engine 1 after 12` replaces the setup
+//! and the first twelve actions.
 
-mod beside;
+mod action_lines;
+mod attached_script;
+mod checked_replay;
+mod deflate;
+mod dictionary;
+mod directives;
 mod error;
-mod gathering;
+mod export;
+mod import;
 mod limits;
-mod lines;
 mod link;
-mod mending;
-mod notes;
-mod performing;
-mod reading;
+mod link_repair;
+mod parse;
 mod reopening;
-mod run;
+mod script_execution;
+mod serialize;
+mod shared_run;
 mod shipped;
-mod squeeze;
-mod text;
-mod unwrapping;
-mod view;
-mod walk;
-mod words;
+mod view_settings;
 
-pub use beside::{script_in_file, speaks, standing_at, with_script};
+pub use attached_script::{has_narration, performance_at, script_in_file, with_script};
 pub use error::ShareError;
-pub use gathering::Gathering;
-pub use limits::{LONGEST_FILE, MOST_BRANCHES, MOST_EVENTS};
-pub use link::{LONGEST_LINK, from_fragment, script_in_fragment, to_fragment, to_fragment_with};
+pub use export::Export;
+pub use import::Import;
+pub use limits::{MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES};
+pub use link::{MAX_LINK_BYTES, from_fragment, script_in_fragment, to_fragment, to_fragment_with};
+pub use link_repair::names_run;
 #[doc(hidden)]
-pub use mending::as_sent;
-pub use mending::names_run;
-pub use performing::Performing;
-pub use reading::{FromFile, from_file, from_saved, is_foreign};
+pub use link_repair::undo_transport_encoding;
+pub use parse::{FromFile, from_file, from_saved, is_foreign};
 pub use reopening::{Agreement, Reopened, ReopenedBranch, Reopening};
-pub use run::{SharedBranch, SharedRun};
+pub use script_execution::ScriptExecution;
+pub use serialize::to_file;
+pub use shared_run::{SharedBranch, SharedRun};
 pub use shipped::{SHIPPED, Shipped};
-pub use text::to_file;
-pub use unwrapping::Unwrapping;
-pub use view::{Selected, View};
+pub use view_settings::{Selected, View};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    Export as Gathering, Import as Unwrapping, MAX_BRANCHES as MOST_BRANCHES, MAX_EVENTS as MOST_EVENTS,
+    MAX_FILE_BYTES as LONGEST_FILE, MAX_LINK_BYTES as LONGEST_LINK, ScriptExecution as Performing,
+    has_narration as speaks, performance_at as standing_at,
+};

@@ -1,103 +1,115 @@
-//! Time travel in the run that is open: anywhere in its past and back, other ways to go on, and what was undone.
+//! Time travel in the open run: seeking, branches, undo and redo.
 //!
-//! A [`Travel`] is made from a [`Session`] by replaying its record ([`Boarding`]). From then on everything that moves or
-//! changes the session goes through it. While the past is looked at, the session's world is that of then, and nothing is
-//! written to the storage ([`Session::is_past`]). The past goes on as it went, up to the head of the branch, and from
-//! there the run is live again. Whoever does something in the past begins a branch, with all that followed kept in the
-//! one it has left.
+//! A [`Travel`] is built by replaying the record of a [`Session`] ([`HistoryRebuild`]). After that, all
+//! navigation and changes go through it. While the past is being viewed, the session holds a past state and
+//! nothing is written to storage ([`Session::is_past`]). Advancing in the past replays the record up to the
+//! *head* (the latest state) of the branch, where the run becomes live again. An action in the past starts a
+//! new branch, and the old branch keeps what followed.
 //!
-//! One branch is active: the one that goes on, and that the storage mirrors. When another one becomes active, only the
-//! blocks that differ are written ([`BranchSwitch`]). The others are in a cell of their own ([`Travel::save_branches`]).
+//! One branch is *active*: it continues live and is mirrored in storage. Switching to another writes only the
+//! blocks that differ ([`BranchSwitch`]). The inactive branches are stored under a separate key
+//! ([`Travel::save_branches`]).
 //!
-//! | to read | look into |
+//! | topic | files |
 //! |---|---|
-//! | from a session to its history | `boarding.rs` |
-//! | going there: seeking, steps, time | `moving.rs` |
-//! | doing something there: branches | `branching.rs` |
-//! | taking back | `undo.rs` |
-//! | branches that are shared | `joining.rs` |
-//! | branches that are saved | `stored.rs` |
-//! | two branches side by side | `comparing.rs`, `contrast.rs` |
+//! | rebuilding a session's history | `rebuild.rs` |
+//! | seeking, stepping and advancing time | `navigation.rs` |
+//! | applying actions and managing branches | `branching.rs` |
+//! | undo and redo | `undo.rs` |
+//! | exporting and importing branches | `shared_branches.rs` |
+//! | saving and restoring inactive branches | `saved_branches.rs` |
+//! | comparing two branches | `compare.rs`, `contrast.rs` |
 
-mod boarding;
 mod branching;
-mod comparing;
+mod compare;
 mod contrast;
-mod joining;
-mod moving;
-mod stored;
+mod navigation;
+mod rebuild;
+mod saved_branches;
+mod shared_branches;
 mod undo;
 
-pub use boarding::{BoardError, Boarding};
-pub use contrast::{Contrast, Difference, Title, contrast};
-pub use moving::{StepResult, Stride};
+pub use contrast::{Contrast, Difference, RoleKind, contrast};
+pub use navigation::{StepResult, Stride};
+pub use rebuild::{HistoryRebuild, RebuildError};
 
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{BranchSwitch as Turn, Difference as Differs, StepResult as Passed};
+#[doc(hidden)]
+pub use self::{HistoryRebuild as Boarding, RebuildError as BoardError, RoleKind as Title};
 
 use super::mirror::Rewritten;
-use super::session::{Session, WhyMemory};
+use super::session::{MemoryOnlyReason, Session};
 use raftglass_node::store::Storage;
 use raftglass_sim::{Action, BranchId, History, Place, Record, World};
 use undo::UndoStep;
 
-/// Where a session has been and can go; see the module.
+/// The history of a session, with operations to seek, branch, undo and redo. See the module documentation.
 pub struct Travel {
     history: History,
-    /// The branch that the session's world is of: the active one while it is live.
+    /// Branch that the session's world belongs to. Equals the active branch while the run is live.
     viewed: BranchId,
-    /// Where redo leads, the next one last.
-    left: Vec<UndoStep>,
-    /// The branch that the last undo or redo has made, and where; `None` as soon as something is done.
-    fresh: Option<(BranchId, Place)>,
-    /// How many actions the live world has, as far as has been looked.
-    known: usize,
+    /// States that redo returns to, the next one last.
+    redo_stack: Vec<UndoStep>,
+    /// The branch most recently created by undo, redo or `return_to`, and its starting position. Cleared by
+    /// any new action.
+    undo_branch: Option<(BranchId, Place)>,
+    /// Number of actions in the live world when it was last checked.
+    known_actions: usize,
     jumps: u64,
-    /// The other branches as the storage has them, or had no room for.
-    written: Vec<stored::Written>,
+    /// Summary of the branches at the last attempt to save them, used to detect changes.
+    saved_branches: Vec<saved_branches::BranchSummary>,
 }
 
-/// Another branch is active now, and the run goes on with it.
+/// The result of making another branch the active one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct BranchSwitch {
-    /// The branch.
+    /// The newly active branch.
     pub branch: BranchId,
-    /// Whether it has begun just now.
+    /// Whether the switch created the branch.
     pub begun: bool,
-    /// What was written to the storage; `None` for a run in memory, and when the storage has refused, which
-    /// [`Session::keeping`] says.
+    /// Counts of the keys rewritten in storage. `None` if the run is in memory only or the write failed; see
+    /// [`Session::persistence`].
     pub rewritten: Option<Rewritten>,
 }
 
 impl Travel {
-    /// The travels of a session of which this is all the history.
+    /// Creates a `Travel` that views the active branch of `history`.
     fn new(history: History) -> Travel {
         let viewed = history.active();
-        let known = history.branch(viewed).map_or(0, |branch| branch.record().actions().len());
-        Travel { history, viewed, left: Vec::new(), fresh: None, known, jumps: 0, written: Vec::new() }
+        let known_actions = history.branch(viewed).map_or(0, |branch| branch.record().actions().len());
+        Travel {
+            history,
+            viewed,
+            redo_stack: Vec::new(),
+            undo_branch: None,
+            known_actions,
+            jumps: 0,
+            saved_branches: Vec::new(),
+        }
     }
 
-    /// All branches, with their names, parents and records. The head of the active one is as far as it had come when
-    /// it was left last: see [`Travel::head`].
+    /// Returns all branches with their names, parents and records. The head of the active branch may lag
+    /// behind the live run; [`Travel::head`] returns the current one.
     #[must_use]
     pub fn history(&self) -> &History {
         &self.history
     }
 
-    /// The branch that goes on, and that is saved.
+    /// Returns the active branch, which continues live and is mirrored in storage.
     #[must_use]
     pub fn active(&self) -> BranchId {
         self.history.active()
     }
 
-    /// The branch that is looked at.
+    /// Returns the branch being viewed.
     #[must_use]
     pub fn viewed(&self) -> BranchId {
         self.viewed
     }
 
-    /// As far as a branch has come; `None` if there is none.
+    /// Returns the latest state of `branch`, or `None` if it does not exist.
     #[must_use]
     pub fn head<'a, S>(&'a self, session: &'a Session<S>, branch: BranchId) -> Option<&'a World> {
         if branch == self.active() && !session.past {
@@ -106,96 +118,105 @@ impl Travel {
         self.history.branch(branch).map(|branch| branch.head())
     }
 
-    /// All that was done in a branch; `None` if there is none.
+    /// Returns the complete record of `branch`, or `None` if it does not exist.
     #[must_use]
     pub fn record<'a, S>(&'a self, session: &'a Session<S>, branch: BranchId) -> Option<&'a Record> {
         self.head(session, branch).map(World::record)
     }
 
-    /// Whether a branch survives the page: the active one if the session does, the others if there was room for them.
+    /// Returns whether `branch` is in storage and survives a page reload. That requires a saved session and,
+    /// for an inactive branch, enough space.
     #[must_use]
     pub fn is_saved<S: Storage>(&self, session: &Session<S>, branch: BranchId) -> bool {
-        let written = || self.written.iter().any(|(written, ..)| *written == branch);
+        let is_written = || self.saved_branches.iter().any(|(is_written, ..)| *is_written == branch);
         session
             .mirror
             .as_ref()
-            .is_ok_and(|mirror| branch == self.active() || mirror.has_branches() && written())
+            .is_ok_and(|mirror| branch == self.active() || mirror.has_branches() && is_written())
     }
 
-    /// Rises whenever the session's world becomes another one than time and actions have made of it: then all that is
-    /// shown of it has to be looked at anew.
+    /// Returns a counter that increases whenever the session's world is replaced by a seek, undo or branch
+    /// switch. Views must be refreshed completely when it changes.
     #[must_use]
     pub fn jumps(&self) -> u64 {
         self.jumps
     }
 
-    /// Everything about the live world is in the history and in the storage; nothing if the past is looked at.
-    fn keep<S: Storage>(&mut self, session: &mut Session<S>) {
+    /// Saves the live world to storage and records it as the head of the active branch. Has no effect while
+    /// viewing the past.
+    fn sync_head<S: Storage>(&mut self, session: &mut Session<S>) {
         if !session.past {
             session.save();
-            self.look_after(session);
+            self.track_live_world(session);
             self.history.set_head(&session.world);
         }
     }
 
-    /// The session shows a world of the past.
-    fn show<S: Storage>(&mut self, session: &mut Session<S>, branch: BranchId, mut world: World) {
+    /// Replaces the session's world with a past state of `branch`.
+    fn show_past<S: Storage>(&mut self, session: &mut Session<S>, branch: BranchId, mut world: World) {
         world.watch_disks(false);
         session.world = world;
         session.past = true;
-        // What is broken here has been seen.
-        session.condone();
+        // Violations up to this position have already been reported.
+        session.ignore_past_violations();
         self.viewed = branch;
         self.jumps += 1;
     }
 
-    /// The session is at the head of the active branch, which the storage has already, and goes on from there.
-    fn settle<S: Storage>(&mut self, session: &mut Session<S>) {
+    /// Moves the session to the head of the active branch, which is already in storage, and makes it live.
+    fn go_live<S: Storage>(&mut self, session: &mut Session<S>) {
         self.viewed = self.history.active();
         if let Some(active) = self.history.branch(self.viewed) {
             session.world = active.head().clone();
         }
         session.world.watch_disks(session.mirror.is_ok());
         session.past = false;
-        session.condone();
-        self.known = session.world.record().actions().len();
+        session.ignore_past_violations();
+        self.known_actions = session.world.record().actions().len();
     }
 
-    /// The session's world is the head of the branch that has just become active. `before` is the one that the storage
-    /// has.
-    fn turn<S: Storage>(&mut self, session: &mut Session<S>, before: &World, begun: bool) -> BranchSwitch {
+    /// Completes a switch to the newly active branch, whose head is the session's world. `before` is the head
+    /// currently in storage.
+    fn finish_switch<S: Storage>(
+        &mut self,
+        session: &mut Session<S>,
+        before: &World,
+        begun: bool,
+    ) -> BranchSwitch {
         self.viewed = self.history.active();
-        let rewritten = session.take_up(before);
+        let rewritten = session.switch_stored_branch(before);
         self.history.set_head(&session.world);
-        self.known = session.world.record().actions().len();
+        self.known_actions = session.world.record().actions().len();
         BranchSwitch { branch: self.viewed, begun, rewritten }
     }
 }
 
 impl<S: Storage> Session<S> {
-    /// The world has been put in the place of `before`, which the storage has: it goes on from now on.
-    fn take_up(&mut self, before: &World) -> Option<Rewritten> {
+    /// Makes the session's world live and writes it to storage in place of `before`, the previously stored
+    /// head.
+    fn switch_stored_branch(&mut self, before: &World) -> Option<Rewritten> {
         self.past = false;
         self.text.replace(self.world.record());
         self.world.watch_disks(self.mirror.is_ok());
         let mirror = self.mirror.as_mut().ok()?;
         let switched = if self.permit.holds() {
-            mirror.switch(before, &self.world).map_err(WhyMemory::Refused)
+            mirror.switch(before, &self.world).map_err(MemoryOnlyReason::Refused)
         } else {
-            Err(WhyMemory::TakenOver)
+            Err(MemoryOnlyReason::TakenOver)
         };
         match switched {
             Ok((rewritten, full)) => {
                 for server in full.iter() {
-                    // As when a flush finds no room: the next write fails. One that is full already stays so.
+                    // As in a flush, mark the disk as full so that its next write fails. It may already be
+                    // full.
                     let _ = self.act(Action::FillDisk { server });
                 }
                 self.flush();
                 Some(rewritten)
             }
-            Err(why) => {
+            Err(reason) => {
                 self.world.watch_disks(false);
-                self.mirror = Err(why);
+                self.mirror = Err(reason);
                 None
             }
         }

@@ -1,4 +1,4 @@
-//! The integration tests of this crate, in one program, which links faster than many.
+//! The crate's integration tests, in a single binary to reduce link time.
 
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -1,18 +1,18 @@
-//! The run that is open and its mirror, on storages that count, fill up and die.
+//! Tests of the open run and its persistence, on storage that counts writes, fills up and crashes.
 
 mod branches;
-mod changed;
-mod desk;
-mod kept;
+mod imported_runs;
+mod interrupted_flush;
+mod interrupted_switch;
 mod mirror;
+mod modified_disks;
+mod multiple_runs;
 mod quota;
-mod runs;
+mod random_faults;
+mod random_walk;
 mod saved_branches;
-mod torn;
+mod support;
 mod travel;
-mod turns;
 mod undo;
 mod unreadable;
-mod unrest;
 mod violations;
-mod walks;

@@ -1,8 +1,8 @@
-//! Runs that are shared: as short as promised, the same again, and what is damaged is told.
+//! Tests of shared runs: link length, round trips, and errors for corrupt input.
 
 mod files;
 mod golden;
-mod lengths;
+mod link_length;
 mod reopening;
 mod round_trip;
-mod runs;
+mod support;

@@ -5,8 +5,8 @@ use super::errors::{replay_error, script_error};
 use super::units::{grouped, seconds, truncated};
 use crate::Label;
 use raftglass_node::store::StorageError;
-use raftglass_run::result::Uncheckable;
-use raftglass_run::share::{Agreement, LONGEST_FILE, MOST_BRANCHES, MOST_EVENTS, ShareError};
+use raftglass_run::result_code::Uncheckable;
+use raftglass_run::share::{Agreement, MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES, ShareError};
 use raftglass_script::script::ScriptError;
 use raftglass_sim::ENGINE;
 
@@ -64,9 +64,9 @@ pub fn share_error(error: &ShareError) -> String {
         }
         ShareError::TooLarge => t!(
             "This run is too large. The limits are {megabytes} MB of text, {branches} branches and {events} events across all branches.",
-            megabytes = LONGEST_FILE >> 20,
-            branches = grouped(MOST_BRANCHES as u64),
-            events = grouped(MOST_EVENTS)
+            megabytes = MAX_FILE_BYTES >> 20,
+            branches = grouped(MAX_BRANCHES as u64),
+            events = grouped(MAX_EVENTS)
         ),
         ShareError::UnknownScript { id } => {
             t!("This run begins with the script “{id}”, which this page does not have.", id)

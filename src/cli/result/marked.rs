@@ -4,7 +4,7 @@ use crate::cli::host::Host;
 use crate::cli::listed::{name_in, not_found};
 use crate::cli::outcome::Outcome;
 use crate::lessons;
-use raftglass_run::result::{self, Reached, Uncheckable};
+use raftglass_run::result_code::{self, Reached, Uncheckable};
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::Script;
 use raftglass_text::lessons::questions_right;
@@ -85,7 +85,7 @@ impl Marked {
                 lessons::check(name, code).unwrap_or(Err(Uncheckable::Other)).map(Mark::from)
             }
             Marked::Own { file, script } => {
-                result::check_named(result::name_of_file(file), script, code).map(Mark::from)
+                result_code::check_named(result_code::name_of_file(file), script, code).map(Mark::from)
             }
         }
     }
@@ -93,7 +93,7 @@ impl Marked {
 
 /// How many exam questions were answered correctly, and which they were.
 fn practised(code: &str) -> Result<Mark, Uncheckable> {
-    let series = result::series(code).unwrap_or(Err(Uncheckable::Other))?;
+    let series = result_code::series(code).unwrap_or(Err(Uncheckable::Other))?;
     let (points, of) = series.marks();
     let asked: Vec<String> = series.given().map(|(name, _)| name.to_string()).collect();
     let remark = asked.join(", ");

@@ -4,7 +4,7 @@ use super::marked::Mark;
 use crate::cli::outcome::Outcome;
 use csv::{ReaderBuilder, StringRecord, WriterBuilder};
 use raftglass_input as typed;
-use raftglass_run::result::{Uncheckable, goes_on, is_code};
+use raftglass_run::result_code::{Uncheckable, is_code, is_continuation};
 use raftglass_text::{cli as words, result_error};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -149,7 +149,7 @@ fn cells(record: &StringRecord) -> Vec<String> {
     let mut cells: Vec<String> = Vec::new();
     for cell in record {
         match cells.last_mut() {
-            Some(code) if goes_on(code, cell) => *code = format!("{code},{cell}"),
+            Some(code) if is_continuation(code, cell) => *code = format!("{code},{cell}"),
             _ => cells.push(cell.to_owned()),
         }
     }

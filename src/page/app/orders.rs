@@ -175,7 +175,7 @@ impl App {
             self.dialog = None;
         }
         self.close();
-        let new = *session.how() == OpenResult::New;
+        let new = *session.open_result() == OpenResult::New;
         let script = script.filter(|_| new);
         // A script says itself when time passes.
         let (playing, introduces) = (plays && script.is_none(), introduces && new);

@@ -23,7 +23,7 @@ const SLICE: f64 = 12.0;
 /// The progress bar's maximum: half of it is parsing, half judging.
 const ALL: usize = 1_000;
 
-/// Loads the parser and parses a file. `goes_on` gets the progress, and cancels by returning `false`.
+/// Loads the parser and parses a file. `is_continuation` gets the progress, and cancels by returning `false`.
 pub async fn parse(file: &web_sys::File, goes_on: ProgressCallback) -> Contents {
     if file.size() > MAX_TRACE_BYTES as f64 {
         return Contents::Unreadable(words::not_read(Unreadable::TooLarge));

@@ -22,7 +22,7 @@ type Step = Box<dyn FnMut(f64) -> NextFrame>;
 /// rests, while the tab is hidden, or in an iframe that is scrolled out of view: browsers throttle only cross-origin iframes.
 ///
 /// The time of the first frame after a rest or after a hidden tab is 0, and never more than
-/// [`Pace::LONGEST_FRAME_MS`].
+/// [`Pace::MAX_FRAME_MS`].
 pub struct AnimationLoop {
     inner: Rc<Inner>,
 }
@@ -144,7 +144,7 @@ impl Inner {
         let Some(mut step) = self.step.take() else { return };
         // Asked for after the step and not before it: a step that panics is the last one.
         self.moving.set(false);
-        let next = step(since.clamp(0.0, Pace::LONGEST_FRAME_MS));
+        let next = step(since.clamp(0.0, Pace::MAX_FRAME_MS));
         self.step.replace(Some(step));
         if next == NextFrame::Frame {
             self.moving.set(true);

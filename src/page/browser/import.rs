@@ -8,8 +8,8 @@ use js_sys::{Reflect, Uint8Array};
 use raftglass_node::store::StorageError;
 use raftglass_run::RunId;
 use raftglass_run::share::{
-    FromFile, LONGEST_FILE, ShareError, Unwrapping, from_file, from_fragment, script_in_file,
-    script_in_fragment, speaks,
+    FromFile, Import, MAX_FILE_BYTES, ShareError, from_file, from_fragment, has_narration, script_in_file,
+    script_in_fragment,
 };
 use raftglass_script::script::Script;
 use wasm_bindgen::JsCast as _;
@@ -49,7 +49,7 @@ pub async fn import(
     on_progress: ProgressCallback,
 ) -> Result<Option<Box<PageSession>>, ShareError> {
     let (contents, script) = contents(source).await?;
-    let mut opening = Unwrapping::new(contents)?;
+    let mut opening = Import::new(contents)?;
     loop {
         let (done, all) = opening.progress();
         if !on_progress(done, all) {
@@ -64,7 +64,7 @@ pub async fn import(
                     return Ok(None);
                 }
                 let mut session = PageSession::shared(reopened).ok_or(ShareError::NoSetup)?;
-                session.arrive_with(script);
+                session.set_imported_script(script);
                 rescue::watch(session.record_text());
                 return Ok(Some(Box::new(session)));
             }
@@ -79,13 +79,13 @@ async fn contents(source: ImportSource) -> Result<(FromFile, Option<Script>), Sh
             let run = from_fragment(&fragment).ok_or(ShareError::NotALink)??;
             Ok((FromFile::Run(Box::new(run)), script_in_fragment(&fragment)))
         }
-        ImportSource::File(file) if file.size() > LONGEST_FILE as f64 => Err(ShareError::TooLarge),
+        ImportSource::File(file) if file.size() > MAX_FILE_BYTES as f64 => Err(ShareError::TooLarge),
         ImportSource::File(file) => {
             let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| ShareError::NotRead)?;
             let bytes = Uint8Array::new(&bytes).to_vec();
             let contents = from_file(&bytes)?;
             let script = match &contents {
-                FromFile::Script(script) => Some(script.clone()).filter(speaks),
+                FromFile::Script(script) => Some(script.clone()).filter(has_narration),
                 FromFile::Run(_) => script_in_file(&bytes),
             };
             Ok((contents, script))

@@ -195,7 +195,7 @@ impl LeaseKeeper {
             renew(&renewed, &mut at.clone(), wait::now());
         });
         let again = renew.clone();
-        let beat = Interval::new(Lease::BEAT_MS.unsigned_abs(), move || again());
+        let beat = Interval::new(Lease::RENEW_INTERVAL_MS.unsigned_abs(), move || again());
         let hides =
             document.map(|document| EventListener::new(&document, "visibilitychange", move |_| renew()));
         LeaseKeeper { lease, storage, _beat: beat, _hides: hides }

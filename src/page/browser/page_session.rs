@@ -4,9 +4,10 @@ use super::lock::{self, Locked, lock};
 use super::web_storage::{Area, WebStorage};
 use super::{random, rescue, wait};
 use raftglass_node::store::{Storage as _, StorageError};
-use raftglass_run::saved::{self, Unreadable};
+use raftglass_run::saved_run::{self, Unreadable};
 use raftglass_run::{
-    self as run, Header, OpenError, OpenResult, Opening, Progress, RunId, Session, StoredRun, WhyMemory,
+    self as run, Header, MemoryOnlyReason, OpenError, OpenResult, Opening, Progress, RunId, Session,
+    StoredRun,
 };
 use raftglass_sim::{Micros, Setup, SetupError};
 use std::rc::Rc;
@@ -40,7 +41,7 @@ pub enum RunChoice {
 }
 
 pub enum Opened {
-    /// It is open, and its mirror is written; [`Session::how`] and [`Session::keeping`] say more.
+    /// It is open, and its mirror is written; [`Session::open_result`] and [`Session::persistence`] say more.
     Ready(Box<PageSession>),
     Elsewhere(RunInOtherTab),
     Unreadable(UnreadableRun),
@@ -81,13 +82,13 @@ pub(super) const SLICE: u64 = 10_000;
 pub async fn open(request: Request, on_progress: ProgressCallback) -> Opened {
     let Request { which, setup } = request;
     let area = match which {
-        RunChoice::Memory => return in_memory(setup, WhyMemory::Asked),
+        RunChoice::Memory => return in_memory(setup, MemoryOnlyReason::Asked),
         RunChoice::Own(_, area) => area,
         RunChoice::Last { .. } | RunChoice::New | RunChoice::Scripted | RunChoice::Named(_) => Area::Local,
     };
     let storage = match WebStorage::open(area) {
         Ok(storage) => storage,
-        Err(error) => return in_memory(setup, WhyMemory::Refused(error)),
+        Err(error) => return in_memory(setup, MemoryOnlyReason::Refused(error)),
     };
     let last = !matches!(which, RunChoice::Own(..));
     let known = match which {
@@ -126,7 +127,7 @@ fn last_like(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -> Op
 pub async fn anew(run: RunId, area: Area, setup: Setup, own: bool, on_progress: ProgressCallback) -> Opened {
     match WebStorage::open(area) {
         Ok(storage) => Target { run, storage, setup, last: !own }.create(true, &on_progress).await,
-        Err(error) => in_memory(setup, WhyMemory::Refused(error)),
+        Err(error) => in_memory(setup, MemoryOnlyReason::Refused(error)),
     }
 }
 
@@ -143,7 +144,7 @@ impl Target {
         }
         let Target { run, mut storage, setup, last } = self;
         if replace && let Err(error) = run::delete(&mut storage, &run) {
-            return in_memory(setup, WhyMemory::Refused(error));
+            return in_memory(setup, MemoryOnlyReason::Refused(error));
         }
         match PageSession::fresh(storage.clone(), run, setup, Box::new(permit)) {
             Ok(session) => ready(session, storage, last),
@@ -196,7 +197,11 @@ const TIME_SLICE: Micros = Micros::from_millis(2_000);
 /// Fast-forwards a new run to a virtual time, in slices; a reopened run stays where it is.
 pub async fn fast_forward(session: &mut PageSession, at: Micros, on_progress: ProgressCallback) {
     let mut wanted = true;
-    while wanted && *session.how() == OpenResult::New && session.now() < at && !session.broken() {
+    while wanted
+        && *session.open_result() == OpenResult::New
+        && session.now() < at
+        && !session.has_new_violations()
+    {
         session.pass(TIME_SLICE.min(at.since(session.now())));
         session.flush();
         wanted = on_progress(session.now().0, at.0);
@@ -276,7 +281,7 @@ impl UnreadableRun {
 
     /// Opens a new run that begins with the disks of this one, which stays as it is.
     pub async fn start_from_disks(self, on_progress: ProgressCallback) -> Opened {
-        let disks = saved::read_cells(&self.target.storage, &self.target.run);
+        let disks = saved_run::read_cells(&self.target.storage, &self.target.run);
         let target = self.target.with_new_name();
         let Locked::Here(permit) = target.lock().await else {
             return Opened::Elsewhere(RunInOtherTab(target));
@@ -316,7 +321,7 @@ fn history() -> Option<History> {
     web_sys::window()?.history().ok()
 }
 
-fn in_memory(setup: Setup, why: WhyMemory) -> Opened {
+fn in_memory(setup: Setup, why: MemoryOnlyReason) -> Opened {
     match PageSession::in_memory(setup, why) {
         Ok(session) => {
             rescue::watch(session.record_text());

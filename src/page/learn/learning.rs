@@ -199,8 +199,10 @@ impl Learning {
         match &mut self.task {
             Some(OpenTask::Challenge(challenge)) if !ahead => challenge.refresh(run),
             Some(OpenTask::Question(question)) => {
-                question
-                    .refresh(self.player.as_ref().map(|player| &player.performance), run.session.broken());
+                question.refresh(
+                    self.player.as_ref().map(|player| &player.performance),
+                    run.session.has_new_violations(),
+                );
             }
             _ => {}
         }

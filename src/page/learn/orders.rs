@@ -10,7 +10,7 @@ use js_sys::Uint8Array;
 use raftglass_embed::{Options, PRACTICE, Persist, SCRIPT_END, ScriptSource};
 use raftglass_input as typed;
 use raftglass_run::RunId;
-use raftglass_run::result::name_of_file;
+use raftglass_run::result_code::name_of_file;
 use raftglass_run::share::ShareError;
 use raftglass_script::script::{Challenge, Script, ScriptError};
 use raftglass_sim::Micros;

@@ -9,7 +9,7 @@ use crate::page::message::script_start::{
 };
 use raftglass_embed::SCRIPT_END;
 use raftglass_run::Pace;
-use raftglass_run::share::standing_at;
+use raftglass_run::share::performance_at;
 use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::{BranchId, Invariant, Micros, Place};
 use raftglass_text::lessons::Lesson;
@@ -106,7 +106,7 @@ impl Player {
             task: has_questions(script).then_some(Task::OwnLesson(own)),
             ..ScriptStart::watch(Rc::new(script.clone()), None)
         };
-        let mut player = Player::new(standing_at(script, session.world())?, start);
+        let mut player = Player::new(performance_at(script, session.world())?, start);
         player.record_state(session);
         Some(player)
     }
@@ -262,7 +262,7 @@ impl Player {
         let tolerates = self.is_built_in() || self.start.breach.is_some_and(|breach| !is_broken(breach, run));
         if tolerates {
             // A lesson explains its violations itself. The frame's last event may cause one, which the script sees in the next frame.
-            run.session.condone();
+            run.session.ignore_past_violations();
             if *self.performance.state() == PlayerState::Broken {
                 self.performance.resume();
             }
@@ -304,7 +304,7 @@ impl Player {
     fn skip_steps(&mut self, session: &mut PageSession) {
         let end = clock() + SLICE;
         while self.skips_to > 0 && clock() < end {
-            session.condone();
+            session.ignore_past_violations();
             self.repeat_answer();
             self.go_on();
             self.performance.watch(session.now().plus(LEAP), session);

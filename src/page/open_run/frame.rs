@@ -26,7 +26,7 @@ impl OpenRun {
             return false;
         }
         let card = self.sentence();
-        let passed = self.paced(passed.min(Pace::LONGEST_FRAME_MS));
+        let passed = self.paced(passed.min(Pace::MAX_FRAME_MS));
         self.advance(passed);
         self.check_introduction();
         self.session.flush();
@@ -73,7 +73,7 @@ impl OpenRun {
 
     /// Shows a notice, once, when the run is no longer saved.
     fn check_keeping(&mut self) {
-        let keeping = self.session.keeping();
+        let keeping = self.session.persistence();
         if self.keeping != keeping {
             if let Some(notice) = opening::keeping_notice(&keeping) {
                 self.on.emit(Msg::Notice(notice));

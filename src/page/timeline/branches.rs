@@ -128,7 +128,7 @@ impl Timeline {
 
     /// The name and head of every branch, the viewed one first.
     pub fn all<'a>(&'a self, session: &'a PageSession) -> Vec<(&'a str, &'a World)> {
-        self.access.open().map_or_else(|| vec![("", session.world())], |travel| travel.all(session))
+        self.access.open().map_or_else(|| vec![("", session.world())], |travel| travel.branch_heads(session))
     }
 
     /// Once the past is open, adds the branches of a shared run and goes to its shared place.
@@ -136,7 +136,7 @@ impl Timeline {
         let Some(travel) = self.access.open_mut() else { return };
         let Some(arrival) = self.arrival.take() else { return };
         let active = travel.active();
-        travel.join(&arrival.name, &arrival.others);
+        travel.add_branches(&arrival.name, &arrival.others);
         if let Some(place) = arrival.shown {
             run.jumped |=
                 travel.visit_after(run.session, active, place, arrival.view.done.unwrap_or(usize::MAX));

@@ -1,7 +1,7 @@
 //! The timeline's labels: names of branches, tooltips of marks, differences between branches.
 
 use raftglass_raft::{Index, ServerId, Term};
-use raftglass_run::travel::{Difference, Title, Travel};
+use raftglass_run::travel::{Difference, RoleKind, Travel};
 use raftglass_script::script;
 use raftglass_sim::{BranchId, Record};
 use raftglass_text as words;
@@ -59,11 +59,11 @@ fn difference(server: ServerId, differs: &Difference) -> String {
     }
 }
 
-fn title(title: Title) -> Label {
+fn title(title: RoleKind) -> Label {
     match title {
-        Title::Follower => words::FOLLOWER,
-        Title::Candidate => words::CANDIDATE,
-        Title::Leader => words::LEADER,
+        RoleKind::Follower => words::FOLLOWER,
+        RoleKind::Candidate => words::CANDIDATE,
+        RoleKind::Leader => words::LEADER,
     }
 }
 

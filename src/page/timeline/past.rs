@@ -3,7 +3,7 @@
 use super::Timeline;
 use crate::page::browser::PageSession;
 use raftglass_run::Refused;
-use raftglass_run::travel::{Boarding, BranchSwitch, Stride, Travel};
+use raftglass_run::travel::{BranchSwitch, HistoryRebuild, Stride, Travel};
 use raftglass_sim::{Action, BranchId, Journal, Outcome, Source, World};
 
 /// Events and actions replayed in one slice for a panel: a few milliseconds' worth.
@@ -60,7 +60,7 @@ impl Timeline {
 
 /// Time travel, which is ready (open) once the record is replayed. Until then the session runs without it.
 pub enum PastAccess {
-    Boarding(Box<Boarding>),
+    Boarding(Box<HistoryRebuild>),
     Open(Box<Travel>),
 }
 
@@ -69,7 +69,7 @@ impl PastAccess {
     const SLICE: u64 = 2_000;
 
     pub fn begin(session: &PageSession) -> PastAccess {
-        match Boarding::begin(session) {
+        match HistoryRebuild::begin(session) {
             Ok(boarding) => PastAccess::Boarding(Box::new(boarding)),
             Err(_) => PastAccess::Open(Box::new(Travel::from_here(session))),
         }

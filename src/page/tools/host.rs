@@ -56,7 +56,7 @@ impl Host {
     pub fn new(run: &mut RunState) -> Host {
         let channel = channel::to_host(run.on);
         let world = run.session.world();
-        let new = matches!(run.session.how(), OpenResult::New);
+        let new = matches!(run.session.open_result(), OpenResult::New);
         let host = Host {
             follower: if new {
                 EventFollower::from_the_beginning()

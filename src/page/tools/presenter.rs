@@ -96,7 +96,7 @@ impl Presenter {
 
     fn seek(&mut self, run: &mut RunState) {
         let last_happening = run.session.world().happening_count();
-        run.session.condone();
+        run.session.ignore_past_violations();
         let end = run.session.now().plus(SEEK_LIMIT);
         self.seeking = Some(Seeking { pace: Pace::default(), last_happening, end });
         run.playback.playing = true;
@@ -113,7 +113,7 @@ impl Presenter {
             let notable =
                 world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
             seeking.last_happening = world.happening_count();
-            if notable || run.session.broken() {
+            if notable || run.session.has_new_violations() {
                 self.stop(run);
                 return true;
             }

@@ -13,8 +13,8 @@ use crate::page::message::tools::ShareMsg;
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::download;
 use raftglass_embed::{Layout, Panel, Speed};
-use raftglass_run::share::{Gathering, Selected, SharedRun, View, to_file, to_fragment_with, with_script};
-use raftglass_run::{Arrival, OpenResult};
+use raftglass_run::share::{Export, Selected, SharedRun, View, to_file, to_fragment_with, with_script};
+use raftglass_run::{ImportMetadata, OpenResult};
 use raftglass_script::script::Script;
 use raftglass_sim::{Place, ReplayError, World};
 use raftglass_text as text;
@@ -38,7 +38,7 @@ pub struct Share {
 enum State {
     #[default]
     Nothing,
-    Gathering(Box<Gathering>),
+    Gathering(Box<Export>),
     Ready(Box<Ready>),
 }
 
@@ -105,7 +105,7 @@ impl Share {
         }
     }
 
-    fn gather(&mut self, mut gathering: Gathering, on: &Callback<Msg>) {
+    fn gather(&mut self, mut gathering: Export, on: &Callback<Msg>) {
         self.state = match gathering.advance(SLICE) {
             Ok(false) => {
                 let on = on.clone();
@@ -183,10 +183,10 @@ impl Share {
     }
 }
 
-fn gathering(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Gathering, ReplayError>> {
+fn gathering(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Export, ReplayError>> {
     let shown = run.session.is_past().then(|| Place::of(run.session.world()));
     let (active, others) = branches.split_first()?;
-    Some(Gathering::new(*active, others.iter().copied(), shown, current_view(run)))
+    Some(Export::new(*active, others.iter().copied(), shown, current_view(run)))
 }
 
 /// The fragment of a link to these branches, made in one go. The first is the one that is viewed.
@@ -197,7 +197,7 @@ pub fn link(run: &RunState, branches: &[(&str, &World)], script: Option<&Script>
 }
 
 fn banner_text(session: &PageSession) -> Option<BannerText> {
-    let OpenResult::Shared(agreement) = session.how() else { return None };
+    let OpenResult::Shared(agreement) = session.open_result() else { return None };
     session.can_be_kept().then(|| BannerText {
         sentence: text::arrived(agreement).into(),
         replay: text::share_agreement(agreement).into(),
@@ -223,7 +223,7 @@ fn current_view(run: &RunState) -> View {
 }
 
 /// Restores the sender's selection, speed and layout. A run that was shared in its past stays paused until that is shown.
-pub fn restore_shared_view(Arrival { view, shown, .. }: &Arrival, run: &mut RunState) {
+pub fn restore_shared_view(ImportMetadata { view, shown, .. }: &ImportMetadata, run: &mut RunState) {
     *run.selection = match view.selected {
         None => Selection::Nothing,
         Some(Selected::Server(server)) => Selection::Server(server),

@@ -191,7 +191,7 @@ impl Toolbox {
         }
         if tries {
             // A challenge may violate safety properties on the way.
-            run.session.condone();
+            run.session.ignore_past_violations();
         }
         moved || scripted || tries
     }

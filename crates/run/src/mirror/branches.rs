@@ -1,39 +1,40 @@
-//! The other branches of a run, in one cell beside it. They are a convenience: everything else has precedence.
+//! Stores the inactive branches of a run under one key, which is evicted first when storage is full.
 
 use super::Mirror;
 use raftglass_node::store::Storage;
 use std::sync::Arc;
 
-/// The name of the cell.
-const BRANCHES: &str = "branches";
+/// Name of the key, below the run's prefix.
+const BRANCHES_KEY: &str = "branches";
 
 impl<S: Storage> Mirror<S> {
-    /// The other branches, as they were written last.
+    /// Returns the stored inactive branches in the file format, if any.
     pub(crate) fn branches(&self) -> Option<Arc<str>> {
-        self.storage.get(&self.run.note_key(BRANCHES))
+        self.storage.get(&self.run.note_key(BRANCHES_KEY))
     }
 
-    /// Whether the storage has all that was written of them.
+    /// Returns `false` if the inactive branches were removed from storage or did not fit.
     pub(crate) fn has_branches(&self) -> bool {
         self.has_branches
     }
 
-    /// Writes them in the place of those that are there. If there is too little room, or nothing to write, there are none
-    /// from now on.
+    /// Replaces the stored inactive branches. Removes them if `text` is `None` or does not fit.
     pub(crate) fn write_branches(&mut self, text: Option<String>) {
-        let key = self.run.note_key(BRANCHES);
+        let key = self.run.note_key(BRANCHES_KEY);
         let written = text.is_some_and(|text| {
             self.reserve.refill(&mut self.storage) && self.storage.set(&key, &text.into()).is_ok()
         });
         if written {
             self.has_branches = true;
         } else {
-            self.give_up_branches();
+            self.evict_branches();
         }
     }
 
-    /// Removes them, because something else needs their room. `false` if that was done before.
-    pub(super) fn give_up_branches(&mut self) -> bool {
-        std::mem::take(&mut self.has_branches) && self.storage.remove(&self.run.note_key(BRANCHES)).is_ok()
+    /// Removes the stored inactive branches to free space. Returns `false` if they were already evicted or
+    /// the removal fails.
+    pub(super) fn evict_branches(&mut self) -> bool {
+        std::mem::take(&mut self.has_branches)
+            && self.storage.remove(&self.run.note_key(BRANCHES_KEY)).is_ok()
     }
 }

@@ -1,80 +1,80 @@
-//! Why something shared cannot be opened.
+//! The error type for opening links and files.
 
 use raftglass_input::NotText;
 use raftglass_script::script::{Failure, ScriptError};
 use raftglass_sim::ReplayError;
 
-/// Why a link or a file cannot be opened. `raftglass::text::share_error` makes the message.
+/// An error from opening a shared link or file. `raftglass::text::share_error` formats it for users.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ShareError {
-    /// A link that holds no run at all.
+    /// The link contains no run.
     NotALink,
-    /// A file that the browser did not read.
+    /// The browser failed to read the file.
     NotRead,
-    /// A file that is not text.
+    /// The file is not plain text.
     NotText,
-    /// A text in an encoding from before Unicode, of which there are many: what it says is not certain.
+    /// The file is in a pre-Unicode encoding that cannot be identified.
     OldEncoding {
-        /// The first line, from 1 on, that has such letters.
+        /// Number of the first line that cannot be decoded, starting at 1.
         line: usize,
     },
-    /// A file with nothing in it.
+    /// The file is empty or contains only whitespace.
     Empty,
-    /// A file that is not empty, and says nothing: all of its lines are comments.
+    /// The file contains only comments and blank lines.
     OnlyComments,
-    /// It is of a later version of links and files.
+    /// The link or file has a newer format version than this build supports.
     Newer {
-        /// Its number.
+        /// The format version found.
         version: u64,
     },
-    /// It was made with a later engine.
+    /// The run was created by a newer version of the simulation engine.
     NewerEngine {
-        /// Its number.
+        /// The engine version found.
         engine: u32,
     },
-    /// The end of a link is missing.
+    /// The link is truncated.
     CutShort {
-        /// How many bytes there are.
+        /// Number of bytes present, after base64 decoding.
         found: usize,
-        /// How many there were.
+        /// Number of bytes expected.
         expected: usize,
     },
-    /// A link is not as it was made.
+    /// The link is corrupt.
     Damaged,
-    /// More than is opened: too long a text, or too many events.
+    /// The text, the number of events or the number of branches exceeds its limit.
     TooLarge,
-    /// It begins with a script that this page does not have.
+    /// The run is based on a built-in script that this version does not have.
     UnknownScript {
         /// The script's name.
         id: String,
     },
-    /// It begins with a script that has another text here.
+    /// The run is based on a different version of a built-in script.
     OtherScript {
         /// The script's name.
         id: String,
     },
-    /// A line says nothing that could be done.
+    /// The setup line or an action line is invalid.
     Line(ScriptError),
-    /// A script has mistakes.
+    /// The file is a script with syntax errors.
     Script(Vec<ScriptError>),
-    /// A note is not as notes are.
+    /// A `//:` directive line is invalid.
     Note {
-        /// Its line, from 1 on.
+        /// Line number, starting at 1.
         line: usize,
-        /// What it says.
+        /// Content of the line.
         found: String,
     },
-    /// There is no set-up.
+    /// The run has no setup line.
     NoSetup,
-    /// What is said to have been done is not possible.
+    /// The record cannot be replayed.
     Impossible(ReplayError),
-    /// A script came to a line that cannot be done or does not hold.
+    /// Running the script failed: a step was impossible or an expectation did not hold.
     Failed(Failure),
 }
 
 impl From<NotText> for ShareError {
-    fn from(why: NotText) -> ShareError {
-        match why {
+    fn from(error: NotText) -> ShareError {
+        match error {
             NotText::Binary => ShareError::NotText,
             NotText::Legacy { line } => ShareError::OldEncoding { line },
         }

@@ -1,10 +1,11 @@
 //! Size limits for shared runs.
 
-/// No file is longer, and no link holds more, in bytes of text.
-pub const LONGEST_FILE: usize = 4 << 20;
+/// Maximum size of a file, or of a link's decompressed text, in bytes.
+pub const MAX_FILE_BYTES: usize = 4 << 20;
 
-/// The most branches: each is a world of its own in memory.
-pub const MOST_BRANCHES: usize = 1_000;
+/// Maximum number of branches in a shared run. Each needs its own simulated cluster in memory.
+pub const MAX_BRANCHES: usize = 1_000;
 
-/// No run with more events than this is opened, all its branches together: that would be days of virtual time.
-pub const MOST_EVENTS: u64 = 50_000_000;
+/// Maximum number of events in a shared run, summed over its branches. This corresponds to days of virtual
+/// time.
+pub const MAX_EVENTS: u64 = 50_000_000;

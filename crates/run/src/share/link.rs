@@ -1,24 +1,25 @@
-//! A shared run as the fragment of an address.
+//! Encodes a shared run as a URL fragment, and decodes it.
 
-use super::beside::{script_in, with_script};
+use super::action_lines::TextFormat;
+use super::attached_script::{script_in_text, with_script};
+use super::deflate::{InflateError, deflate, inflate};
 use super::error::ShareError;
-use super::limits::LONGEST_FILE;
-use super::lines::Form;
-use super::mending::{NAME, behind_name, joined, unbroken};
-use super::reading::read;
-use super::run::SharedRun;
-use super::squeeze::{Unsqueezable, squeeze, unsqueeze};
-use super::text::{VERSION, for_link};
+use super::limits::MAX_FILE_BYTES;
+use super::link_repair::{RUN_PREFIX, after_run_prefix, base64_chars, base64_prefix};
+use super::parse::parse_run;
+use super::serialize::{VERSION, to_link_text};
+use super::shared_run::SharedRun;
 use base64::Engine as _;
 use base64::alphabet::URL_SAFE;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use raftglass_script::script::Script;
 use xxhash_rust::xxh64::xxh64;
 
-/// No longer fragment is looked at, in bytes.
-pub const LONGEST_LINK: usize = 500_000;
+/// Maximum length of the encoded run in a link, in bytes. Longer links are rejected.
+pub const MAX_LINK_BYTES: usize = 500_000;
 
-/// Without padding. The last bits of a link that was cut are what they are: its length tells.
+/// URL-safe base64 without padding. Trailing bits are allowed, so that the length prefix can detect a
+/// truncated link.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &URL_SAFE,
     GeneralPurposeConfig::new()
@@ -27,79 +28,85 @@ const BASE64: GeneralPurpose = GeneralPurpose::new(
         .with_decode_allow_trailing_bits(true),
 );
 
-/// The fragment that holds a run, without the `#`.
+/// Encodes a run as a URL fragment, without the leading `#`.
 #[must_use]
 pub fn to_fragment(run: &SharedRun) -> String {
     to_fragment_with(run, None)
 }
 
-/// The same, with the script that has made the run.
+/// Like [`to_fragment`], but also attaches the script that produced the run, if it has narration or
+/// questions.
 #[must_use]
 pub fn to_fragment_with(run: &SharedRun, script: Option<&Script>) -> String {
-    pack(&with_script(for_link(run), script))
+    pack(&with_script(to_link_text(run), script))
 }
 
-/// Packs the text of a link.
+/// Compresses `text` and encodes it as a fragment with version, length and checksum.
 fn pack(text: &str) -> String {
-    let squeezed = squeeze(text.as_bytes());
-    let mut bytes = Vec::with_capacity(squeezed.len() + 8);
-    write_length(squeezed.len(), &mut bytes);
-    bytes.extend(checksum(&squeezed));
-    bytes.extend(squeezed);
-    format!("{NAME}{VERSION}.{}", BASE64.encode(bytes))
+    let compressed = deflate(text.as_bytes());
+    let mut bytes = Vec::with_capacity(compressed.len() + 8);
+    write_length(compressed.len(), &mut bytes);
+    bytes.extend(checksum(&compressed));
+    bytes.extend(compressed);
+    format!("{RUN_PREFIX}{VERSION}.{}", BASE64.encode(bytes))
 }
 
-/// The run in a fragment, with or without its `#`, or in an address that has one. What mail and chat programs do to links
-/// is undone. `None` if it names no run.
+/// Decodes the run in a URL or a fragment, with or without its `#`. Returns `None` if there is no `run=`
+/// parameter.
+///
+/// Tolerates the changes that mail and chat programs make to links.
 #[must_use]
 pub fn from_fragment(fragment: &str) -> Option<Result<SharedRun, ShareError>> {
-    Some(unpack(&behind_name(fragment)?).and_then(|text| read(&text, Form::Link)))
+    Some(unpack(&after_run_prefix(fragment)?).and_then(|text| parse_run(&text, TextFormat::Link)))
 }
 
-/// The run of the link in a text that is no script: a mail, a shortcut to a page.
+/// Decodes the run from a link inside arbitrary text, such as an email or a shortcut file. Skips lines that
+/// start with `//` or `>`.
 pub(super) fn from_text(text: &str) -> Option<Result<SharedRun, ShareError>> {
-    let is_remark = |line: &&str| line.starts_with("//") || line.starts_with('>');
-    let lines: Vec<&str> = text.lines().filter(|line| !is_remark(line)).collect();
+    let is_comment = |line: &&str| line.starts_with("//") || line.starts_with('>');
+    let lines: Vec<&str> = text.lines().filter(|line| !is_comment(line)).collect();
     from_fragment(&lines.join("\n")).filter(|run| *run != Err(ShareError::NotALink))
 }
 
-/// The script that has made the run in a fragment, if it was brought along.
+/// Extracts the script attached to the run in a URL fragment. Returns `None` if there is none or the link is
+/// invalid.
 #[must_use]
 pub fn script_in_fragment(fragment: &str) -> Option<Script> {
-    script_in(&unpack(&behind_name(fragment)?).ok()?)
+    script_in_text(&unpack(&after_run_prefix(fragment)?).ok()?)
 }
 
-/// The text of a link.
+/// Decodes and decompresses the part of a link after `run=`.
 fn unpack(packed: &str) -> Result<String, ShareError> {
-    if packed.len() > LONGEST_LINK {
+    if packed.len() > MAX_LINK_BYTES {
         return Err(ShareError::TooLarge);
     }
     let (version, packed) = packed.split_once('.').ok_or(ShareError::NotALink)?;
-    match version.trim_matches(|sign: char| !sign.is_ascii_alphanumeric()).parse::<u64>() {
+    match version.trim_matches(|ch: char| !ch.is_ascii_alphanumeric()).parse::<u64>() {
         Ok(VERSION) => {}
         Ok(version) if version > VERSION => return Err(ShareError::Newer { version }),
         _ => return Err(ShareError::NotALink),
     }
-    // The link ends at the first other sign, or continues behind it.
-    let squeezed =
-        squeezed(unbroken(packed)).or_else(|error| squeezed(&joined(packed)).map_err(|_| error))?;
-    let text = unsqueeze(&squeezed, LONGEST_FILE).map_err(|error| match error {
-        Unsqueezable::TooLarge => ShareError::TooLarge,
-        Unsqueezable::Damaged => ShareError::Damaged,
+    // First assume that the link ends at the first non-base64 character, then that it was wrapped and
+    // continues after it.
+    let compressed = decode_payload(base64_prefix(packed))
+        .or_else(|error| decode_payload(&base64_chars(packed)).map_err(|_| error))?;
+    let text = inflate(&compressed, MAX_FILE_BYTES).map_err(|error| match error {
+        InflateError::TooLarge => ShareError::TooLarge,
+        InflateError::Damaged => ShareError::Damaged,
     })?;
     String::from_utf8(text).map_err(|_| ShareError::Damaged)
 }
 
-/// The compressed text in these letters. There may be more letters than belong to it.
-fn squeezed(letters: &str) -> Result<Vec<u8>, ShareError> {
-    // A single character more than whole groups of four is no byte: a link that was cut has it.
-    let whole = if letters.len() % 4 == 1 { letters.get(..letters.len() - 1) } else { Some(letters) };
-    let bytes = BASE64.decode(whole.unwrap_or(letters)).map_err(|_| ShareError::Damaged)?;
-    let cut = |expected| ShareError::CutShort { found: bytes.len(), expected };
-    let (length, rest) = read_length(&bytes).ok_or_else(|| cut(bytes.len() + 1))?;
-    let (sum, rest) = rest.split_at_checked(4).ok_or_else(|| cut(bytes.len() + length))?;
-    let squeezed = rest.get(..length).ok_or_else(|| cut(bytes.len() - rest.len() + length))?;
-    if sum == checksum(squeezed) { Ok(squeezed.to_vec()) } else { Err(ShareError::Damaged) }
+/// Decodes base64, verifies length and checksum, and returns the compressed data. Ignores trailing input.
+fn decode_payload(encoded: &str) -> Result<Vec<u8>, ShareError> {
+    // A single character after the last group of four, as in a truncated link, encodes no byte.
+    let decodable = if encoded.len() % 4 == 1 { encoded.get(..encoded.len() - 1) } else { Some(encoded) };
+    let bytes = BASE64.decode(decodable.unwrap_or(encoded)).map_err(|_| ShareError::Damaged)?;
+    let truncated = |expected| ShareError::CutShort { found: bytes.len(), expected };
+    let (length, rest) = read_length(&bytes).ok_or_else(|| truncated(bytes.len() + 1))?;
+    let (stored_checksum, rest) = rest.split_at_checked(4).ok_or_else(|| truncated(bytes.len() + length))?;
+    let compressed = rest.get(..length).ok_or_else(|| truncated(bytes.len() - rest.len() + length))?;
+    if stored_checksum == checksum(compressed) { Ok(compressed.to_vec()) } else { Err(ShareError::Damaged) }
 }
 
 fn checksum(bytes: &[u8]) -> [u8; 4] {
@@ -107,23 +114,24 @@ fn checksum(bytes: &[u8]) -> [u8; 4] {
     [a, b, c, d]
 }
 
-/// LEB128: seven bits a byte, the lowest first.
+/// Appends `length` as LEB128: seven bits per byte, least significant first.
 fn write_length(mut length: usize, bytes: &mut Vec<u8>) {
     while length >= 0x80 {
-        // The lowest seven bits of it.
+        // The low seven bits, with the continuation bit set.
         bytes.push((length & 0x7f) as u8 | 0x80);
         length >>= 7;
     }
     bytes.push(length as u8);
 }
 
-/// A length and what comes after; it is below 2²⁸, more than any link holds.
+/// Reads a LEB128 length and returns it with the remaining bytes. Accepts lengths below 2²⁸, which is more
+/// than any link holds.
 fn read_length(bytes: &[u8]) -> Option<(usize, &[u8])> {
     let mut length = 0;
-    for (place, byte) in bytes.iter().take(4).enumerate() {
-        length |= usize::from(byte & 0x7f) << (7 * place);
+    for (index, byte) in bytes.iter().take(4).enumerate() {
+        length |= usize::from(byte & 0x7f) << (7 * index);
         if byte & 0x80 == 0 {
-            return Some((length, &bytes[place + 1..]));
+            return Some((length, &bytes[index + 1..]));
         }
     }
     None

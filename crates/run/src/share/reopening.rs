@@ -1,112 +1,115 @@
-//! Making a shared run again.
+//! Replays the branches of a shared run and verifies their digests.
 
+use super::checked_replay::CheckedReplay;
 use super::error::ShareError;
-use super::limits::MOST_EVENTS;
-use super::run::{SharedBranch, SharedRun};
-use super::view::View;
-use super::walk::Walk;
+use super::limits::MAX_EVENTS;
+use super::shared_run::{SharedBranch, SharedRun};
+use super::view_settings::View;
 use raftglass_sim::{ENGINE, Place, ReplayError, World};
 use std::{mem, vec};
 
-/// A shared run on its way to being open, in slices.
+/// An incremental replay of all branches of a [`SharedRun`].
 #[derive(Debug)]
 pub struct Reopening {
     done: Vec<ReopenedBranch>,
-    /// The branch that is being made, and those after it.
+    /// The branch being replayed.
     branch: SharedBranch,
-    walk: Walk,
-    left: vec::IntoIter<SharedBranch>,
+    replay: CheckedReplay,
+    remaining: vec::IntoIter<SharedBranch>,
     shown: Option<Place>,
     view: View,
-    /// Of all branches together.
+    /// Total number of events in all branches.
     events: u64,
 }
 
-/// A shared run, made again.
+/// A shared run whose branches have been replayed.
 #[derive(Clone, Debug)]
 pub struct Reopened {
-    /// Its branches, the active one first. There is at least one.
+    /// The replayed branches, the active one first. Never empty.
     pub branches: Vec<ReopenedBranch>,
-    /// The place of the active branch that was shown; `None` for its end.
+    /// Position in the active branch that the sender was viewing, or `None` for its end.
     pub shown: Option<Place>,
-    /// How it was looked at.
+    /// The sender's view settings.
     pub view: View,
 }
 
-/// A branch, made again.
+/// A replayed branch of a shared run.
 #[derive(Clone, Debug)]
 pub struct ReopenedBranch {
-    /// Its name for people; empty for none.
+    /// Display name, or empty if the branch has none.
     pub name: String,
-    /// The world at its end, or as far as it could be brought.
+    /// The simulated cluster at the end of the branch, or where the replay failed.
     pub world: World,
-    /// Whether that is what it was.
+    /// Whether the replay reproduced the original outcome.
     pub agreement: Agreement,
 }
 
-/// Whether a run has become again what it was.
+/// The result of comparing a replayed branch with the digest stored in its link or file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Agreement {
-    /// The digests are the same.
+    /// The digests match.
     Same,
-    /// It was not said what the digest has to be.
+    /// The link or file has no digest to compare with.
     NotStated,
-    /// The outcome is another one.
+    /// The replay diverged from the original.
     Other {
-        /// The engine that the run was made with, if it was another one; else somebody has changed the run.
+        /// Engine version that created the run, if it is not the current one. `None` means that the run was
+        /// edited.
         engine: Option<u32>,
-        /// Where it was the same still; the beginning if it is not known to have been the same anywhere else.
+        /// Last position known to match, or the start of the run.
         same_until: Place,
-        /// Where it was no more.
+        /// First position known to differ.
         other_from: Place,
-        /// Why it could not go on from there; `None` if it could.
+        /// The error that ended the replay early, if any.
         stopped: Option<ReplayError>,
     },
 }
 
 impl Reopening {
-    /// Begins to make a run again.
+    /// Starts replaying a shared run.
     ///
     /// # Errors
-    /// [`ShareError::TooLarge`], [`ShareError::Impossible`].
+    /// Returns [`ShareError::TooLarge`] if the run has too many events, [`ShareError::NoSetup`] if it has no
+    /// branches, and [`ShareError::Impossible`] if the replay cannot start.
     pub fn new(run: SharedRun) -> Result<Reopening, ShareError> {
         let events = run.events();
-        if events > MOST_EVENTS {
+        if events > MAX_EVENTS {
             return Err(ShareError::TooLarge);
         }
         let SharedRun { branches, shown, view, .. } = run;
-        let mut left = branches.into_iter();
-        let branch = left.next().ok_or(ShareError::NoSetup)?;
-        let walk = walk(&branch)?;
-        Ok(Reopening { done: Vec::new(), branch, walk, left, shown, view, events })
+        let mut remaining = branches.into_iter();
+        let branch = remaining.next().ok_or(ShareError::NoSetup)?;
+        let replay = start_replay(&branch)?;
+        Ok(Reopening { done: Vec::new(), branch, replay, remaining, shown, view, events })
     }
 
-    /// Goes on by at most this many events; the run when it is open.
+    /// Replays at most `max_events` events. Returns the replayed run, or `self` as the inner `Err` if it is
+    /// unfinished.
     ///
     /// # Errors
-    /// [`ShareError::Impossible`] for a run of this engine that cannot have happened. One of an older engine is opened as
-    /// far as it goes.
+    /// Returns [`ShareError::Impossible`] if a run from the current engine version cannot be replayed. A run
+    /// from an older version is replayed as far as possible instead.
     pub fn advance(mut self, max_events: u64) -> Result<Result<Reopened, Reopening>, ShareError> {
         let older = self.branch.record.setup().engine != ENGINE;
-        let stopped = match self.walk.advance(max_events) {
+        let stopped = match self.replay.advance(max_events) {
             Ok(false) => return Ok(Err(self)),
             Ok(true) => None,
             Err(error) if older => Some(error),
             Err(error) => return Err(ShareError::Impossible(error)),
         };
-        let agreement = agreement(&self.branch, &self.walk, stopped);
-        let Some(next) = self.left.next() else {
-            let Reopening { mut done, branch, walk, shown, view, .. } = self;
-            done.push(ReopenedBranch { name: branch.name, world: walk.into_world(), agreement });
+        let agreement = agreement(&self.branch, &self.replay, stopped);
+        let Some(next) = self.remaining.next() else {
+            let Reopening { mut done, branch, replay, shown, view, .. } = self;
+            done.push(ReopenedBranch { name: branch.name, world: replay.into_world(), agreement });
             return Ok(Ok(Reopened { branches: done, shown, view }));
         };
-        let world = mem::replace(&mut self.walk, walk(&next)?).into_world();
+        let world = mem::replace(&mut self.replay, start_replay(&next)?).into_world();
         let name = mem::replace(&mut self.branch, next).name;
         self.done.push(ReopenedBranch { name, world, agreement });
         Ok(Err(self))
     }
 
-    /// Goes on to the end, however long that takes.
+    /// Replays all remaining events and returns the replayed run.
     ///
     /// # Errors
     /// As [`Reopening::advance`].
@@ -114,25 +117,25 @@ impl Reopening {
         loop {
             match self.advance(u64::MAX)? {
                 Ok(reopened) => return Ok(reopened),
-                Err(going) => self = going,
+                Err(unfinished) => self = unfinished,
             }
         }
     }
 
-    /// How many events have been done, of how many.
+    /// Returns the number of events replayed and the total over all branches.
     #[must_use]
     pub fn progress(&self) -> (u64, u64) {
         let before: u64 = self.done.iter().map(|branch| branch.world.events()).sum();
-        (before + self.walk.progress().0, self.events)
+        (before + self.replay.progress().0, self.events)
     }
 }
 
-fn walk(branch: &SharedBranch) -> Result<Walk, ShareError> {
-    Walk::new(branch, branch.checks.len()).map_err(ShareError::Impossible)
+fn start_replay(branch: &SharedBranch) -> Result<CheckedReplay, ShareError> {
+    CheckedReplay::new(branch, branch.checks.len()).map_err(ShareError::Impossible)
 }
 
-fn agreement(branch: &SharedBranch, walk: &Walk, stopped: Option<ReplayError>) -> Agreement {
-    let world = walk.world();
+fn agreement(branch: &SharedBranch, replay: &CheckedReplay, stopped: Option<ReplayError>) -> Agreement {
+    let world = replay.world();
     if stopped.is_none() {
         match branch.digest {
             None => return Agreement::NotStated,
@@ -140,13 +143,13 @@ fn agreement(branch: &SharedBranch, walk: &Walk, stopped: Option<ReplayError>) -
             Some(_) => {}
         }
     }
-    let looks = walk.seen();
-    let same = looks.iter().zip(&branch.checks).take_while(|((seen, _), check)| seen == *check).count();
-    let look = |number: usize| looks.get(number).map(|(_, place)| *place);
+    let samples = replay.samples();
+    let same = samples.iter().zip(&branch.checks).take_while(|((sample, _), check)| sample == *check).count();
+    let sample_place = |number: usize| samples.get(number).map(|(_, place)| *place);
     Agreement::Other {
         engine: Some(branch.record.setup().engine).filter(|engine| *engine != ENGINE),
-        same_until: same.checked_sub(1).and_then(look).unwrap_or_default(),
-        other_from: look(same).unwrap_or_else(|| Place::of(world)),
+        same_until: same.checked_sub(1).and_then(sample_place).unwrap_or_default(),
+        other_from: sample_place(same).unwrap_or_else(|| Place::of(world)),
         stopped,
     }
 }

@@ -1,20 +1,21 @@
-//! Scripts that come with the page: a link that begins with one names it.
+//! Built-in scripts, which a link can refer to by name instead of including their actions.
 
 use raftglass_script::script::{self, Script};
 use raftglass_sim::Record;
 
-/// A script that comes with the page.
+/// A built-in script that links can refer to by name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shipped {
-    /// Its name in links: for ever.
+    /// Name used in links. Must never change.
     pub id: &'static str,
-    /// Its text. Its comments and notes may change, what it does may not: links begin with that.
+    /// Source of the script. Comments and narration may change, but its actions must not, because links
+    /// depend on them.
     pub text: &'static str,
-    /// What links tell it by: the hash of the text with which it was released.
+    /// Hash of the source as first released, which identifies the script's version in links.
     pub hash: u64,
 }
 
-/// All of them.
+/// All built-in scripts that links can refer to.
 pub const SHIPPED: &[Shipped] = &[
     Shipped { id: "figure_8", text: include_str!("shipped/figure_8.raft"), hash: 0xc288_1827_c7a6_ff15 },
     Shipped {
@@ -31,33 +32,33 @@ pub const SHIPPED: &[Shipped] = &[
 ];
 
 impl Shipped {
-    /// The one of this name.
+    /// Returns the built-in script with the given name, if any.
     #[must_use]
     pub fn find(id: &str) -> Option<Shipped> {
         SHIPPED.iter().copied().find(|shipped| shipped.id == id)
     }
 
-    /// The parsed script. `None` if its text has errors, which no shipped one has.
+    /// Parses the script. Returns `None` on a syntax error, which no built-in script has.
     #[must_use]
     pub fn script(&self) -> Option<Script> {
         Script::parse(self.text).ok()
     }
 
-    /// The record of the whole script; `None` if it fails.
+    /// Runs the script to its end and returns its record, or `None` if it fails.
     #[must_use]
     pub fn record(&self) -> Option<Record> {
         Some(script::run(&self.script()?).ok()?.record().clone())
     }
 
-    /// The script with which a record begins, what it does, and how many of its actions are the record's: those are
-    /// more than none.
-    pub(super) fn beginning(record: &Record) -> Option<(Shipped, usize)> {
-        let like =
+    /// Returns the built-in script with the same setup as `record` and the most leading actions in common,
+    /// and the number of those actions. Returns `None` if no script shares any.
+    pub(super) fn best_base_for(record: &Record) -> Option<(Shipped, usize)> {
+        let same_setup =
             |shipped: &&Shipped| shipped.script().is_some_and(|script| script.setup() == *record.setup());
-        let shared = SHIPPED.iter().filter(like).filter_map(|shipped| {
-            let begins = shipped.record()?;
-            let pairs = begins.actions().iter().zip(record.actions().iter());
-            Some((*shipped, pairs.take_while(|(begins, is)| begins == is).count()))
+        let shared = SHIPPED.iter().filter(same_setup).filter_map(|shipped| {
+            let base = shipped.record()?;
+            let pairs = base.actions().iter().zip(record.actions().iter());
+            Some((*shipped, pairs.take_while(|(base, actual)| base == actual).count()))
         });
         shared.max_by_key(|(_, count)| *count).filter(|(_, count)| *count > 0)
     }
@@ -70,26 +71,26 @@ mod tests {
     use xxhash_rust::xxh64::xxh64;
 
     #[test]
-    fn all_of_them_come_to_their_end_and_have_names_of_their_own() {
+    fn all_scripts_complete_and_have_unique_ids() {
         for (number, shipped) in SHIPPED.iter().enumerate() {
             assert_eq!(Shipped::find(shipped.id), Some(*shipped), "number {number}");
             let script = shipped.script().unwrap();
             assert!(script.lines.iter().any(|line| matches!(line, Line::Step { step: Step::Expect(_), .. })));
             let record = shipped.record().unwrap();
-            assert_eq!(Shipped::beginning(&record), Some((*shipped, record.actions().len())));
+            assert_eq!(Shipped::best_base_for(&record), Some((*shipped, record.actions().len())));
         }
     }
 
-    /// Links that begin with them hold the rest of their runs only.
+    /// Links omit the actions of their base script, so those actions must never change.
     #[test]
-    fn what_each_does_is_what_it_did_when_it_was_released() {
-        let does = SHIPPED.iter().map(|shipped| {
+    fn actions_are_unchanged_since_release() {
+        let hashes = SHIPPED.iter().map(|shipped| {
             let record = shipped.record().unwrap();
             let lines: Vec<String> = record.actions().iter().map(script::print_line).collect();
             format!("{} {:016x}", shipped.id, xxh64(lines.join("\n").as_bytes(), 0))
         });
         assert_eq!(
-            does.collect::<Vec<_>>(),
+            hashes.collect::<Vec<_>>(),
             [
                 "figure_8 8b4e9d1097e104e1",
                 "figure_8_without_its_rule f04864f7569babf1",

@@ -1,26 +1,27 @@
-//! Doing something, in the present or in the past; and the branches that come of it.
+//! Applies actions in the present or the past, and creates, switches and deletes branches.
 
 use super::{BranchSwitch, Travel, UndoStep};
 use crate::session::{Refused, Session};
 use raftglass_node::store::Storage;
 use raftglass_sim::{Action, BranchId, Outcome, Place, ReplayEnd, World};
 
-/// How a world of the past stands to the branch that is looked at.
+/// The relation of the session's world to the branch being viewed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Relation {
-    /// It is a place of it.
-    On,
-    /// It has gone on past its head.
-    Beyond,
-    /// Something was done that was not done there, or was not done that was.
-    Apart,
+    /// The world is a state of the branch.
+    OnBranch,
+    /// The world has advanced past the branch's head.
+    PastHead,
+    /// The world has an action that the branch lacks, or has skipped one of its actions.
+    Diverged,
 }
 
 impl Travel {
-    /// Does something. In the past this begins a branch; what followed is kept in the one that is left.
+    /// Applies an action, and returns its outcome and any resulting branch switch. In the past, this starts a
+    /// new branch, and the old one keeps what followed.
     ///
     /// # Errors
-    /// [`Refused`]; nothing has changed then.
+    /// Returns [`Refused`] if the action is rejected. The cluster is unchanged.
     pub fn act<S: Storage>(
         &mut self,
         session: &mut Session<S>,
@@ -39,92 +40,94 @@ impl Travel {
         outcome.map(|outcome| (outcome, self.follow(session).or(before)))
     }
 
-    /// Takes up what was done to the session behind its back: to be called after [`Session::act`], [`Session::advance`]
-    /// or [`Session::step`] were. If the past was looked at, the run goes on from there in another way.
+    /// Updates the history after direct calls to [`Session::act`], [`Session::advance`] or [`Session::step`].
+    ///
+    /// If the session was in the past and has diverged, starts a new branch; if it has passed the viewed
+    /// branch's head, activates that branch. Returns the resulting switch, if any.
     pub fn follow<S: Storage>(&mut self, session: &mut Session<S>) -> Option<BranchSwitch> {
         if !session.past {
-            self.look_after(session);
+            self.track_live_world(session);
             return None;
         }
-        match self.standing(&session.world) {
-            Relation::On => None,
-            Relation::Beyond => {
+        match self.relation_to_viewed(&session.world) {
+            Relation::OnBranch => None,
+            Relation::PastHead => {
                 let before = self.active_head(&session.world);
                 self.history.activate(self.viewed);
-                Some(self.turn(session, &before, false))
+                Some(self.finish_switch(session, &before, false))
             }
-            Relation::Apart => Some(self.fork(session)),
+            Relation::Diverged => Some(self.fork(session)),
         }
     }
 
-    /// Whoever does something new has nothing to redo any more.
-    pub(super) fn look_after<S>(&mut self, session: &Session<S>) {
+    /// Passes the live world to the history, and clears the redo stack if it has new actions.
+    pub(super) fn track_live_world<S>(&mut self, session: &Session<S>) {
         self.history.note(&session.world);
         let actions = session.world.record().actions().len();
-        if actions != self.known {
-            self.known = actions;
-            self.done_something();
+        if actions != self.known_actions {
+            self.known_actions = actions;
+            self.clear_redo();
         }
     }
 
-    fn done_something(&mut self) {
-        self.left.clear();
-        self.fresh = None;
+    fn clear_redo(&mut self) {
+        self.redo_stack.clear();
+        self.undo_branch = None;
     }
 
-    fn standing(&self, world: &World) -> Relation {
-        let Some(branch) = self.history.branch(self.viewed) else { return Relation::Apart };
-        let (done, recorded) = (world.record().actions(), branch.record().actions());
+    fn relation_to_viewed(&self, world: &World) -> Relation {
+        let Some(branch) = self.history.branch(self.viewed) else { return Relation::Diverged };
+        let (applied, recorded) = (world.record().actions(), branch.record().actions());
         let here = Place::of(world);
-        let number = done.len().checked_sub(1);
-        let missed = recorded.get(done.len()).is_some_and(|next| {
+        let number = applied.len().checked_sub(1);
+        let missed = recorded.get(applied.len()).is_some_and(|next| {
             let next = next.place();
             next.events < here.events || next.at < here.at
         });
-        if number.is_some_and(|number| recorded.get(number) != done.last()) || missed {
-            Relation::Apart
+        if number.is_some_and(|number| recorded.get(number) != applied.last()) || missed {
+            Relation::Diverged
         } else if here > Place::of(branch.head()) {
-            Relation::Beyond
+            Relation::PastHead
         } else {
-            Relation::On
+            Relation::OnBranch
         }
     }
 
-    /// The world of the past that the session shows begins a branch.
+    /// Starts a new branch from the session's past world.
     fn fork<S: Storage>(&mut self, session: &mut Session<S>) -> BranchSwitch {
-        self.done_something();
+        self.clear_redo();
         let before = self.active_head(&session.world);
         self.history.fork_from(self.viewed, &session.world);
-        self.turn(session, &before, true)
+        self.finish_switch(session, &before, true)
     }
 
-    /// The head of the active branch: what the storage has.
-    pub(super) fn active_head(&self, otherwise: &World) -> World {
+    /// Returns a copy of the active branch's head, which is the state in storage.
+    pub(super) fn active_head(&self, fallback: &World) -> World {
         // The active branch is never deleted.
         self.history
             .branch(self.history.active())
-            .map_or_else(|| otherwise.clone(), |active| active.head().clone())
+            .map_or_else(|| fallback.clone(), |active| active.head().clone())
     }
 
-    /// Makes a branch the active one: the run goes on from its head. `None` if there is none, or it is active already,
-    /// and then its head is gone to.
+    /// Makes `branch` active and continues the run from its head. Returns `None` if it does not exist, or if
+    /// it is already active, in which case the session only moves to its head.
     pub fn activate<S: Storage>(
         &mut self,
         session: &mut Session<S>,
         branch: BranchId,
     ) -> Option<BranchSwitch> {
-        self.keep(session);
+        self.sync_head(session);
         if branch == self.history.active() {
             self.to_head(session);
             return None;
         }
         let head = self.history.branch(branch)?.head().clone();
-        self.done_something();
-        Some(self.go_over(session, branch, head))
+        self.clear_redo();
+        Some(self.switch_to(session, branch, head))
     }
 
-    /// Another branch becomes active, at its head.
-    pub(super) fn go_over<S: Storage>(
+    /// Activates `branch` and replaces the session's world with `head`.
+    pub(super) fn switch_to<S: Storage>(
         &mut self,
         session: &mut Session<S>,
         branch: BranchId,
@@ -134,11 +137,14 @@ impl Travel {
         self.history.activate(branch);
         session.world = head;
         self.jumps += 1;
-        self.turn(session, &before, false)
+        self.finish_switch(session, &before, false)
     }
 
-    /// Goes on from a place of a branch, where so many actions were done. What followed, and what is done now, is kept. `None`
-    /// if there is no such place.
+    /// Continues the run from position `place` of `branch`, after its first `actions` actions. Returns `None`
+    /// if there is no such position.
+    ///
+    /// Starts a new branch unless the position is the head of an inactive one, so later history and the
+    /// current branch are kept.
     pub fn return_to<S: Storage>(
         &mut self,
         session: &mut Session<S>,
@@ -146,34 +152,34 @@ impl Travel {
         place: Place,
         actions: usize,
     ) -> Option<BranchSwitch> {
-        self.keep(session);
+        self.sync_head(session);
         let head = self.history.branch(branch)?.head().clone();
         let is_head = Place::of(&head) == place && head.record().actions().len() == actions;
         if is_head && branch != self.history.active() {
-            let gone = self.made_by_undo().map(|_| self.history.active());
-            self.done_something();
-            let turn = self.go_over(session, branch, head);
-            if let Some(gone) = gone {
-                self.history.delete(gone);
+            let unused_branch = self.unused_undo_branch_parent().map(|_| self.history.active());
+            self.clear_redo();
+            let switch = self.switch_to(session, branch, head);
+            if let Some(unused_branch) = unused_branch {
+                self.history.delete(unused_branch);
             }
-            return Some(turn);
+            return Some(switch);
         }
         let mut world = self.world_at(branch, ReplayEnd::Steps { events: place.events, actions })?;
-        // It has been there: no event comes between.
+        // The branch passed through this time, so no event lies in between.
         world.wait_until(place.at);
         let before = self.active_head(&session.world);
-        let turn = self.begin(session, branch, world, &before);
-        self.done_something();
-        Some(turn)
+        let switch = self.start_branch(session, branch, world, &before);
+        self.clear_redo();
+        Some(switch)
     }
 
-    /// Gives a branch a name; `false` if there is none.
+    /// Renames a branch. Returns `false` if it does not exist.
     pub fn rename(&mut self, branch: BranchId, name: &str) -> bool {
         self.history.rename(branch, name)
     }
 
-    /// Forgets a branch; those that have left it stay whole. `false` for the active one, which stays. If it is looked
-    /// at, the run is live again.
+    /// Deletes a branch, leaving its child branches intact. Returns `false` if it is active or does not
+    /// exist. If it was being viewed, the session returns to the head of the active branch.
     pub fn delete<S: Storage>(&mut self, session: &mut Session<S>, branch: BranchId) -> bool {
         if branch == self.history.active() {
             return false;
@@ -181,21 +187,21 @@ impl Travel {
         if branch == self.viewed {
             self.to_head(session);
         }
-        if self.left.iter().any(|left| left.needs(branch)) {
-            self.left.clear();
+        if self.redo_stack.iter().any(|step| step.needs(branch)) {
+            self.redo_stack.clear();
         }
         self.history.delete(branch)
     }
 }
 
 impl UndoStep {
-    /// Whether nothing leads there without this branch.
+    /// Returns whether redoing this step requires `branch`.
     fn needs(&self, branch: BranchId) -> bool {
         match self {
             UndoStep::Branch { active, view } => {
                 *active == branch || view.as_ref().is_some_and(|(viewed, _)| *viewed == branch)
             }
-            UndoStep::Gone { parent, .. } => *parent == branch,
+            UndoStep::Deleted { parent, .. } => *parent == branch,
         }
     }
 }

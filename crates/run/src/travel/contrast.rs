@@ -1,50 +1,52 @@
-//! In what two worlds differ, server by server.
+//! Lists the differences between two simulated clusters, server by server.
 
 use raftglass_raft::{Index, Log, Raft, Role, ServerId, Term};
 use raftglass_sim::{Server, World};
 
-/// In what a server differs between two worlds.
+/// The differences in one server's state between two simulated clusters.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Contrast {
-    /// The server.
+    /// The server being compared.
     pub server: ServerId,
-    /// In what, at least one thing, those that matter most first.
+    /// The differences, most important first. Never empty.
     pub differs: Vec<Difference>,
 }
 
-/// Something in which a server differs: as it is in one world and in the other.
+/// One aspect in which a server differs between two simulated clusters. Pairs hold the value in the first and
+/// in the second cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Difference {
-    /// Whether it runs.
+    /// The server is running in one cluster and stopped in the other.
     Runs(bool, bool),
-    /// What it is; both run.
-    Role(Title, Title),
-    /// currentTerm.
+    /// The server is running in both clusters, with different roles.
+    Role(RoleKind, RoleKind),
+    /// `currentTerm` differs.
     Term(Term, Term),
-    /// votedFor.
+    /// `votedFor` differs.
     Vote(Option<ServerId>, Option<ServerId>),
-    /// The log in memory.
+    /// The in-memory logs differ.
     Log {
-        /// The first index at which they have different entries, or only one has an entry.
+        /// First index at which the entries differ or only one log has an entry.
         from: Index,
-        /// The last index of each.
+        /// Last index of each log.
         last: (Index, Index),
     },
-    /// commitIndex.
+    /// `commitIndex` differs.
     CommitIndex(Index, Index),
-    /// lastApplied.
+    /// `lastApplied` differs.
     LastApplied(Index, Index),
-    /// What is on the disk.
+    /// The disk contents differ.
     Disk,
-    /// What is in the key-value store.
+    /// The state of the key-value store differs.
     Service,
-    /// How far the leader knows the others to be (nextIndex, matchIndex), or who has voted for the candidate.
+    /// The role is the same but its state differs, such as a leader's `nextIndex` and `matchIndex` or a
+    /// candidate's votes.
     Standing,
 }
 
-/// A server's role, by its name.
+/// A server's Raft role, without the role's state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Title {
+pub enum RoleKind {
     /// A follower.
     Follower,
     /// A candidate.
@@ -53,18 +55,19 @@ pub enum Title {
     Leader,
 }
 
-/// In what two worlds differ: those servers that do, in order. Timers and messages on their way are not compared; a
-/// server that only one world has is not listed.
+/// Compares two simulated clusters, and returns the differences of each server that differs, in server order.
+/// Ignores timers, messages in flight, and servers that exist in only one cluster.
 #[must_use]
 pub fn contrast(one: &World, other: &World) -> Vec<Contrast> {
     let pairs = one.servers().filter_map(|server| Some((server, other.server(server.id())?)));
-    let contrasts = pairs.map(|(one, other)| Contrast { server: one.id(), differs: of_server(one, other) });
+    let contrasts =
+        pairs.map(|(one, other)| Contrast { server: one.id(), differs: diff_servers(one, other) });
     contrasts.filter(|contrast| !contrast.differs.is_empty()).collect()
 }
 
-fn of_server(one: &Server, other: &Server) -> Vec<Difference> {
+fn diff_servers(one: &Server, other: &Server) -> Vec<Difference> {
     let mut differs = match (one.raft(), other.raft()) {
-        (Some(one), Some(other)) => of_raft(one, other),
+        (Some(one), Some(other)) => diff_raft_states(one, other),
         (None, None) => Vec::new(),
         (one, other) => vec![Difference::Runs(one.is_some(), other.is_some())],
     };
@@ -79,26 +82,29 @@ fn of_server(one: &Server, other: &Server) -> Vec<Difference> {
     differs
 }
 
-fn of_raft(one: &Raft, other: &Raft) -> Vec<Difference> {
-    let role = pair(title(one), title(other)).map(|(one, other)| Difference::Role(one, other));
-    let term = pair(one.term(), other.term()).map(|(one, other)| Difference::Term(one, other));
-    let vote = pair(one.voted_for(), other.voted_for()).map(|(one, other)| Difference::Vote(one, other));
-    let commit = pair(one.commit_index(), other.commit_index());
-    let applied = pair(one.last_applied(), other.last_applied());
-    let standing = (title(one) == title(other) && one.role() != other.role()).then_some(Difference::Standing);
+fn diff_raft_states(one: &Raft, other: &Raft) -> Vec<Difference> {
+    let role =
+        pair_if_different(role_kind(one), role_kind(other)).map(|(one, other)| Difference::Role(one, other));
+    let term = pair_if_different(one.term(), other.term()).map(|(one, other)| Difference::Term(one, other));
+    let vote = pair_if_different(one.voted_for(), other.voted_for())
+        .map(|(one, other)| Difference::Vote(one, other));
+    let commit = pair_if_different(one.commit_index(), other.commit_index());
+    let applied = pair_if_different(one.last_applied(), other.last_applied());
+    let role_state =
+        (role_kind(one) == role_kind(other) && one.role() != other.role()).then_some(Difference::Standing);
     let all = [
         role,
         term,
         vote,
-        of_logs(one.log(), other.log()),
+        diff_logs(one.log(), other.log()),
         commit.map(|(one, other)| Difference::CommitIndex(one, other)),
         applied.map(|(one, other)| Difference::LastApplied(one, other)),
-        standing,
+        role_state,
     ];
     all.into_iter().flatten().collect()
 }
 
-fn of_logs(one: &Log, other: &Log) -> Option<Difference> {
+fn diff_logs(one: &Log, other: &Log) -> Option<Difference> {
     let last = (one.last_index(), other.last_index());
     let shared = Index(last.0.0.min(last.1.0));
     let mut entries = one.iter_from(Index(1)).zip(other.iter_from(Index(1)));
@@ -107,14 +113,14 @@ fn of_logs(one: &Log, other: &Log) -> Option<Difference> {
     Some(Difference::Log { from, last })
 }
 
-fn pair<T: PartialEq>(one: T, other: T) -> Option<(T, T)> {
+fn pair_if_different<T: PartialEq>(one: T, other: T) -> Option<(T, T)> {
     (one != other).then_some((one, other))
 }
 
-fn title(raft: &Raft) -> Title {
+fn role_kind(raft: &Raft) -> RoleKind {
     match raft.role() {
-        Role::Follower(_) => Title::Follower,
-        Role::Candidate(_) => Title::Candidate,
-        Role::Leader(_) => Title::Leader,
+        Role::Follower(_) => RoleKind::Follower,
+        Role::Candidate(_) => RoleKind::Candidate,
+        Role::Leader(_) => RoleKind::Leader,
     }
 }

@@ -1,86 +1,87 @@
-//! Taking back what was done, and doing it again.
+//! Undo and redo of actions.
 //!
-//! Undo takes back the last action before the place that is looked at: a branch begins right before it, without it and
-//! without what followed, which the branch that is left keeps. Redo goes back to where undo has left, until something
-//! else is done: an action, or another branch being made active. Looking around and letting time pass are nothing done.
+//! Undo starts a new branch just before the last action that precedes the viewed position. The old branch
+//! keeps that action and everything after it. Redo returns to the state before the undo. A new action or the
+//! activation of another branch clears the redo stack; seeking and advancing time do not.
 //!
-//! A branch that undo has made and in which nothing has happened is nothing of its own, so it goes as soon as another
-//! undo or a redo leaves it: any number of undos leave one branch behind, not as many.
+//! A branch that undo created and that has not changed since is deleted by the next undo or redo, so any
+//! number of undos leaves only one extra branch.
 
 use super::{BranchSwitch, Travel};
 use crate::session::Session;
 use raftglass_node::store::Storage;
 use raftglass_sim::{BranchId, Place, World};
 
-/// Where undo has left.
+/// The state before an undo, to which redo returns.
 pub(super) enum UndoStep {
-    /// This branch was active.
+    /// The previously active branch, which still exists.
     Branch {
         active: BranchId,
-        /// What was looked at, if it was the past.
+        /// The viewed branch and world, if the session was in the past.
         view: Option<(BranchId, Box<World>)>,
     },
-    /// A branch in which nothing had happened, and which is gone.
-    Gone { parent: BranchId, world: Box<World> },
+    /// An unchanged branch that was deleted, and that redo recreates from `parent` and `world`.
+    Deleted { parent: BranchId, world: Box<World> },
 }
 
 impl Travel {
-    /// Whether there is something to redo.
+    /// Returns whether there is an undo that can be redone.
     #[must_use]
     pub fn can_redo(&self) -> bool {
-        !self.left.is_empty()
+        !self.redo_stack.is_empty()
     }
 
-    /// Takes back the last action before the place that is looked at. `None` if there is none.
+    /// Undoes the last action before the viewed position, by starting a new branch just before it. Returns
+    /// `None` if there is no such action.
     pub fn undo<S: Storage>(&mut self, session: &mut Session<S>) -> Option<BranchSwitch> {
-        self.keep(session);
+        self.sync_head(session);
         self.follow(session);
         let number = session.world.record().actions().len().checked_sub(1)?;
         let (viewed, active) = (self.viewed, self.history.active());
         let world = self.world_before(viewed, number)?;
         let before = self.active_head(&session.world);
-        let gone = self.made_by_undo().filter(|_| !session.past);
+        let unused_parent = self.unused_undo_branch_parent().filter(|_| !session.past);
         let view = session.past.then(|| (viewed, Box::new(session.world.clone())));
-        let turn = self.begin(session, viewed, world, &before);
-        self.left.push(match gone {
+        let switch = self.start_branch(session, viewed, world, &before);
+        self.redo_stack.push(match unused_parent {
             Some(parent) => {
                 self.history.delete(active);
-                UndoStep::Gone { parent, world: Box::new(before) }
+                UndoStep::Deleted { parent, world: Box::new(before) }
             }
             None => UndoStep::Branch { active, view },
         });
-        Some(turn)
+        Some(switch)
     }
 
-    /// Goes back to where the last undo has left. `None` if something else was done since.
+    /// Returns to the state before the last undo. Returns `None` if there is nothing to redo.
     pub fn redo<S: Storage>(&mut self, session: &mut Session<S>) -> Option<BranchSwitch> {
-        self.keep(session);
+        self.sync_head(session);
         self.follow(session);
-        let left = self.left.pop()?;
-        let gone = self.made_by_undo().map(|_| self.history.active());
-        let turn = match left {
-            UndoStep::Gone { parent, world } => {
+        let step = self.redo_stack.pop()?;
+        let unused_branch = self.unused_undo_branch_parent().map(|_| self.history.active());
+        let switch = match step {
+            UndoStep::Deleted { parent, world } => {
                 let before = self.active_head(&session.world);
-                self.begin(session, parent, *world, &before)
+                self.start_branch(session, parent, *world, &before)
             }
             UndoStep::Branch { active, view } => {
                 let head = self.history.branch(active)?.head().clone();
-                self.fresh = None;
-                let turn = self.go_over(session, active, head);
+                self.undo_branch = None;
+                let switch = self.switch_to(session, active, head);
                 if let Some((viewed, world)) = view {
-                    self.show(session, viewed, *world);
+                    self.show_past(session, viewed, *world);
                 }
-                turn
+                switch
             }
         };
-        if let Some(gone) = gone {
-            self.history.delete(gone);
+        if let Some(unused_branch) = unused_branch {
+            self.history.delete(unused_branch);
         }
-        Some(turn)
+        Some(switch)
     }
 
-    /// A branch begins with a world, in which nothing happens for now.
-    pub(super) fn begin<S: Storage>(
+    /// Creates and activates a child branch of `parent` at `world`, and marks it as unchanged.
+    pub(super) fn start_branch<S: Storage>(
         &mut self,
         session: &mut Session<S>,
         parent: BranchId,
@@ -90,15 +91,16 @@ impl Travel {
         let branch = self.history.fork_from(parent, &world);
         session.world = world;
         self.jumps += 1;
-        let turn = self.turn(session, before, true);
-        self.fresh = Some((branch, Place::of(&session.world)));
-        turn
+        let switch = self.finish_switch(session, before, true);
+        self.undo_branch = Some((branch, Place::of(&session.world)));
+        switch
     }
 
-    /// If the active branch is one that undo has made and in which nothing has happened since: its parent.
-    pub(super) fn made_by_undo(&self) -> Option<BranchId> {
+    /// Returns the parent of the active branch, if that branch was created by undo and has neither advanced
+    /// nor been named since.
+    pub(super) fn unused_undo_branch_parent(&self) -> Option<BranchId> {
         let active = self.history.branch(self.history.active())?;
-        let untouched = self.fresh == Some((active.id(), Place::of(active.head())));
+        let untouched = self.undo_branch == Some((active.id(), Place::of(active.head())));
         let (parent, _) = active.parent()?;
         (untouched && active.name().is_empty()).then_some(parent)
     }

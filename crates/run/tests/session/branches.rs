@@ -1,12 +1,13 @@
-//! Branches: begun behind the travel's back, compared, kept out of a full storage, and in memory.
+//! Tests of branches: creation through direct session calls, comparison, full storage and in-memory runs.
 
-use super::desk::{
-    Desk, assert_mirrored, assert_replays, commit, elect, id, open, open_borrowed, play, run, try_open,
+use super::support::{
+    TestStorage, assert_mirrored, assert_replays, commit, elect, id, open, open_with_revocable_permit, play,
+    run, try_open,
 };
-use super::travel::{board, digests, lively, play_on};
+use super::travel::{digests, play_with_travel, rebuild_history, run_eventful_workload};
 use raftglass_node::store::StorageError;
-use raftglass_run::travel::{Boarding, Difference, Stride, contrast};
-use raftglass_run::{Alone, Keeping, OpenResult, Opening, Session, Travel, WhyMemory};
+use raftglass_run::travel::{Difference, HistoryRebuild, Stride, contrast};
+use raftglass_run::{AlwaysPermit, MemoryOnlyReason, OpenResult, Opening, Persistence, Session, Travel};
 use raftglass_sim::{Action, BranchId, Micros, Place, ReplayEnd, Setup};
 
 fn at(milliseconds: u64) -> ReplayEnd {
@@ -14,94 +15,97 @@ fn at(milliseconds: u64) -> ReplayEnd {
 }
 
 #[test]
-fn what_the_session_is_made_to_do_by_others_is_taken_up() {
-    let desk = Desk::default();
-    let mut session = open(&desk);
-    lively(&mut session);
-    let mut travel = board(&mut session);
+fn follow_picks_up_direct_session_changes() {
+    let storage = TestStorage::default();
+    let mut session = open(&storage);
+    run_eventful_workload(&mut session);
+    let mut travel = rebuild_history(&mut session);
     let root = travel.active();
     let head = digests(session.world());
 
-    // Something is done in the past, and time goes on, before anybody is told.
+    // Apply an action in the past and advance time, without notifying `travel`.
     travel.seek(&mut session, root, at(1_000));
     session.act(Action::Reload { server: id(1) }).expect("it runs");
     session.advance(40.0, 1_000_000);
     session.flush();
     let here = digests(session.world());
-    let turn = travel.follow(&mut session).expect("a branch");
-    assert!(turn.begun && !session.is_past());
+    let switch = travel.follow(&mut session).expect("a branch");
+    assert!(switch.begun && !session.is_past());
     assert_eq!(digests(session.world()), here);
-    assert_mirrored(&desk, "free", session.world());
+    assert_mirrored(&storage, "free", session.world());
     assert_replays(session.world());
-    assert_eq!(travel.history().first_difference(root, turn.branch).map(|place| place.at.0), Some(1_000_000));
-    assert!(travel.seek(&mut session, turn.branch, at(1_020)) && session.is_past());
+    assert_eq!(
+        travel.history().first_difference(root, switch.branch).map(|place| place.at.0),
+        Some(1_000_000)
+    );
+    assert!(travel.seek(&mut session, switch.branch, at(1_020)) && session.is_past());
     assert_eq!(session.world().record().actions().len(), {
-        travel.record(&session, turn.branch).expect("a branch").actions().len()
+        travel.record(&session, switch.branch).expect("a branch").actions().len()
     });
 
-    // Time passes over something that was done, which then was not.
+    // Advance past a recorded action without applying it.
     let next = travel.history().branch(root).expect("the first").record().actions().get(0).cloned();
     let next = next.expect("something was done");
     travel.seek(&mut session, root, ReplayEnd::Time(Micros(next.at.0 - 1_000)));
     session.pass(Micros(2_000));
-    let turn = travel.follow(&mut session).expect("a branch");
-    assert!(turn.begun);
-    assert_mirrored(&desk, "free", session.world());
-    assert_eq!(travel.history().first_difference(root, turn.branch), Some(next.place()));
+    let switch = travel.follow(&mut session).expect("a branch");
+    assert!(switch.begun);
+    assert_mirrored(&storage, "free", session.world());
+    assert_eq!(travel.history().first_difference(root, switch.branch), Some(next.place()));
 
-    // Time passes on past the head.
+    // Advance past the head.
     travel.seek(&mut session, root, ReplayEnd::Time(Micros(head.0.at.0 - 1)));
     session.pass(Micros(50_000));
-    let turn = travel.follow(&mut session).expect("the first branch goes on");
-    assert_eq!((turn.branch, turn.begun), (root, false));
+    let switch = travel.follow(&mut session).expect("the first branch goes on");
+    assert_eq!((switch.branch, switch.begun), (root, false));
     assert_eq!(session.now(), Micros(head.0.at.0 + 49_999));
-    assert_mirrored(&desk, "free", session.world());
+    assert_mirrored(&storage, "free", session.world());
     session.save();
-    let again = try_open(&desk.survivor()).expect("a run");
-    assert_eq!((again.how(), again.now()), (&OpenResult::Resumed, session.now()));
+    let reopened = try_open(&storage.snapshot()).expect("a run");
+    assert_eq!((reopened.open_result(), reopened.now()), (&OpenResult::Resumed, session.now()));
     assert!(travel.back(&mut session, Stride::Event));
-    assert_eq!(travel.history().branch(root).map(|branch| branch.head().now()), Some(again.now()));
+    assert_eq!(travel.history().branch(root).map(|branch| branch.head().now()), Some(reopened.now()));
 }
 
 #[test]
-fn what_is_refused_in_the_past_begins_nothing() {
-    let desk = Desk::default();
-    let mut session = open(&desk);
-    lively(&mut session);
-    let mut travel = board(&mut session);
+fn rejected_action_in_the_past_creates_no_branch() {
+    let storage = TestStorage::default();
+    let mut session = open(&storage);
+    run_eventful_workload(&mut session);
+    let mut travel = rebuild_history(&mut session);
     let text = session.record_text().read();
     travel.seek(&mut session, travel.active(), at(1_000));
-    let before = desk.changes();
+    let before = storage.changes();
     travel.act(&mut session, Action::Restart { server: id(1) }).expect_err("it runs");
     assert!(session.is_past());
-    assert_eq!((travel.history().branches().len(), desk.changes()), (1, before));
+    assert_eq!((travel.history().branches().len(), storage.changes()), (1, before));
     assert_eq!(session.record_text().read(), text);
 }
 
-/// A branch that leaves the first one at a time, by an action.
+/// Forks the root branch with `action` at the given time, runs for two seconds, and returns the new branch.
 fn branch_off(
     travel: &mut Travel,
-    session: &mut Session<Desk>,
+    session: &mut Session<TestStorage>,
     milliseconds: u64,
     action: Action,
 ) -> BranchId {
     let root = travel.history().root();
     travel.seek(session, root, at(milliseconds));
     travel.act(session, action).expect("it is possible");
-    play_on(travel, session, 2_000);
+    play_with_travel(travel, session, 2_000);
     travel.active()
 }
 
 #[test]
-fn two_branches_are_compared_to_where_they_part() {
-    let desk = Desk::default();
-    let mut session = open(&desk);
-    lively(&mut session);
-    let mut travel = board(&mut session);
+fn comparison_finds_first_divergence() {
+    let storage = TestStorage::default();
+    let mut session = open(&storage);
+    run_eventful_workload(&mut session);
+    let mut travel = rebuild_history(&mut session);
     let root = travel.active();
     let other = branch_off(&mut travel, &mut session, 1_000, Action::Crash { server: id(3) });
 
-    // Event by event, as anybody can.
+    // Verify the result by comparing the branches event by event.
     let mut worlds = [root, other].map(|branch| travel.world_at(branch, at(1_000)).expect("a branch"));
     worlds.iter_mut().for_each(|world| {
         world.wait_until(Micros::from_millis(1_000));
@@ -116,30 +120,34 @@ fn two_branches_are_compared_to_where_they_part() {
     assert_eq!(compared.done, Some(place));
     let event = compared.event.expect("a crash makes a difference");
     assert!(event > place.events);
-    let tell = |branch: BranchId, events: u64| -> Vec<String> {
+    let describe_event = |branch: BranchId, events: u64| -> Vec<String> {
         let until = ReplayEnd::Steps { events, actions: usize::MAX };
         let world = travel.world_at(branch, until).expect("a branch");
-        let told = world.recent().iter().filter(|happening| happening.event == events);
-        let mut told: Vec<String> =
-            told.map(|happening| format!("{:?}{:?}", happening.at, happening.what)).collect();
-        told.retain(|told| !told.contains("Acted"));
-        told
+        let descriptions = world.recent().iter().filter(|happening| happening.event == events);
+        let mut descriptions: Vec<String> =
+            descriptions.map(|happening| format!("{:?}{:?}", happening.at, happening.what)).collect();
+        descriptions.retain(|descriptions| !descriptions.contains("Acted"));
+        descriptions
     };
     for events in place.events + 1..event {
-        assert_eq!(tell(root, events), tell(other, events), "event {events} is the same in both");
+        assert_eq!(
+            describe_event(root, events),
+            describe_event(other, events),
+            "event {events} is the same in both"
+        );
     }
-    assert_ne!(tell(root, event), tell(other, event));
+    assert_ne!(describe_event(root, event), describe_event(other, event));
     for (world, (branch, until)) in compared.worlds.iter().zip([root, other].into_iter().zip(compared.until))
     {
-        let there = travel.world_at(branch, until).expect("a branch");
-        assert_eq!(Place::of(world), Place::of(&there));
-        assert_eq!(contrast(world, &there), []);
+        let expected = travel.world_at(branch, until).expect("a branch");
+        assert_eq!(Place::of(world), Place::of(&expected));
+        assert_eq!(contrast(world, &expected), []);
     }
     let contrasts = contrast(&compared.worlds[0], &compared.worlds[1]);
     let third = contrasts.iter().find(|contrast| contrast.server == id(3)).expect("S3 is stopped in one");
     assert_eq!(third.differs[0], Difference::Runs(true, false));
 
-    // The other way round it is the same, and with itself there is none.
+    // The comparison is symmetric, and a branch does not differ from itself.
     let back =
         travel.compare(&mut session, other, root).expect("two branches").finish().expect("they have been");
     assert_eq!((back.done, back.event), (compared.done, compared.event));
@@ -150,11 +158,11 @@ fn two_branches_are_compared_to_where_they_part() {
 }
 
 #[test]
-fn a_branch_that_leaves_at_the_head_differs_by_what_was_done_only() {
-    let desk = Desk::default();
-    let mut session = open(&desk);
+fn branch_forked_at_head_differs_only_in_actions() {
+    let storage = TestStorage::default();
+    let mut session = open(&storage);
     commit(&mut session, "set x 1");
-    let mut travel = board(&mut session);
+    let mut travel = rebuild_history(&mut session);
     let root = travel.active();
     travel.act(&mut session, Action::Crash { server: id(1) }).expect("it runs");
     travel.undo(&mut session).expect("the crash");
@@ -169,25 +177,25 @@ fn a_branch_that_leaves_at_the_head_differs_by_what_was_done_only() {
 }
 
 #[test]
-fn a_run_in_memory_has_a_past_too() {
-    let mut session: Session<Desk> =
-        Session::in_memory(Setup::new(7, 3), WhyMemory::Asked).expect("a fine setup");
-    lively(&mut session);
-    let mut travel = board(&mut session);
+fn in_memory_run_supports_branching() {
+    let mut session: Session<TestStorage> =
+        Session::in_memory(Setup::new(7, 3), MemoryOnlyReason::Asked).expect("a fine setup");
+    run_eventful_workload(&mut session);
+    let mut travel = rebuild_history(&mut session);
     let root = travel.active();
     travel.seek(&mut session, root, at(1_000));
-    let (_, turn) = travel.act(&mut session, Action::Crash { server: id(1) }).expect("it runs");
-    let turn = turn.expect("a branch");
-    assert_eq!(turn.rewritten, None);
-    assert_eq!(session.keeping(), Keeping::Memory(WhyMemory::Asked));
-    assert!(!travel.is_saved(&session, turn.branch));
-    play_on(&mut travel, &mut session, 480);
+    let (_, switch) = travel.act(&mut session, Action::Crash { server: id(1) }).expect("it runs");
+    let switch = switch.expect("a branch");
+    assert_eq!(switch.rewritten, None);
+    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Asked));
+    assert!(!travel.is_saved(&session, switch.branch));
+    play_with_travel(&mut travel, &mut session, 480);
     assert_replays(session.world());
 }
 
-/// A run with a branch that is active and a first one with a record of 40,000 characters.
-fn large(desk: &Desk) -> (Session<Desk>, Travel, [BranchId; 2]) {
-    let mut session = open(desk);
+/// Creates a run with a small active branch and a root branch whose record has 40,000 characters.
+fn run_with_large_root_branch(storage: &TestStorage) -> (Session<TestStorage>, Travel, [BranchId; 2]) {
+    let mut session = open(storage);
     let leader = elect(&mut session);
     for number in 0..40 {
         let command = format!("set x {}", "y".repeat(1_000 + number));
@@ -195,7 +203,7 @@ fn large(desk: &Desk) -> (Session<Desk>, Travel, [BranchId; 2]) {
         play(&mut session, 32);
     }
     session.save();
-    let mut travel = board(&mut session);
+    let mut travel = rebuild_history(&mut session);
     let root = travel.active();
     let branch = branch_off(&mut travel, &mut session, 500, Action::Reload { server: id(1) });
     session.save();
@@ -203,74 +211,74 @@ fn large(desk: &Desk) -> (Session<Desk>, Travel, [BranchId; 2]) {
 }
 
 #[test]
-fn a_turn_may_take_the_reserve_and_gives_it_back() {
-    let desk = Desk::default();
-    let (mut session, mut travel, [root, branch]) = large(&desk);
-    let small = desk.characters();
+fn branch_switch_borrows_and_refills_reserve() {
+    let storage = TestStorage::default();
+    let (mut session, mut travel, [root, branch]) = run_with_large_root_branch(&storage);
+    let small = storage.characters();
     travel.activate(&mut session, root).expect("another branch");
-    let large = desk.characters();
+    let large = storage.characters();
     assert!(large > small + 100_000, "{small} and {large} characters");
     travel.activate(&mut session, branch).expect("another branch");
-    // Room for the branch, but not for its header beside it.
-    desk.limit(Some(large + 2_000));
+    // Leave space for the branch, but not for its redo header as well.
+    storage.set_capacity(Some(large + 2_000));
     let actions = travel.record(&session, root).expect("a branch").actions().len();
-    let turn = travel.activate(&mut session, root).expect("another branch");
-    assert!(turn.rewritten.is_some());
-    assert_eq!(session.keeping(), Keeping::Saved);
+    let switch = travel.activate(&mut session, root).expect("another branch");
+    assert!(switch.rewritten.is_some());
+    assert_eq!(session.persistence(), Persistence::Saved);
     assert_eq!(session.world().record().actions().len(), actions, "no disk is full");
-    assert_eq!(desk.characters(), large, "the reserve is there again");
-    assert_mirrored(&desk, "free", session.world());
+    assert_eq!(storage.characters(), large, "the reserve is there again");
+    assert_mirrored(&storage, "free", session.world());
 }
 
 #[test]
-fn a_storage_without_room_for_the_turn_keeps_the_branch_that_was_left() {
-    let desk = Desk::default();
-    let (mut session, mut travel, [root, branch]) = large(&desk);
+fn full_storage_keeps_previous_branch_on_switch() {
+    let storage = TestStorage::default();
+    let (mut session, mut travel, [root, branch]) = run_with_large_root_branch(&storage);
     assert!(travel.is_saved(&session, branch) && !travel.is_saved(&session, root));
     let place = Place::of(session.world());
-    // Not even with the reserve given up is there room for the first branch's record.
-    desk.limit(Some(desk.characters() - 230 * 1024));
-    let turn = travel.activate(&mut session, root).expect("another branch");
-    assert_eq!(turn.rewritten, None);
-    assert_eq!(session.keeping(), Keeping::Memory(WhyMemory::Refused(StorageError::Full)));
+    // The root branch's record does not fit, even with the whole reserve released.
+    storage.set_capacity(Some(storage.characters() - 230 * 1024));
+    let switch = travel.activate(&mut session, root).expect("another branch");
+    assert_eq!(switch.rewritten, None);
+    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
     assert_eq!(travel.active(), root);
-    play_on(&mut travel, &mut session, 160);
+    play_with_travel(&mut travel, &mut session, 160);
 
-    desk.limit(None);
-    let again = try_open(&desk.survivor()).expect("a run");
-    assert_eq!((again.how(), Place::of(again.world()).at), (&OpenResult::Resumed, place.at));
+    storage.set_capacity(None);
+    let reopened = try_open(&storage.snapshot()).expect("a run");
+    assert_eq!((reopened.open_result(), Place::of(reopened.world()).at), (&OpenResult::Resumed, place.at));
 }
 
 #[test]
-fn a_run_that_another_tab_has_taken_over_is_not_turned() {
-    let desk = Desk::default();
-    let (mut session, mine) = open_borrowed(&desk);
-    lively(&mut session);
-    let mut travel = board(&mut session);
+fn branch_switch_writes_nothing_after_takeover() {
+    let storage = TestStorage::default();
+    let (mut session, permit_held) = open_with_revocable_permit(&storage);
+    run_eventful_workload(&mut session);
+    let mut travel = rebuild_history(&mut session);
     travel.seek(&mut session, travel.active(), at(1_000));
-    let before = desk.cells().clone();
-    mine.set(false);
-    let (_, turn) = travel.act(&mut session, Action::Crash { server: id(1) }).expect("it runs");
-    assert_eq!(turn.and_then(|turn| turn.rewritten), None);
-    assert_eq!(session.keeping(), Keeping::Memory(WhyMemory::TakenOver));
-    assert_eq!(*desk.cells(), before);
+    let before = storage.cells().clone();
+    permit_held.set(false);
+    let (_, switch) = travel.act(&mut session, Action::Crash { server: id(1) }).expect("it runs");
+    assert_eq!(switch.and_then(|switch| switch.rewritten), None);
+    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::TakenOver));
+    assert_eq!(*storage.cells(), before);
 }
 
 #[test]
-fn a_run_that_was_opened_again_has_all_of_its_past() {
-    let desk = Desk::default();
-    let mut session = open(&desk);
-    lively(&mut session);
+fn reopened_run_has_full_history() {
+    let storage = TestStorage::default();
+    let mut session = open(&storage);
+    run_eventful_workload(&mut session);
     session.save();
     let head = digests(session.world());
     drop(session);
-    let mut session = Opening::begin(desk.clone(), run("free"), Setup::new(7, 3), Box::new(Alone))
-        .and_then(|begun| begun.finish())
+    let mut session = Opening::begin(storage.clone(), run("free"), Setup::new(7, 3), Box::new(AlwaysPermit))
+        .and_then(|progress| progress.finish())
         .expect("a run");
     session.save();
     let mut travel =
-        Boarding::begin(&session).expect("a setup").finish(&mut session).expect("its own record");
+        HistoryRebuild::begin(&session).expect("a setup").finish(&mut session).expect("its own record");
     assert!(travel.undo(&mut session).is_some(), "the reload of the page");
     assert_eq!(digests(session.world()), head);
-    assert_mirrored(&desk, "free", session.world());
+    assert_mirrored(&storage, "free", session.world());
 }

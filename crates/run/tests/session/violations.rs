@@ -1,13 +1,14 @@
-//! A run stops at the event that has broken an invariant, in the midst of a frame, and goes on when it is told to.
+//! Tests that a run pauses at the event that violates an invariant, even mid-frame, and continues on request.
 
-use super::desk::Desk;
-use raftglass_run::travel::Boarding;
-use raftglass_run::{Session, WhyMemory};
+use super::support::TestStorage;
+use raftglass_run::travel::HistoryRebuild;
+use raftglass_run::{MemoryOnlyReason, Session};
 use raftglass_script::script::{PlayerState, Script, ScriptPlayer, Stage};
 use raftglass_sim::{Micros, ReplayEnd};
 
-/// Voters do not look at logs. S3 hears nothing until an entry is committed; then it stands for election.
-const PREPARED: &str = "raftglass servers=3 seed=3 up-to-date=unchecked
+/// With the up-to-date check disabled, S3 is disconnected while an entry is committed, and then starts an
+/// election.
+const VIOLATION_SCRIPT: &str = "raftglass servers=3 seed=3 up-to-date=unchecked
 elect S1
 disconnect S3
 wait 100ms
@@ -18,24 +19,24 @@ crash S1
 timeout S3
 ";
 
-fn prepare(stage: &mut impl Stage, script: &Script) {
+fn run_script(stage: &mut impl Stage, script: &Script) {
     let mut performance = ScriptPlayer::new(script);
     while performance.run(100, stage) {}
     assert_eq!(*performance.state(), PlayerState::Done);
 }
 
-fn prepared() -> Session<Desk> {
-    let script = Script::parse(PREPARED).unwrap();
-    let mut session = Session::in_memory(script.setup(), WhyMemory::Asked).unwrap();
-    prepare(&mut session, &script);
+fn session_before_violation() -> Session<TestStorage> {
+    let script = Script::parse(VIOLATION_SCRIPT).unwrap();
+    let mut session = Session::in_memory(script.setup(), MemoryOnlyReason::Asked).unwrap();
+    run_script(&mut session, &script);
     session
 }
 
-/// When and with which event the first invariant breaks.
+/// Returns the time and event number of the first invariant violation.
 fn first_violation() -> (Micros, u64) {
-    let script = Script::parse(PREPARED).unwrap();
+    let script = Script::parse(VIOLATION_SCRIPT).unwrap();
     let mut world = script.world().unwrap();
-    prepare(&mut world, &script);
+    run_script(&mut world, &script);
     assert!(world.violations().is_empty());
     world.advance_to(Micros::from_millis(5_000));
     let first = world.violations().first().expect("a leader without a committed entry");
@@ -43,27 +44,27 @@ fn first_violation() -> (Micros, u64) {
 }
 
 #[test]
-fn a_long_frame_ends_at_the_event() {
+fn long_advance_pauses_at_violation() {
     let expected = first_violation();
-    let mut session = prepared();
+    let mut session = session_before_violation();
     session.pass(Micros::from_millis(5_000));
-    assert!(session.broken());
+    assert!(session.has_new_violations());
     assert_eq!((session.now(), session.world().events()), expected);
     assert_eq!(session.pass(Micros::from_millis(100)), 0, "it stands still");
     assert_eq!(session.now(), expected.0);
 }
 
 #[test]
-fn it_goes_on_when_it_is_told_to_until_something_else_breaks() {
-    let mut session = prepared();
+fn ignoring_violations_continues_until_next_one() {
+    let mut session = session_before_violation();
     let mut stops = Vec::new();
     let end = Micros::from_millis(3_000);
     while session.now() < end {
         session.pass(end.since(session.now()));
-        if session.broken() {
+        if session.has_new_violations() {
             stops.push(session.world().events());
-            session.condone();
-            assert!(!session.broken());
+            session.ignore_past_violations();
+            assert!(!session.has_new_violations());
         }
     }
     assert_eq!(session.now(), end);
@@ -73,36 +74,38 @@ fn it_goes_on_when_it_is_told_to_until_something_else_breaks() {
 }
 
 #[test]
-fn single_steps_go_on_by_themselves() {
-    let mut session = prepared();
+fn step_continues_past_violation() {
+    let mut session = session_before_violation();
     session.pass(Micros::from_millis(5_000));
     let events = session.world().events();
     session.step();
     assert_eq!(session.world().events(), events + 1);
-    assert!(!session.broken() || session.world().violations().last().unwrap().event == events + 1);
+    assert!(
+        !session.has_new_violations() || session.world().violations().last().unwrap().event == events + 1
+    );
 }
 
 #[test]
-fn the_past_stops_there_too_and_goes_on_when_it_is_told_to() {
-    let mut session = prepared();
+fn replay_of_the_past_pauses_at_violations() {
+    let mut session = session_before_violation();
     let before = session.now();
     let end = Micros::from_millis(3_000);
     while session.now() < end {
-        session.condone();
+        session.ignore_past_violations();
         session.pass(end.since(session.now()));
     }
-    let mut travel = Boarding::begin(&session).unwrap().finish(&mut session).unwrap();
+    let mut travel = HistoryRebuild::begin(&session).unwrap().finish(&mut session).unwrap();
     let mut events: Vec<u64> = session.world().violations().iter().map(|violation| violation.event).collect();
     events.dedup();
     travel.seek(&mut session, travel.active(), ReplayEnd::Time(before));
     let mut stops = Vec::new();
     while session.now() < end {
-        let left = end.since(session.now());
-        travel.pass(&mut session, left);
-        if session.broken() {
+        let remaining = end.since(session.now());
+        travel.pass(&mut session, remaining);
+        if session.has_new_violations() {
             assert!(session.is_past());
             stops.push(session.world().events());
-            session.condone();
+            session.ignore_past_violations();
         }
     }
     assert_eq!(stops, events);
@@ -110,10 +113,10 @@ fn the_past_stops_there_too_and_goes_on_when_it_is_told_to() {
 }
 
 #[test]
-fn a_run_that_is_stopped_stays_so_when_its_past_is_made() {
-    let mut session = prepared();
+fn paused_run_stays_paused_after_history_rebuild() {
+    let mut session = session_before_violation();
     session.pass(Micros::from_millis(5_000));
-    Boarding::begin(&session).unwrap().finish(&mut session).unwrap();
-    assert!(session.broken());
+    HistoryRebuild::begin(&session).unwrap().finish(&mut session).unwrap();
+    assert!(session.has_new_violations());
     assert_eq!((session.now(), session.world().events()), first_violation());
 }

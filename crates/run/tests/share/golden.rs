@@ -1,9 +1,10 @@
-//! The links of `tests/links`: each opens to what lies beside it, natively and in browsers.
+//! Golden tests: each link in `tests/links` must open to the outcome in the adjacent file, natively and in
+//! browsers.
 //!
-//! `UPDATE_EXPECT=1 cargo test share::golden` writes what they open to anew, and the links that are made here. One
-//! that was made by an older engine, or an older version of links, stays.
+//! `UPDATE_EXPECT=1 cargo test share::golden` regenerates the outcomes and the links defined here. Links
+//! created by an older engine or link format are left unchanged.
 
-use super::runs::{busy, gathered, shared};
+use super::support::{export_with, export_world, random_run};
 use crate::links::outcome;
 use expect_test::expect_file;
 use raftglass_run::share::{Selected, SharedRun, Shipped, View, from_fragment, to_fragment};
@@ -17,8 +18,8 @@ fn folder() -> PathBuf {
 }
 
 #[test]
-fn every_link_opens_to_what_lies_beside_it() {
-    the_links_are_those_of_their_runs();
+fn every_link_opens_to_its_expected_outcome() {
+    assert_links_match_their_runs();
     let files =
         fs::read_dir(folder()).expect("the folder of links").map(|file| file.expect("an entry").path());
     let links: Vec<PathBuf> =
@@ -30,14 +31,14 @@ fn every_link_opens_to_what_lies_beside_it() {
     }
 }
 
-/// A link may be packed in another way by another deflate: what it holds counts.
-fn the_links_are_those_of_their_runs() {
+/// Compares decoded contents, because another deflate implementation may compress a link differently.
+fn assert_links_match_their_runs() {
     for (name, run) in links() {
         let path = folder().join(name).with_extension("link");
-        let made = format!("{}\n", to_fragment(&run));
+        let generated = format!("{}\n", to_fragment(&run));
         let found = fs::read_to_string(&path).unwrap_or_default();
         if from_fragment(found.trim_end()) != Some(Ok(run)) {
-            expect_file![path].assert_eq(&made);
+            expect_file![path].assert_eq(&generated);
         }
     }
 }
@@ -45,38 +46,38 @@ fn the_links_are_those_of_their_runs() {
 fn links() -> [(&'static str, SharedRun); 5] {
     let view = View { speed: Some(100_000), playing: true, ..View::default() };
     [
-        ("a_hundred_actions", shared(&busy(1, 100))),
+        ("a_hundred_actions", export_world(&random_run(1, 100))),
         ("two_branches", two_branches()),
-        ("figure_8_and_on", figure_8_and_on()),
+        ("figure_8_and_on", figure_8_continued()),
         ("a_violation", of_script("figure_8_without_its_rule", view)),
-        ("an_older_engine", older()),
+        ("an_older_engine", older_engine_run()),
     ]
 }
 
 fn two_branches() -> SharedRun {
-    let (world, other) = (busy(2, 30), busy(2, 20));
+    let (world, other) = (random_run(2, 30), random_run(2, 20));
     let place = world.record().actions().get(15).map(|placed| placed.place());
     let selected = world.servers().nth(2).map(|server| Selected::Server(server.id()));
     let view =
         View { selected, tab: Some("network".into()), panels: None, speed: Some(50_000), ..View::default() };
-    gathered(&world, &[("what else could have been", &other)], place, view)
+    export_with(&world, &[("what else could have been", &other)], place, view)
 }
 
 fn of_script(id: &str, view: View) -> SharedRun {
     let script = Shipped::find(id).and_then(|shipped| shipped.script()).expect("it is shipped");
-    gathered(&script::run(&script).expect("it comes to its end"), &[], None, view)
+    export_with(&script::run(&script).expect("it comes to its end"), &[], None, view)
 }
 
-fn figure_8_and_on() -> SharedRun {
+fn figure_8_continued() -> SharedRun {
     let script = Shipped::find("figure_8").and_then(|shipped| shipped.script()).expect("it is shipped");
     let mut world = script::run(&script).expect("it comes to its end");
     world.advance_to(world.now().plus(Micros::from_millis(500)));
-    shared(&world)
+    export_world(&world)
 }
 
-/// As if an older engine had done otherwise from somewhere on: there is none yet.
-fn older() -> SharedRun {
-    let mut run = shared(&busy(3, 40));
+/// Returns a run that looks as if an older engine had diverged partway through. No such engine exists yet.
+fn older_engine_run() -> SharedRun {
+    let mut run = export_world(&random_run(3, 40));
     run.setup = Setup { engine: 0, ..run.setup };
     let branch = &mut run.branches[0];
     branch.record = Record::new(run.setup.clone(), branch.record.actions().iter().cloned().collect());

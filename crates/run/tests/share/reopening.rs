@@ -1,13 +1,13 @@
-//! A shared run is made again, and it is told whether it has become the same.
+//! Tests of replaying a shared run and detecting divergence.
 
-use super::runs::{busy, gathered, reopened, shared};
-use raftglass_run::share::{Agreement, MOST_EVENTS, Reopening, Selected, ShareError, SharedBranch, View};
+use super::support::{export_with, export_world, random_run, reopen_via_link};
+use raftglass_run::share::{Agreement, MAX_EVENTS, Reopening, Selected, ShareError, SharedBranch, View};
 use raftglass_sim::{Digest, ENGINE, Micros, Place, Record, ReplayError, Setup};
 
 #[test]
-fn a_run_becomes_the_same_with_its_branches_place_and_view() {
+fn reopening_restores_branches_position_and_view() {
     for seed in 1..=5 {
-        let (world, other) = (busy(seed, 40), busy(seed, 25));
+        let (world, other) = (random_run(seed, 40), random_run(seed, 25));
         let place = world.record().actions().get(10).unwrap().place();
         let selected = world.servers().next().map(|server| Selected::Server(server.id()));
         let view = View {
@@ -18,8 +18,8 @@ fn a_run_becomes_the_same_with_its_branches_place_and_view() {
             playing: true,
             done: Some(11),
         };
-        let run = gathered(&world, &[("the other", &other)], Some(place), view.clone());
-        let reopened = reopened(&run);
+        let run = export_with(&world, &[("the other", &other)], Some(place), view.clone());
+        let reopened = reopen_via_link(&run);
         assert_eq!((reopened.shown, reopened.view), (Some(place), view));
         assert_eq!(reopened.branches[1].name, "the other");
         for (branch, world) in reopened.branches.iter().zip([&world, &other]) {
@@ -30,16 +30,20 @@ fn a_run_becomes_the_same_with_its_branches_place_and_view() {
     }
 }
 
-/// The same record under an engine number that is older, with what that engine had seen on the way: like this one up to
-/// somewhere, and other from there on.
+/// Labels a record with an older engine version, and alters its checksums from some point on to simulate a
+/// divergence.
 #[test]
-fn the_run_of_an_older_engine_opens_and_says_where_it_differs_first() {
-    let mut run = shared(&busy(7, 60));
+fn older_engine_run_reports_first_divergence() {
+    let mut run = export_world(&random_run(7, 60));
     let setup = Setup { engine: ENGINE - 1, ..run.setup.clone() };
     run.setup = setup.clone();
     let branch = &mut run.branches[0];
     branch.record = Record::new(setup, branch.record.actions().iter().cloned().collect());
-    assert_eq!(reopened(&run).branches[0].agreement, Agreement::Same, "it may be the same all the same");
+    assert_eq!(
+        reopen_via_link(&run).branches[0].agreement,
+        Agreement::Same,
+        "an older engine may give the same outcome"
+    );
 
     let checks = run.branches[0].checks.len();
     assert_eq!(checks, 15);
@@ -49,7 +53,7 @@ fn the_run_of_an_older_engine_opens_and_says_where_it_differs_first() {
         let mut run = run.clone();
         run.branches[0].checks[first..].iter_mut().for_each(|check| *check ^= 1);
         let Agreement::Other { engine, same_until, other_from, stopped } =
-            reopened(&run).branches[0].agreement
+            reopen_via_link(&run).branches[0].agreement
         else {
             panic!("it is another");
         };
@@ -61,15 +65,15 @@ fn the_run_of_an_older_engine_opens_and_says_where_it_differs_first() {
 }
 
 #[test]
-fn the_run_of_an_older_engine_that_cannot_go_on_opens_as_far_as_it_goes() {
-    let mut run = shared(&busy(7, 60));
+fn older_engine_run_is_replayed_as_far_as_possible() {
+    let mut run = export_world(&random_run(7, 60));
     let setup = Setup { engine: ENGINE - 1, ..run.setup.clone() };
     let SharedBranch { record, .. } = &run.branches[0];
     let mut actions: Vec<_> = record.actions().iter().cloned().collect();
     actions[30].after += 1_000;
     run.setup = setup.clone();
     run.branches[0].record = Record::new(setup, actions);
-    let branch = reopened(&run).branches.remove(0);
+    let branch = reopen_via_link(&run).branches.remove(0);
     assert_eq!(branch.world.record().actions().len(), 30);
     assert!(matches!(
         branch.agreement,
@@ -78,11 +82,11 @@ fn the_run_of_an_older_engine_that_cannot_go_on_opens_as_far_as_it_goes() {
 }
 
 #[test]
-fn a_run_of_this_engine_that_was_changed_is_told() {
-    let run = shared(&busy(8, 30));
+fn detects_edited_run_of_current_engine() {
+    let run = export_world(&random_run(8, 30));
     let mut other = run.clone();
     other.branches[0].digest = Some(Digest(7));
-    let agreement = reopened(&other).branches[0].agreement;
+    let agreement = reopen_via_link(&other).branches[0].agreement;
     assert!(matches!(agreement, Agreement::Other { engine: None, stopped: None, .. }));
 
     let mut impossible = run.clone();
@@ -93,14 +97,14 @@ fn a_run_of_this_engine_that_was_changed_is_told() {
     assert!(matches!(error, ShareError::Impossible(ReplayError::Misplaced { .. })), "{error:?}");
 
     let mut endless = run;
-    endless.branches[0].end = Place { at: Micros(u64::MAX), events: MOST_EVENTS + 1 };
+    endless.branches[0].end = Place { at: Micros(u64::MAX), events: MAX_EVENTS + 1 };
     assert!(matches!(Reopening::new(endless), Err(ShareError::TooLarge)));
 }
 
-/// Whatever is said of the way, a walk comes to its end.
+/// The replay terminates for any number of checksums.
 #[test]
 fn more_checks_than_events_do_no_harm() {
-    let mut run = shared(&busy(9, 5));
+    let mut run = export_world(&random_run(9, 5));
     run.branches[0].checks = vec![0; 5_000];
-    assert_eq!(reopened(&run).branches[0].agreement, Agreement::Same);
+    assert_eq!(reopen_via_link(&run).branches[0].agreement, Agreement::Same);
 }

@@ -1,4 +1,4 @@
-//! What is written is read again as it was, as a link and as a file.
+//! Property tests that runs round-trip through links and files.
 
 use crate::any::{any_placed, any_record};
 use proptest::prelude::*;
@@ -40,7 +40,7 @@ fn any_view() -> impl Strategy<Value = View> {
         })
 }
 
-/// A branch that goes on from some of a record's actions.
+/// Returns a strategy for branches that start with a prefix of the actions of `first`.
 fn any_branch(first: Record) -> impl Strategy<Value = SharedBranch> {
     let actions = proptest::collection::vec(any_placed(), 0..6);
     let known = (proptest::option::of(any::<u64>()), proptest::collection::vec(any::<u16>(), 0..5));
@@ -56,7 +56,7 @@ fn any_branch(first: Record) -> impl Strategy<Value = SharedBranch> {
 
 fn any_run() -> impl Strategy<Value = SharedRun> {
     let record = any_record().prop_map(|record| {
-        // No page opens what a later engine has made.
+        // Runs from a later engine version are rejected.
         let engine = record.setup().engine % (ENGINE + 1);
         let setup = Setup { engine, ..record.setup().clone() };
         Record::new(setup, record.actions().iter().cloned().collect())

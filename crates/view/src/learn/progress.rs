@@ -2,7 +2,7 @@
 
 use crate::kit::bookmark::{self, Bookmark};
 use raftglass_practice::{Learner, Series};
-use raftglass_run::share::as_sent;
+use raftglass_run::share::undo_transport_encoding;
 use raftglass_text::challenges::ChallengeCard;
 use raftglass_text::finding;
 use raftglass_text::lessons::Lesson;
@@ -124,7 +124,7 @@ impl ProgressLink {
     /// Parses a URL fragment, also one that a mail or chat program has encoded; `None` if it is no progress link.
     #[must_use]
     pub fn read(fragment: &str) -> Option<ProgressLink> {
-        let fragment = as_sent(fragment);
+        let fragment = undo_transport_encoding(fragment);
         let words =
             fragment.strip_prefix(LINK_PREFIX)?.trim_end_matches(|sign: char| !sign.is_ascii_alphanumeric());
         let is_unknown = |word: &str| {

@@ -21,7 +21,7 @@ impl Learning {
             (TaskMsg::Close, _) => self.close(run, timeline),
             (TaskMsg::NextLine, _) => {
                 if let Some(player) = self.active_player(run) {
-                    run.session.condone();
+                    run.session.ignore_past_violations();
                     run.playback.playing = false;
                     player.next_line(run.session);
                 }
@@ -128,7 +128,7 @@ impl Learning {
         }
         self.offers_replay = false;
         if let Some(player) = &mut self.player {
-            run.session.condone();
+            run.session.ignore_past_violations();
             if !player.skip_to_next_step() {
                 player.go_on();
             }

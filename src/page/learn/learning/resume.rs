@@ -40,7 +40,9 @@ pub(super) fn reload_challenge(card: &'static ChallengeCard, on: &Callback<Msg>)
 /// If it is, its cluster is restored.
 fn recover_if_abandoned(id: &RunId, run: &RunState) {
     let world = run.session.world();
-    if *run.session.how() != OpenResult::Resumed || world.dials().election_timeout.min < Setup::MAX_DURATION {
+    if *run.session.open_result() != OpenResult::Resumed
+        || world.dials().election_timeout.min < Setup::MAX_DURATION
+    {
         return;
     }
     let (id, record, on) = (id.clone(), world.record().clone(), run.on.clone());

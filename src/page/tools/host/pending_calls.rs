@@ -207,7 +207,7 @@ fn pass(run: &mut RunState, timeline: &mut Timeline, at: Micros) -> bool {
             return true;
         }
         timeline.pass(run, left.min(STRIDE));
-        if run.session.broken() {
+        if run.session.has_new_violations() {
             return true;
         }
     }

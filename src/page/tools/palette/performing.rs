@@ -80,7 +80,7 @@ impl RunningLines {
     /// Runs the steps that need no simulated time.
     pub fn begin(&mut self, run: &mut RunState, timeline: &mut Timeline) -> LineState {
         // Earlier violations do not stop it.
-        run.session.condone();
+        run.session.ignore_past_violations();
         let now = run.session.now();
         self.watch(now, run, timeline)
     }

@@ -1,0 +1,191 @@
+//! Names and storage keys of runs, and functions to list and delete stored runs.
+
+use raftglass_node::store::{Storage, StorageError};
+use raftglass_raft::ServerId;
+use std::fmt;
+
+/// The name of a stored run: 1 to 40 characters from `a`–`z`, `0`–`9` and `-`.
+///
+/// All keys of a run begin with `raftglass/1/<name>/`, so opening one run never touches another.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct RunId(String);
+
+const KEY_PREFIX: &str = "raftglass/1/";
+const LAST_RUN_KEY: &str = "raftglass/last";
+/// Prefix of generated run names.
+const GENERATED_PREFIX: &str = "run-";
+/// Prefix of generated names of runs that started from a script. Other generated names have a hexadecimal
+/// digit in place of the `s`.
+const SCRIPTED_PREFIX: &str = "run-s";
+
+impl RunId {
+    /// Maximum length of a name, in characters.
+    pub const MAX_LENGTH: usize = 40;
+
+    /// Validates a run name. Returns `None` if it is empty, too long or has invalid characters.
+    #[must_use]
+    pub fn new(name: &str) -> Option<RunId> {
+        let is_valid = (1..=RunId::MAX_LENGTH).contains(&name.len())
+            && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
+        is_valid.then(|| RunId(name.to_owned()))
+    }
+
+    /// Generates a name for a new run from random bits.
+    #[must_use]
+    pub fn from_bits(bits: u64) -> RunId {
+        RunId(format!("{GENERATED_PREFIX}{bits:016x}"))
+    }
+
+    /// Generates a name from random bits for a new run that starts from a script.
+    #[must_use]
+    pub fn of_script(bits: u64) -> RunId {
+        RunId(format!("{SCRIPTED_PREFIX}{:015x}", bits >> 4))
+    }
+
+    /// Returns whether the name was generated, rather than chosen by a user or a host page.
+    #[must_use]
+    pub fn is_generated(&self) -> bool {
+        self.0.starts_with(GENERATED_PREFIX)
+    }
+
+    /// Returns whether the name was generated for a run that started from a script.
+    #[must_use]
+    pub fn is_of_script(&self) -> bool {
+        self.0.starts_with(SCRIPTED_PREFIX)
+    }
+
+    /// Returns the storage key of the run's header.
+    #[must_use]
+    pub fn header_key(&self) -> String {
+        format!("{KEY_PREFIX}{self}/header")
+    }
+
+    /// Returns the storage key of the metadata item named `note`, such as a detail for the list of saved
+    /// runs.
+    #[must_use]
+    pub fn note_key(&self, note: &str) -> String {
+        format!("{KEY_PREFIX}{self}/{note}")
+    }
+
+    /// Returns the storage key of a record block. Blocks are numbered from 1.
+    #[must_use]
+    pub fn record_key(&self, block: usize) -> String {
+        format!("{KEY_PREFIX}{self}/record/{block}")
+    }
+
+    /// Returns the storage key of a cell of a server's disk.
+    #[must_use]
+    pub fn cell_key(&self, server: ServerId, cell: &str) -> String {
+        format!("{KEY_PREFIX}{self}/{server}/{cell}")
+    }
+
+    fn prefix(&self) -> String {
+        format!("{KEY_PREFIX}{self}/")
+    }
+}
+
+impl fmt::Display for RunId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+/// The name and size of a run in storage.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct StoredRun {
+    /// Name of the run.
+    pub id: RunId,
+    /// Number of storage keys that the run uses.
+    pub keys: usize,
+    /// Total size of the run's keys and values in UTF-16 code units, as browsers count it.
+    pub characters: usize,
+}
+
+/// Lists the runs in `storage` with their sizes, sorted by name. Reads every value, so it is slow for
+/// frequent use.
+#[must_use]
+pub fn stored_runs(storage: &impl Storage) -> Vec<StoredRun> {
+    let mut runs: Vec<StoredRun> = Vec::new();
+    for key in storage.keys() {
+        let Some(id) = run_of_key(&key) else { continue };
+        let value = storage.get(&key).map_or(0, |value| value.encode_utf16().count());
+        let index = runs.binary_search_by(|run| run.id.cmp(&id)).unwrap_or_else(|index| {
+            runs.insert(index, StoredRun { id, keys: 0, characters: 0 });
+            index
+        });
+        if let Some(run) = runs.get_mut(index) {
+            run.keys += 1;
+            run.characters += key.encode_utf16().count() + value;
+        }
+    }
+    runs
+}
+
+/// Returns the names of the runs in `storage` that have a header.
+#[must_use]
+pub fn run_names(storage: &impl Storage) -> Vec<RunId> {
+    let named = |key: &str| run_of_key(key).filter(|run| run.header_key() == key);
+    storage.keys().iter().filter_map(|key| named(key)).collect()
+}
+
+/// Deletes all keys of a run, and forgets it if it was the last one opened.
+///
+/// # Errors
+/// Returns the storage's error if a key cannot be removed. Calling it again deletes the remaining keys.
+pub fn delete(storage: &mut impl Storage, run: &RunId) -> Result<(), StorageError> {
+    let prefix = run.prefix();
+    for key in storage.keys().iter().filter(|key| key.starts_with(&prefix)) {
+        storage.remove(key)?;
+    }
+    if last(storage).as_ref() == Some(run) {
+        storage.remove(LAST_RUN_KEY)?;
+    }
+    Ok(())
+}
+
+/// Removes all record blocks after the first `blocks`.
+pub(super) fn truncate_record(storage: &mut impl Storage, run: &RunId, blocks: usize) {
+    let prefix = format!("{}record/", run.prefix());
+    let after = |key: &str| key.strip_prefix(&prefix)?.parse().ok().filter(|block: &usize| *block > blocks);
+    for key in storage.keys().iter().filter(|key| after(key).is_some()) {
+        // If the removal fails, later writes to this storage will fail too.
+        let _ = storage.remove(key);
+    }
+}
+
+/// Returns the number of lines in each stored record block.
+pub(super) fn record_lines(storage: &impl Storage, run: &RunId) -> Vec<usize> {
+    let blocks = (1..).map_while(|block| storage.get(&run.record_key(block)));
+    blocks.map(|text| text.lines().count()).collect()
+}
+
+/// Returns the most recently opened run, as stored by [`remember`].
+#[must_use]
+pub fn last(storage: &impl Storage) -> Option<RunId> {
+    RunId::new(&storage.get(LAST_RUN_KEY)?)
+}
+
+/// Stores `run` as the run to open on the next visit that names none. Ignores storage errors.
+pub fn remember(storage: &mut impl Storage, run: &RunId) {
+    let _ = storage.set(LAST_RUN_KEY, &run.0.as_str().into());
+}
+
+/// Returns all key-value pairs of a run, with the run's prefix removed from the keys.
+pub(super) fn contents(storage: &impl Storage, run: &RunId) -> Vec<(String, String)> {
+    let prefix = run.prefix();
+    let keys = storage.keys();
+    let below = keys.iter().filter_map(|key| Some((key.strip_prefix(&prefix)?, storage.get(key)?)));
+    below.map(|(key, value)| (key.to_owned(), value.to_string())).collect()
+}
+
+fn run_of_key(key: &str) -> Option<RunId> {
+    RunId::new(key.strip_prefix(KEY_PREFIX)?.split_once('/')?.0)
+}
+
+// Names from earlier releases.
+impl RunId {
+    #[doc(hidden)]
+    pub fn is_drawn(&self) -> bool {
+        self.is_generated()
+    }
+}

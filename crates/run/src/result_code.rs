@@ -1,0 +1,260 @@
+//! Result codes, with which a student reports the outcome of a lesson, challenge or exam for a teacher to
+//! verify.
+//!
+//! | code | contents |
+//! |---|---|
+//! | `answers=figure-8-2.1.0-2818` | lesson name, the answer to each question (from 1; 0 for none), and check digits |
+//! | `answers=2.1.0` | only the answers, as the first releases wrote them |
+//! | `run=1.…` | the run that solves the challenge, encoded as in a [link](super::share) |
+//! | `practice=elected-2-71~1.3,7093` | a [series](raftglass_practice::Series) of exam questions with answers, and check digits (absent in the first releases) |
+//!
+//! A code contains no score. Checking it runs the script and grades the answers or actions again.
+
+use super::share::{MAX_EVENTS, ShareError, SharedBranch, SharedRun, from_fragment, to_fragment};
+use raftglass_practice::Series;
+use raftglass_script::script::{Challenge, Script};
+use raftglass_sim::{Place, Record};
+use xxhash_rust::xxh64::xxh64;
+
+const ANSWERS_PREFIX: &str = "answers=";
+const PRACTICE_PREFIX: &str = "practice=";
+const RUN_PREFIX: &str = "run=";
+
+/// The score obtained by checking a result code.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Reached {
+    /// A lesson's score: the number of correct answers and the number of questions.
+    Answers(usize, usize),
+    /// An unsolved challenge: the number of goals reached and the total number of goals.
+    Goals(usize, usize),
+    /// A solved challenge.
+    Solved {
+        /// Number of goals in the challenge.
+        goals: usize,
+        /// Number of actions used to solve it.
+        actions: usize,
+    },
+}
+
+/// The reason why a result code cannot be checked against a script.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Uncheckable {
+    /// The script fails with the given error, or (`None`) has neither questions nor goals.
+    Script(Option<ShareError>),
+    /// The text is not a result code, or the code is corrupt.
+    Code(ShareError),
+    /// The code belongs to another script.
+    Other,
+    /// The code belongs to another lesson, whose name is given.
+    OtherLesson(String),
+}
+
+/// Encodes lesson answers as a result code, without the lesson name and check digits that [`code_of_lesson`]
+/// adds.
+#[must_use]
+pub fn code_of_answers(given: &[usize]) -> String {
+    format!("{ANSWERS_PREFIX}{}", format_answers(given))
+}
+
+/// Encodes lesson answers as a result code with the optional lesson name and check digits. Each answer is a
+/// number starting at 1, or 0 if unanswered.
+#[must_use]
+pub fn code_of_lesson(name: Option<&str>, given: &[usize]) -> String {
+    let name = name.map(|name| format!("{}-", slugify(name))).unwrap_or_default();
+    let text = format!("{name}{}", format_answers(given));
+    format!("{ANSWERS_PREFIX}{text}-{}", check_digits(&text))
+}
+
+/// Encodes a record as a result code, up to the position at which the challenge was solved.
+#[must_use]
+pub fn code_of_run(record: &Record, solved: Place) -> String {
+    let actions = record.actions().iter().filter(|action| action.after <= solved.events).cloned().collect();
+    let record = Record::new(record.setup().clone(), actions);
+    let mut run = SharedRun::of(record.clone());
+    run.branches = vec![SharedBranch { end: solved, ..SharedBranch::of(record) }];
+    to_fragment(&run)
+}
+
+/// Encodes a series of exam questions and their answers as a result code.
+#[must_use]
+pub fn code_of_series(series: &Series) -> String {
+    let text = series.to_string();
+    format!("{PRACTICE_PREFIX}{text},{}", check_digits(&text))
+}
+
+/// Decodes a `practice=` result code into exam questions that can be [marked](Series::marks). Returns `None`
+/// for other kinds of code.
+///
+/// # Errors
+/// Returns [`Uncheckable::Code`] if the code is corrupt or contains an answer that its question does not
+/// offer.
+#[must_use]
+pub fn series(code: &str) -> Option<Result<Series, Uncheckable>> {
+    let code = normalize_code(code);
+    let text = code.strip_prefix(PRACTICE_PREFIX)?;
+    let verified = match text.rsplit_once(',').filter(|(_, digits)| is_number(digits)) {
+        Some((text, digits)) => Some(text).filter(|text| check_digits(text) == digits),
+        None => Some(text),
+    };
+    let marked = verified.and_then(|text| text.parse::<Series>().ok()).and_then(Series::marked);
+    Some(marked.ok_or(Uncheckable::Code(ShareError::Damaged)))
+}
+
+/// Returns whether `text` contains the prefix of a result code, even if the code is corrupt.
+#[must_use]
+pub fn is_code(text: &str) -> bool {
+    let text = text.to_lowercase();
+    [ANSWERS_PREFIX, PRACTICE_PREFIX, RUN_PREFIX].iter().any(|kind| text.contains(kind))
+}
+
+/// Returns whether `rest` continues the `practice=` result code `code`, which was split at a comma.
+#[must_use]
+pub fn is_continuation(code: &str, rest: &str) -> bool {
+    let is_question = |text: &str| text.parse::<Series>().is_ok();
+    normalize_code(code).starts_with(PRACTICE_PREFIX) && (is_number(rest) || is_question(rest))
+}
+
+/// Returns the lesson name for a script's path: `quiz` for `week-5/quiz.raft`.
+///
+/// Returns `None` unless the extension is `.raft` or `.txt`, and for the name `lesson`, which packages for
+/// learning platforms use for every script.
+#[must_use]
+pub fn name_of_file(path: &str) -> Option<&str> {
+    let file = path.rsplit(['/', '\\']).next()?;
+    let name = file.strip_suffix(".raft").or_else(|| file.strip_suffix(".txt"))?;
+    Some(name).filter(|name| !["", "lesson"].contains(name))
+}
+
+/// Grades a result code against `script`, ignoring any lesson name in the code.
+///
+/// # Errors
+/// Returns [`Uncheckable`] if the code is invalid or does not match the script, or if the script fails.
+pub fn check(script: &Script, code: &str) -> Result<Reached, Uncheckable> {
+    check_named(None, script, code)
+}
+
+/// Grades a result code against `script`, and verifies that any lesson name in the code matches `name`.
+///
+/// # Errors
+/// As [`check`], and [`Uncheckable::OtherLesson`] if the code names another lesson.
+pub fn check_named(name: Option<&str>, script: &Script, code: &str) -> Result<Reached, Uncheckable> {
+    let code = code.trim();
+    let answers = Answers::from_code(code).transpose()?;
+    match (Challenge::of(script), answers) {
+        (Some(challenge), None) => check_run(&challenge, code),
+        (None, Some(Answers { lesson: Some(lesson), .. }))
+            if name.is_some_and(|name| slugify(name) != lesson) =>
+        {
+            Err(Uncheckable::OtherLesson(lesson))
+        }
+        (None, Some(Answers { given, .. })) => check_answers(script, &given),
+        (Some(_), Some(Answers { lesson, .. })) => {
+            Err(lesson.map_or(Uncheckable::Other, Uncheckable::OtherLesson))
+        }
+        (None, None) => Err(match from_fragment(code) {
+            Some(Ok(_)) => Uncheckable::Other,
+            Some(Err(error)) => Uncheckable::Code(error),
+            None => Uncheckable::Code(ShareError::NotALink),
+        }),
+    }
+}
+
+/// The contents of an `answers=` result code.
+struct Answers {
+    /// Name of the lesson, if the code includes it.
+    lesson: Option<String>,
+    given: Vec<usize>,
+}
+
+impl Answers {
+    /// Decodes an `answers=` result code. Returns `None` for other kinds of code.
+    fn from_code(code: &str) -> Option<Result<Answers, Uncheckable>> {
+        let code = normalize_code(code);
+        let text = code.strip_prefix(ANSWERS_PREFIX)?;
+        Some(Answers::parse(text).ok_or(Uncheckable::Code(ShareError::Damaged)))
+    }
+
+    /// Parses the text after `answers=`. Returns `None` if it is malformed or the check digits do not match.
+    fn parse(text: &str) -> Option<Answers> {
+        let Some((text, digits)) = text.rsplit_once('-') else {
+            return Some(Answers { lesson: None, given: parse_answers(text)? });
+        };
+        if check_digits(text) != digits {
+            return None;
+        }
+        let (lesson, given) = text.rsplit_once('-').map_or((None, text), |(name, given)| (Some(name), given));
+        Some(Answers { lesson: lesson.map(str::to_owned), given: parse_answers(given)? })
+    }
+}
+
+/// Undoes the changes that phones and word processors make to a code: capitalization, typographic hyphens and
+/// surrounding punctuation.
+fn normalize_code(code: &str) -> String {
+    let code = code.to_lowercase().replace(['\u{2010}', '\u{2011}', '–', '−'], "-");
+    code.trim_matches(|ch: char| !ch.is_alphanumeric()).to_owned()
+}
+
+/// Lowercases a lesson name and replaces non-alphanumeric characters with hyphens, so that it is safe in
+/// emails, forms and command lines.
+fn slugify(name: &str) -> String {
+    name.to_lowercase().replace(|ch: char| !ch.is_alphanumeric(), "-")
+}
+
+/// Returns four check digits, which miss one typo in 10,000.
+fn check_digits(text: &str) -> String {
+    format!("{:04}", xxh64(text.as_bytes(), 0) % 10_000)
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|ch| ch.is_ascii_digit())
+}
+
+fn format_answers(given: &[usize]) -> String {
+    given.iter().map(usize::to_string).collect::<Vec<_>>().join(".")
+}
+
+fn parse_answers(given: &str) -> Option<Vec<usize>> {
+    given.split('.').map(|number| number.parse().ok()).collect()
+}
+
+fn check_answers(script: &Script, given: &[usize]) -> Result<Reached, Uncheckable> {
+    let failed = |failure| Uncheckable::Script(Some(ShareError::Failed(failure)));
+    let questions = script.questions().map_err(failed)?;
+    if questions.is_empty() {
+        return Err(Uncheckable::Script(None));
+    }
+    if given.len() != questions.len() {
+        return Err(Uncheckable::Other);
+    }
+    let mut points = 0;
+    for (question, answer) in questions.iter().zip(given) {
+        let right = match answer.checked_sub(1) {
+            None => &false,
+            Some(answer) => question.right.get(answer).ok_or(Uncheckable::Code(ShareError::Damaged))?,
+        };
+        points += usize::from(*right);
+    }
+    Ok(Reached::Answers(points, questions.len()))
+}
+
+fn check_run(challenge: &Challenge, code: &str) -> Result<Reached, Uncheckable> {
+    let run = from_fragment(code).unwrap_or(Err(ShareError::NotALink)).map_err(Uncheckable::Code)?;
+    if run.events() > MAX_EVENTS {
+        return Err(Uncheckable::Code(ShareError::TooLarge));
+    }
+    let branch = run.branches.first().ok_or(Uncheckable::Code(ShareError::NoSetup))?;
+    let judged = challenge.judge(&branch.record, branch.end.events);
+    let judged = judged.map_err(|_| Uncheckable::Code(ShareError::Damaged))?;
+    if judged.begins_otherwise {
+        return Err(Uncheckable::Other);
+    }
+    let goals = challenge.goals.len();
+    Ok(match judged.solved {
+        Some(_) => Reached::Solved { goals, actions: judged.actions },
+        None => Reached::Goals(judged.reached, goals),
+    })
+}
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::is_continuation as goes_on;

@@ -1,0 +1,129 @@
+//! Reads a run's header, record and disks from storage, without replaying it.
+
+use super::catalog::{self, RunId};
+use super::header::{Header, HeaderError};
+use super::redo_header::RedoHeader;
+use raftglass_node::store::Storage;
+use raftglass_raft::ServerId;
+use raftglass_script::script::{self, LineError};
+use raftglass_sim::Placed;
+use std::collections::BTreeMap;
+
+/// Disk cells read from storage, keyed by server and cell name.
+pub type FoundCells = BTreeMap<(ServerId, String), String>;
+
+/// A run as read from storage: parsed, but not yet validated by replay.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Saved {
+    /// The run's header.
+    pub header: Header,
+    /// The recorded actions. There are at least as many as the header counts.
+    pub actions: Vec<Placed>,
+    /// Number of actions in each record block.
+    pub blocks: Vec<usize>,
+    /// The stored disk cells of all servers.
+    pub cells: FoundCells,
+    /// Whether a branch switch was interrupted. If so, the header and actions describe the new branch, and
+    /// `cells` may be only partly updated.
+    pub unfinished: bool,
+}
+
+/// The reason why a stored run's header or record cannot be used. The storage is unchanged.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Unreadable {
+    /// The run has no header.
+    NoHeader,
+    /// The header is invalid.
+    Header(HeaderError),
+    /// A line of the record is invalid.
+    Record {
+        /// Block number, starting at 1.
+        block: usize,
+        /// Line number within the block, starting at 1.
+        line: usize,
+        /// The parse error.
+        error: LineError,
+    },
+    /// The record has fewer actions than the header requires.
+    RecordShort {
+        /// Number of actions found before the gap.
+        found: usize,
+        /// Number of actions that the header requires.
+        expected: usize,
+    },
+    /// The record cannot be replayed: an action is invalid at its position.
+    Impossible(raftglass_sim::ReplayError),
+}
+
+impl Saved {
+    /// Reads `run` from `storage`. Returns `None` if the storage has no keys for it.
+    ///
+    /// # Errors
+    /// Returns [`Unreadable`] if the header or record is missing, incomplete or invalid.
+    pub fn read(storage: &impl Storage, run: &RunId) -> Result<Option<Saved>, Unreadable> {
+        let Some(header) = storage.get(&run.header_key()) else {
+            let is_empty = catalog::contents(storage, run).is_empty();
+            return if is_empty { Ok(None) } else { Err(Unreadable::NoHeader) };
+        };
+        let redo = RedoHeader::parse(&header).map_err(Unreadable::Header)?;
+        let header = Header::parse(&header).map_err(Unreadable::Header)?;
+        let after = redo.as_ref().map(|redo| redo.after);
+        let (mut actions, blocks) = read_record(storage, run, after.unwrap_or(usize::MAX))?;
+        check_action_count(actions.len(), after.unwrap_or(0))?;
+        actions.extend(redo.into_iter().flat_map(|redo| redo.actions));
+        check_action_count(actions.len(), header.actions)?;
+        Ok(Some(Saved {
+            header,
+            actions,
+            blocks,
+            cells: read_cells(storage, run),
+            unfinished: after.is_some(),
+        }))
+    }
+
+    /// Splits the actions into those before and those after the header's position.
+    #[must_use]
+    pub fn divided(&self) -> (&[Placed], &[Placed]) {
+        self.actions.split_at(self.header.actions.min(self.actions.len()))
+    }
+}
+
+/// Reads up to `limit` actions of the record. Returns them and the number read from each block.
+fn read_record(
+    storage: &impl Storage,
+    run: &RunId,
+    limit: usize,
+) -> Result<(Vec<Placed>, Vec<usize>), Unreadable> {
+    let (mut actions, mut blocks) = (Vec::new(), Vec::new());
+    for block in 1.. {
+        let before = actions.len();
+        let Some(text) = storage.get(&run.record_key(block)).filter(|_| before < limit) else { break };
+        for (line, text) in text.lines().enumerate().take(limit - before) {
+            let placed = script::parse_line(text).map_err(|error| Unreadable::Record {
+                block,
+                line: line + 1,
+                error,
+            })?;
+            actions.push(placed);
+        }
+        blocks.push(actions.len() - before);
+    }
+    Ok((actions, blocks))
+}
+
+fn check_action_count(found: usize, expected: usize) -> Result<(), Unreadable> {
+    if found < expected { Err(Unreadable::RecordShort { found, expected }) } else { Ok(()) }
+}
+
+/// Reads the disk cells of all servers of a run, even if its header is unreadable.
+#[must_use]
+pub fn read_cells(storage: &impl Storage, run: &RunId) -> FoundCells {
+    let cells = catalog::contents(storage, run).into_iter().filter_map(|(key, value)| {
+        let (server, cell) = key.split_once('/')?;
+        let number = server.strip_prefix('S')?;
+        // Reject non-canonical names such as `S01`, so that two keys cannot map to the same cell.
+        let server = ServerId::new(number.parse().ok()?).filter(|id| id.to_string() == server)?;
+        Some(((server, cell.to_owned()), value))
+    });
+    cells.collect()
+}

@@ -1,0 +1,186 @@
+//! Attaches the script that produced a run to its link or file, so that the recipient sees its narration and
+//! questions.
+//!
+//! Each script line becomes one directive, such as `//: script crash S1`. Older versions ignore these
+//! directives.
+
+use super::directives::DIRECTIVE_PREFIX;
+use super::link::script_in_fragment;
+use raftglass_input as typed;
+use raftglass_script::script::{self, Line, PlayerState, Script, ScriptPlayer};
+use raftglass_sim::{Place, World};
+use std::fmt::Write as _;
+
+/// Keyword of the directive that holds a script line.
+const SCRIPT_KEYWORD: &str = "script";
+
+/// Maximum size of an attached script, in bytes. A larger one would make the link too long to send.
+const MAX_SCRIPT_BYTES: usize = 100_000;
+
+/// Maximum number of events that `performance_at` replays, to keep opening a run fast.
+const MAX_REPLAY_EVENTS: u64 = 200_000;
+
+/// Returns whether a script contains narration or questions for its readers.
+#[must_use]
+pub fn has_narration(script: &Script) -> bool {
+    script.lines.iter().any(|line| matches!(line, Line::Prose(_) | Line::Question(_)))
+}
+
+/// Appends `script` to the text of a shared run, if it has narration or questions and is at most 100,000
+/// bytes long.
+#[must_use]
+pub fn with_script(mut text: String, script: Option<&Script>) -> String {
+    let Some(script) = script.filter(|script| has_narration(script)) else { return text };
+    let lines = script.to_string();
+    if lines.len() <= MAX_SCRIPT_BYTES {
+        for line in lines.lines() {
+            // Writing into a String cannot fail.
+            let _ = writeln!(text, "{DIRECTIVE_PREFIX}{SCRIPT_KEYWORD} {line}");
+        }
+    }
+    text
+}
+
+/// Extracts the attached script from a run file or from a file that contains a link. Returns `None` if there
+/// is none.
+#[must_use]
+pub fn script_in_file(bytes: &[u8]) -> Option<Script> {
+    let decoded = typed::decode(bytes).ok()?;
+    script_in_text(&decoded)
+        .or_else(|| script_in_text(&script::strip_paste_artifacts(&decoded)))
+        .or_else(|| script_in_fragment(&decoded))
+}
+
+/// Extracts the attached script from the text of a shared run. Returns `None` if it is missing, invalid, or
+/// has no narration or questions.
+#[must_use]
+pub(super) fn script_in_text(text: &str) -> Option<Script> {
+    let lines =
+        text.lines().filter_map(|line| line.strip_prefix(DIRECTIVE_PREFIX)?.strip_prefix(SCRIPT_KEYWORD));
+    let lines: Vec<&str> = lines.map(|line| line.strip_prefix(' ').unwrap_or(line)).collect();
+    Script::parse(&lines.join("\n")).ok().filter(has_narration)
+}
+
+/// Replays `script` until it reaches the state of `world`, and returns its playback state there: at the first
+/// narration or question at that position, if any.
+///
+/// Returns `None` if `world` has diverged from the script or has more than 200,000 events.
+#[must_use]
+pub fn performance_at(script: &Script, world: &World) -> Option<ScriptPlayer> {
+    if world.events() > MAX_REPLAY_EVENTS {
+        return None;
+    }
+    let (end, action_count) = (Place::of(world), world.record().actions().len());
+    let mut replayed = script.world().ok()?;
+    let mut performance = ScriptPlayer::new(script);
+    let mut matched = None;
+    loop {
+        let before = (Place::of(&replayed), performance.line());
+        performance.resume();
+        performance.watch(end.at, &mut replayed);
+        if *performance.state() == PlayerState::Done {
+            replayed.advance_to(end.at);
+        }
+        let actions = replayed.record().actions().len();
+        let at_narration = matches!(performance.state(), PlayerState::Speaks(_) | PlayerState::Asks { .. });
+        if actions == action_count && Place::of(&replayed) == end && replayed.digest() == world.digest() {
+            matched = Some(performance.clone());
+            if at_narration {
+                return matched;
+            }
+        }
+        // The last event may have satisfied the condition that a line waits for.
+        let made_progress = at_narration || before != (Place::of(&replayed), performance.line());
+        if actions > action_count || !made_progress {
+            return matched;
+        }
+    }
+}
+
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
+mod tests {
+    use super::*;
+    use crate::share::{
+        FromFile, Reopening, SharedRun, from_file, from_fragment, script_in_fragment, to_file, to_fragment,
+        to_fragment_with,
+    };
+    use raftglass_sim::Micros;
+
+    const LESSON: &str = "raftglass servers=3 seed=7
+> Nobody leads.
+elect S1
+> S1 does.
+? Who leads when it is gone?
++ S2 or S3
+- S1
+crash S1
+wait 20ms
+> The end.
+";
+
+    fn lesson() -> Script {
+        Script::parse(LESSON).expect("a script")
+    }
+
+    #[test]
+    fn attached_script_round_trips_without_changing_the_run() {
+        let script = lesson();
+        let run = SharedRun::of(script::run(&script).expect("it comes to its end").record().clone());
+        let link = to_fragment_with(&run, Some(&script));
+        assert_eq!(script_in_fragment(&link), Some(script.clone()));
+        assert_eq!(from_fragment(&link), Some(Ok(run.clone())));
+        assert_eq!(script_in_fragment(&to_fragment(&run)), None);
+        let file = with_script(to_file(&run), Some(&script));
+        assert_eq!(script_in_file(file.as_bytes()), Some(script.clone()));
+        let utf_16: Vec<u8> = format!("\u{feff}{file}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        assert_eq!(script_in_file(&utf_16), Some(script.clone()));
+        assert_eq!(script_in_file(format!("Look at this: https://host/#{link}.").as_bytes()), Some(script));
+        assert_eq!(from_file(file.as_bytes()), Ok(FromFile::Run(Box::new(run))));
+    }
+
+    #[test]
+    fn script_without_narration_is_not_attached() {
+        let script = Script::parse("elect S1\ncrash S1").expect("a script");
+        let run = SharedRun::of(script::run(&script).expect("it comes to its end").record().clone());
+        assert_eq!(to_fragment_with(&run, Some(&script)), to_fragment(&run));
+    }
+
+    #[test]
+    fn restores_script_position_from_world() {
+        let script = lesson();
+        let mut world = script.world().expect("a world");
+        let mut performance = ScriptPlayer::new(&script);
+        let mut pauses = 0;
+        while !performance.is_over() {
+            performance.resume();
+            performance.watch(Micros(u64::MAX), &mut world);
+            let (PlayerState::Speaks(_) | PlayerState::Asks { .. }) = performance.state() else {
+                continue;
+            };
+            pauses += 1;
+            let restored = performance_at(&script, &world).expect("the script produced this world");
+            // With several narration lines at one position, playback resumes at the first.
+            assert!(
+                restored.line() <= performance.line() && restored.line() + 2 > performance.line(),
+                "{pauses}: {restored:?}"
+            );
+        }
+        assert_eq!(pauses, 4);
+        world.advance_to(world.now().plus(Micros::from_millis(50)));
+        let finished =
+            performance_at(&script, &world).expect("the world continued past the end of the script");
+        assert_eq!(finished.state(), &PlayerState::Done);
+        let mut other = script.world().expect("a world");
+        other.advance_to(world.now());
+        assert!(performance_at(&script, &other).is_none(), "the script did not produce this world");
+    }
+
+    #[test]
+    fn restores_script_position_of_imported_run() {
+        let script = lesson();
+        let run = SharedRun::of(script::run(&script).expect("it comes to its end").record().clone());
+        let reopened = Reopening::new(run).and_then(Reopening::finish).expect("it is opened");
+        assert!(performance_at(&script, &reopened.branches[0].world).is_some());
+    }
+}

@@ -1,0 +1,265 @@
+//! Parses files and the text of links into shared runs or scripts.
+
+use super::action_lines::{self, TextFormat};
+use super::directives::{DIRECTIVE_PREFIX, Directive, INACTIVE_BRANCH_PREFIX};
+use super::error::ShareError;
+use super::limits::{MAX_BRANCHES, MAX_FILE_BYTES};
+use super::link::from_text;
+use super::serialize::VERSION;
+use super::shared_run::{SharedBranch, SharedRun};
+use super::shipped::Shipped;
+use super::view_settings::View;
+use raftglass_input::{self as typed, is_space};
+use raftglass_script::script::{self, Line, Script, ScriptError};
+use raftglass_sim::{Actions, Digest, ENGINE, Place, Record, Setup};
+
+/// Number of leading bytes that `is_foreign` examines.
+const SNIFF_BYTES: usize = 1 << 14;
+/// The parsed contents of a file: a saved run or a script.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum FromFile {
+    /// A saved run.
+    Run(Box<SharedRun>),
+    /// A hand-written script.
+    Script(Script),
+}
+
+impl FromFile {
+    fn saved(run: SharedRun) -> FromFile {
+        FromFile::Run(Box::new(run))
+    }
+}
+
+/// Parses a file that contains a saved run, a link to a run, a plain record or a script.
+///
+/// # Errors
+/// Returns [`ShareError`] if the file is too large, is not text, or has no valid run or script.
+pub fn from_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ShareError::TooLarge);
+    }
+    let decoded = typed::decode(bytes)?;
+    // TextEdit on macOS saves RTF by default.
+    if decoded.starts_with("{\\rtf") {
+        return Err(ShareError::NotText);
+    }
+    let normalized = script::strip_paste_artifacts(&decoded);
+    let text = normalized.as_ref();
+    if text.chars().all(|ch| ch.is_whitespace() || typed::is_space(ch) || typed::is_invisible(ch)) {
+        return Err(ShareError::Empty);
+    }
+    if is_saved_run(text) {
+        // Try the text as it was saved, then with the changes of editors and mail programs undone.
+        return match parse_run(&decoded, TextFormat::File).or_else(|_| parse_run(text, TextFormat::File)) {
+            // The user may have added script lines, such as `wait` or `expect`, to a saved run.
+            Err(ShareError::Line(error)) => {
+                Script::parse(text).map(FromFile::Script).map_err(|_| ShareError::Line(error))
+            }
+            result => result.map(FromFile::saved),
+        };
+    }
+    match script::parse(text) {
+        Ok(record) => check_engine(record.setup()).map(|()| FromFile::saved(SharedRun::of(record))),
+        Err(_) => {
+            let script = match Script::parse(text) {
+                Ok(script) => script,
+                Err(errors) => {
+                    let run = from_text(text).unwrap_or(Err(ShareError::Script(errors)));
+                    return run.map(FromFile::saved);
+                }
+            };
+            if script.lines.iter().all(|line| matches!(line, Line::Empty | Line::Comment(_))) {
+                return Err(ShareError::OnlyComments);
+            }
+            check_engine(&script.setup()).map(|()| FromFile::Script(script))
+        }
+    }
+}
+
+/// Parses a run exactly as written by [`to_file`](super::to_file). Unlike [`from_file`], it needs neither the
+/// script parser nor the shipped scripts, which the page loads lazily.
+///
+/// # Errors
+/// Returns [`ShareError`] if the text is not a valid saved run.
+pub fn from_saved(text: &str) -> Result<SharedRun, ShareError> {
+    parse_lines(text, TextFormat::File, |id, _| Err(ShareError::UnknownScript { id }))
+}
+
+/// Parses the text of a link or a saved file.
+pub(super) fn parse_run(text: &str, format: TextFormat) -> Result<SharedRun, ShareError> {
+    parse_lines(text, format, shipped_record)
+}
+
+fn parse_lines(text: &str, format: TextFormat, resolve_base: BaseResolver) -> Result<SharedRun, ShareError> {
+    let mut parser = Parser::new(format, resolve_base);
+    for (number, line) in text.lines().enumerate() {
+        parser.parse_line(number + 1, line)?;
+    }
+    parser.finish()
+}
+
+/// Returns whether a text file is unrelated to Raftglass: it has no run or link, and at most a tenth of its
+/// leading lines are valid or nearly valid script lines.
+#[must_use]
+pub fn is_foreign(bytes: &[u8]) -> bool {
+    let beginning = bytes.get(..SNIFF_BYTES).unwrap_or(bytes);
+    let whole_lines =
+        beginning.iter().rposition(|byte| *byte == b'\n').filter(|_| beginning.len() < bytes.len());
+    let Ok(decoded) =
+        typed::decode(beginning.get(..whole_lines.unwrap_or(beginning.len())).unwrap_or_default())
+    else {
+        return false;
+    };
+    let normalized = script::strip_paste_artifacts(&decoded);
+    let text = normalized.as_ref();
+    if is_saved_run(text) || from_text(text).is_some() {
+        return false;
+    }
+    let (mut total, mut known) = (0, 0);
+    for line in text.lines() {
+        match Line::parse(line) {
+            // Such lines also occur in many other kinds of text.
+            Ok(Line::Empty | Line::Comment(_) | Line::Prose(_) | Line::Question(_) | Line::Answer { .. }) => {
+                continue;
+            }
+            Ok(_) => known += 1,
+            Err(error) => known += usize::from(error.nearest().is_some()),
+        }
+        total += 1;
+    }
+    total > 0 && known * 10 <= total
+}
+
+/// Returns whether `text` has the `//: run` directive of a saved run.
+fn is_saved_run(text: &str) -> bool {
+    text.lines().any(|line| matches!(parse_directive(line), Some(Some(Directive::Run { .. }))))
+}
+
+/// Parses a directive line. Returns `None` for other lines and `Some(None)` for a malformed directive.
+fn parse_directive(line: &str) -> Option<Option<Directive>> {
+    let text = line.trim_start_matches(is_space).strip_prefix(DIRECTIVE_PREFIX)?;
+    Some(Directive::parse(text).or_else(|| Directive::parse(text.trim_end_matches(is_space))))
+}
+
+fn check_engine(setup: &Setup) -> Result<(), ShareError> {
+    let engine = setup.engine;
+    if engine > ENGINE { Err(ShareError::NewerEngine { engine }) } else { Ok(()) }
+}
+
+/// A function that returns the record of the shipped script with the given name and hash.
+type BaseResolver = fn(String, u64) -> Result<Record, ShareError>;
+
+fn shipped_record(id: String, hash: u64) -> Result<Record, ShareError> {
+    let Some(shipped) = Shipped::find(&id) else { return Err(ShareError::UnknownScript { id }) };
+    let same = shipped.hash == hash;
+    same.then(|| shipped.record()).flatten().ok_or(ShareError::OtherScript { id })
+}
+
+/// The state of the line-by-line parser for a shared run.
+struct Parser {
+    format: TextFormat,
+    resolve_base: BaseResolver,
+    setup: Option<Setup>,
+    /// Branches parsed so far, the current one last. Never empty.
+    branches: Vec<BranchDraft>,
+    shown: Option<Place>,
+    view: View,
+}
+
+#[derive(Default)]
+struct BranchDraft {
+    name: String,
+    actions: Actions,
+    end: Option<Place>,
+    digest: Option<Digest>,
+    checks: Vec<u16>,
+}
+
+impl Parser {
+    fn new(format: TextFormat, resolve_base: BaseResolver) -> Parser {
+        let branches = vec![BranchDraft::default()];
+        Parser { format, resolve_base, setup: None, branches, shown: None, view: View::default() }
+    }
+
+    fn parse_line(&mut self, number: usize, line: &str) -> Result<(), ShareError> {
+        let line_error = |error| ShareError::Line(ScriptError { line: number, error });
+        if let Some(directive) = parse_directive(line) {
+            let directive_error = || ShareError::Note { line: number, found: line.to_owned() };
+            return self.apply_directive(directive.ok_or_else(directive_error)?, directive_error);
+        }
+        let line = line.trim_start_matches(is_space);
+        let line = line.strip_prefix(INACTIVE_BRANCH_PREFIX).unwrap_or(line);
+        if line.is_empty() || line.starts_with("//") || script::is_fence(line) {
+            return Ok(());
+        }
+        if self.setup.is_none() {
+            let setup = script::parse_setup(line).map_err(line_error)?;
+            check_engine(&setup)?;
+            self.setup = Some(setup);
+            return Ok(());
+        }
+        let Some(draft) = self.branches.last_mut() else { return Ok(()) };
+        let placed = action_lines::parse(self.format, line, action_lines::last_place(&draft.actions))
+            .map_err(line_error)?;
+        draft.actions.push(placed);
+        Ok(())
+    }
+
+    fn apply_directive(
+        &mut self,
+        directive: Directive,
+        directive_error: impl Fn() -> ShareError,
+    ) -> Result<(), ShareError> {
+        let Some(draft) = self.branches.last_mut() else { return Ok(()) };
+        match directive {
+            Directive::Run { version } if version > VERSION => return Err(ShareError::Newer { version }),
+            Directive::Run { .. } | Directive::Unknown => {}
+            Directive::Based { id, hash, engine, after } => {
+                if self.setup.is_some() {
+                    return Err(directive_error());
+                }
+                return self.apply_base(id, hash, engine, after);
+            }
+            Directive::Branch { leaves: None, name } => draft.name = name,
+            Directive::Branch { leaves: Some((other, after)), name } => {
+                let other = other.checked_sub(1).and_then(|other| self.branches.get(other));
+                let other = other.filter(|other| after <= other.actions.len()).ok_or_else(directive_error)?;
+                let actions = other.actions.first(after);
+                if self.branches.len() == MAX_BRANCHES {
+                    return Err(ShareError::TooLarge);
+                }
+                self.branches.push(BranchDraft { name, actions, ..BranchDraft::default() });
+            }
+            Directive::Ends { place, digest } => (draft.end, draft.digest) = (Some(place), digest),
+            Directive::Checks(checks) => draft.checks = checks,
+            Directive::Shows(place) => self.shown = Some(place),
+            Directive::View(view) => self.view = view,
+        }
+        Ok(())
+    }
+
+    fn apply_base(&mut self, id: String, hash: u64, engine: u32, after: usize) -> Result<(), ShareError> {
+        let record = (self.resolve_base)(id, hash)?;
+        let setup = Setup { engine, ..record.setup().clone() };
+        check_engine(&setup)?;
+        self.setup = Some(setup);
+        if let Some(draft) = self.branches.last_mut() {
+            draft.actions = record.actions().first(after);
+        }
+        Ok(())
+    }
+
+    fn finish(self) -> Result<SharedRun, ShareError> {
+        let setup = self.setup.ok_or(ShareError::NoSetup)?;
+        let branches = self.branches.into_iter().map(|draft| draft.into_branch(&setup)).collect();
+        Ok(SharedRun { setup, branches, shown: self.shown, view: self.view })
+    }
+}
+
+impl BranchDraft {
+    fn into_branch(self, setup: &Setup) -> SharedBranch {
+        let BranchDraft { name, actions, end, digest, checks } = self;
+        let end = end.unwrap_or_else(|| action_lines::last_place(&actions));
+        SharedBranch { name, record: Record::of(setup.clone(), actions), end, digest, checks }
+    }
+}

@@ -1,0 +1,71 @@
+//! Lists branches for export, adds imported branches, and seeks to a shared position.
+
+use super::Travel;
+use crate::session::Session;
+use raftglass_node::store::Storage;
+use raftglass_sim::{BranchId, Place, ReplayEnd, World};
+
+impl Travel {
+    /// Returns the name and latest state of every branch, the viewed one first.
+    #[must_use]
+    pub fn branch_heads<'a, S>(&'a self, session: &'a Session<S>) -> Vec<(&'a str, &'a World)> {
+        let mut branches: Vec<_> = self.history.branches().collect();
+        // The sort is stable, so the others stay in creation order.
+        branches.sort_by_key(|branch| branch.id() != self.viewed);
+        let world = |id| self.head(session, id);
+        branches.iter().filter_map(|branch| Some((branch.name(), world(branch.id())?))).collect()
+    }
+
+    /// Sets the active branch's name to `name`, and adds `others` as inactive branches, each given by its
+    /// name and latest state.
+    pub fn add_branches(&mut self, name: &str, others: &[(String, World)]) {
+        let active = self.history.active();
+        self.history.rename(active, name);
+        for (name, world) in others {
+            let branch = self.history.fork_from(active, world);
+            self.history.rename(branch, name);
+        }
+        self.history.activate(active);
+    }
+
+    /// Moves the session to position `place` of `branch`, after all actions at that position. Returns `false`
+    /// if there is no such position.
+    pub fn visit<S: Storage>(&mut self, session: &mut Session<S>, branch: BranchId, place: Place) -> bool {
+        self.visit_after(session, branch, place, usize::MAX)
+    }
+
+    /// Like [`Travel::visit`], but applies at most the first `done` actions of the branch, since several
+    /// actions can share one position.
+    pub fn visit_after<S: Storage>(
+        &mut self,
+        session: &mut Session<S>,
+        branch: BranchId,
+        place: Place,
+        done: usize,
+    ) -> bool {
+        self.sync_head(session);
+        let Some(record) = self.history.branch(branch).map(|branch| branch.record()) else { return false };
+        let before = record.actions().iter().take_while(|placed| placed.place() <= place);
+        let until = ReplayEnd::Steps { events: place.events, actions: before.count().min(done) };
+        let Some(mut world) = self.world_at(branch, until) else { return false };
+        if world.events() != place.events || !world.wait_until(place.at) {
+            return false;
+        }
+        self.show_past(session, branch, world);
+        self.go_live_if_at_head(session);
+        true
+    }
+}
+
+// Names from earlier releases.
+impl Travel {
+    #[doc(hidden)]
+    pub fn all<'a, S>(&'a self, session: &'a Session<S>) -> Vec<(&'a str, &'a World)> {
+        self.branch_heads(session)
+    }
+
+    #[doc(hidden)]
+    pub fn join(&mut self, name: &str, others: &[(String, World)]) {
+        self.add_branches(name, others)
+    }
+}
