@@ -24,13 +24,14 @@ fn compile() -> Result<(), Box<dyn Error>> {
     for entry in fs::read_dir("locales")? {
         let path = entry?.path();
         if path.extension().is_some_and(|extension| extension == "po") {
-            let entries = po::parse(&fs::read(&path)?).map_err(|errors| in_file(&path, &errors))?;
+            let entries = po::parse(&fs::read(&path)?).map_err(|errors| prefix_with_path(&path, &errors))?;
             files.insert(path, entries);
         }
     }
     let english = po::sentences(files.values().map(Vec::as_slice));
     for (path, entries) in &files {
-        let translations = po::ordered(entries, &english).map_err(|errors| in_file(path, &errors))?;
+        let translations =
+            po::ordered(entries, &english).map_err(|errors| prefix_with_path(path, &errors))?;
         let name = path.file_name().unwrap_or_default();
         fs::write(out.join(name).with_extension("rs"), format!("{translations:?}"))?;
     }
@@ -39,6 +40,6 @@ fn compile() -> Result<(), Box<dyn Error>> {
     Ok(fs::write(out.join("english.rs"), format!("{indexes:?}"))?)
 }
 
-fn in_file(path: &Path, errors: &[String]) -> String {
+fn prefix_with_path(path: &Path, errors: &[String]) -> String {
     errors.iter().map(|error| format!("{}: {error}\n", path.display())).collect()
 }

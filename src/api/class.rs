@@ -114,7 +114,7 @@ impl Cluster {
     /// # Errors
     /// A `TypeError` or `RangeError` for any other.
     pub fn speak(language: &JsValue) -> Result<(), JsValue> {
-        text::speak(arguments::language(language)?.catalogue());
+        text::set_language(arguments::language(language)?.catalogue());
         Ok(())
     }
 

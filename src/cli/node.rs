@@ -104,7 +104,7 @@ impl Host for &NodeHost {
 #[wasm_bindgen(js_name = runCommand)]
 #[must_use]
 pub fn run_command(arguments: Vec<String>, locale: &str, host: &NodeHost) -> u8 {
-    text::speak(Language::of_tag(locale).and_then(Language::catalogue));
+    text::set_language(Language::of_tag(locale).and_then(Language::catalogue));
     super::run(&arguments, &mut &*host).status()
 }
 

@@ -73,7 +73,7 @@ fn check_table(
     }
     if table.is_legacy() {
         // Such a file has no letters of other languages.
-        text::speak(None);
+        text::set_language(None);
     }
     let tally = table.mark(|code| marked.check(code)).ok_or_else(|| words::NO_CODES.to_string())?;
     match output {

@@ -12,7 +12,7 @@ use std::process::ExitCode;
 
 /// Does what the command line says, in the language of the terminal.
 pub fn main() -> ExitCode {
-    text::speak(language().and_then(Language::catalogue));
+    text::set_language(language().and_then(Language::catalogue));
     let arguments: Vec<OsString> = env::args_os().skip(1).collect();
     let words: Vec<String> = arguments.iter().map(|word| word.to_string_lossy().into_owned()).collect();
     let mut terminal = Terminal { arguments, unwritten: None };

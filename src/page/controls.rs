@@ -28,7 +28,7 @@ impl Part for Controls {
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
                 { time_button("play", playback.playing, on) }
-                { picture_button("step", text::finding::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
+                { picture_button("step", text::hints::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
                 { picture_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
                 <input class="dial" type="range" min="0" max={dial::LAST.to_string()} step="1"
                     value={dial::position_of(playback.speed).to_string()}

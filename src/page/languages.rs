@@ -20,7 +20,7 @@ pub fn wanted() -> Language {
 
 /// Switches to the language of this catalogue; to English without one.
 pub fn say(catalogue: Option<Catalogue>) {
-    text::speak(catalogue);
+    text::set_language(catalogue);
     if let Some(root) = root() {
         root.set_attribute("lang", text::language().tag()).ok();
     }

@@ -108,7 +108,7 @@ pub mod practice {
 }
 
 pub mod promises {
-    pub use raftglass_text::promises::{properties_hold as promises_hold, *};
+    pub use raftglass_text::safety::{properties_hold as promises_hold, *};
 }
 
 pub mod timeline {

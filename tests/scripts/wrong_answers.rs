@@ -4,7 +4,7 @@ use super::lessons::translated;
 use expect_test::expect_file;
 use raftglass::script::{JudgedAnswer, Line, Runner, Script};
 use raftglass::text::lessons::{LESSONS, why_wrong};
-use raftglass::text::{chinese, speak};
+use raftglass::text::{chinese, set_language};
 use std::fmt::Write;
 
 /// Each wrong answer of a script, and why it is wrong.
@@ -33,14 +33,14 @@ fn each_wrong_answer_of_the_lessons_is_told_why() {
         for ((script, told), catalogue) in
             scripts.iter().zip(&mut told).zip([None, Some(chinese::catalogue())])
         {
-            speak(catalogue);
+            set_language(catalogue);
             writeln!(told, "\n{}", lesson.name).expect("a text");
             for (text, answer) in wrong_answers(script) {
                 writeln!(told, "- {text}\n  {}", why_wrong(&answer)).expect("a text");
             }
         }
     }
-    speak(None);
+    set_language(None);
     expect_file!["wrong_answers.txt"].assert_eq(&told.concat());
 }
 
@@ -95,9 +95,9 @@ fn each_kind_of_condition_has_its_sentence_in_both_languages() {
     let mut told = String::new();
     for (text, answer) in wrong {
         let english = why_wrong(&answer);
-        speak(Some(chinese::catalogue()));
+        set_language(Some(chinese::catalogue()));
         let chinese = why_wrong(&answer);
-        speak(None);
+        set_language(None);
         writeln!(told, "{text}\n  {english}\n  {chinese}").expect("a text");
     }
     expect_file!["wrong_answers_of_all_kinds.txt"].assert_eq(&told);

@@ -1,4 +1,5 @@
-//! Actions on a run: the label, tooltip and accessible name of each button, and the sentence once it is done.
+//! Texts for actions on a run: each button's label, tooltip and accessible name, and the sentence for a
+//! completed action.
 
 use super::servers::server_list;
 use super::units::milliseconds;
@@ -12,7 +13,8 @@ use raftglass_sim::{Action, Span};
 pub struct ActionText {
     pub label: Label,
     pub tooltip: Label,
-    /// The accessible name, with `{server}` in it. If `None`, the server follows the label.
+    /// The accessible name, with a `{server}` placeholder. If `None`, the name is the label followed by the
+    /// server.
     name: Option<Label>,
 }
 
@@ -21,20 +23,20 @@ impl ActionText {
         ActionText { label, tooltip, name: None }
     }
 
-    const fn named(self, name: Label) -> ActionText {
+    const fn with_name(self, name: Label) -> ActionText {
         ActionText { name: Some(name), ..self }
     }
 
-    /// The accessible name of the button: `Crash S1`.
+    /// Returns the button's accessible name, such as `Crash S1`.
     pub fn name(self, server: ServerId) -> String {
         self.name.map_or_else(|| format!("{} {server}", self.label), |name| name.fill(&[&server]))
     }
 }
 
 pub const PROPOSE: ActionText = ActionText::new(label!("Send"), label!("Send a command to this server"))
-    .named(label!("Send to {server}"));
+    .with_name(label!("Send to {server}"));
 pub const TIME_OUT: ActionText = ActionText::new(label!("Time out"), label!("Let its timer run out now"))
-    .named(label!("Time out {server}"));
+    .with_name(label!("Time out {server}"));
 pub const CRASH: ActionText =
     ActionText::new(label!("Crash"), label!("Stop it: it loses its memory and keeps its disk"));
 pub const RESTART: ActionText = ActionText::new(label!("Restart"), label!("Start it from its disk"));
@@ -47,20 +49,20 @@ pub const FILL_DISK: ActionText = ActionText::new(
     label!("Fill disk"),
     label!("Leave no space on its disk: its next write fails, and it stops"),
 )
-.named(label!("Fill disk of {server}"));
+.with_name(label!("Fill disk of {server}"));
 pub const FREE_DISK: ActionText =
     ActionText::new(label!("Free disk"), label!("Make space on its disk again"))
-        .named(label!("Free disk of {server}"));
+        .with_name(label!("Free disk of {server}"));
 pub const WIPE: ActionText = ActionText::new(
     label!("Wipe disk"),
     label!("Delete its term, vote and log. A server that forgets its vote can break Election Safety."),
 )
-.named(label!("Wipe disk of {server}"));
+.with_name(label!("Wipe disk of {server}"));
 pub const REPAIR: ActionText = ActionText::new(
     label!("Repair disk"),
     label!("Keep its term and vote, and its log up to the first damaged entry"),
 )
-.named(label!("Repair disk of {server}"));
+.with_name(label!("Repair disk of {server}"));
 pub const DROP: ActionText = ActionText::new(label!("Drop"), label!("Lose this message"));
 pub const HOLD: ActionText =
     ActionText::new(label!("Hold"), label!("Hold this message back until you release it"));
@@ -77,44 +79,44 @@ pub const RESUME: ActionText =
     ActionText::new(label!("Resume"), label!("Let it run again; everything that waited happens at once"));
 pub const FREEZE: ActionText =
     ActionText::new(label!("Freeze timers"), label!("Stop its timers: none runs out by itself"))
-        .named(label!("Freeze timers of {server}"));
+        .with_name(label!("Freeze timers of {server}"));
 pub const THAW: ActionText =
     ActionText::new(label!("Thaw timers"), label!("Let its timers run again from where they stopped"))
-        .named(label!("Thaw timers of {server}"));
+        .with_name(label!("Thaw timers of {server}"));
 pub const SET_TIMER: ActionText =
     ActionText::new(label!("Set timer"), label!("Let its timer run out after this time"))
-        .named(label!("Set timer of {server}"));
+        .with_name(label!("Set timer of {server}"));
 pub const FAIL_DISK: ActionText =
     ActionText::new(label!("Fail disk"), label!("Make its next write fail. The server then stops."))
-        .named(label!("Fail disk of {server}"));
+        .with_name(label!("Fail disk of {server}"));
 pub const SLOW_DISK: ActionText =
     ActionText::new(label!("Slow disk"), label!("Make each write to its disk take 50 to 150 ms longer"))
-        .named(label!("Slow disk of {server}"));
+        .with_name(label!("Slow disk of {server}"));
 pub const QUICK_DISK: ActionText =
     ActionText::new(label!("Normal speed"), label!("Writes to its disk take the usual time again"))
-        .named(label!("Normal speed for the disk of {server}"));
+        .with_name(label!("Normal speed for the disk of {server}"));
 pub const LIE: ActionText = ActionText::new(
     label!("Fake fsync"),
     label!("The disk reports writes as saved, but loses them in the next crash. Raft cannot survive this."),
 )
-.named(label!("Fake fsync on {server}"));
+.with_name(label!("Fake fsync on {server}"));
 pub const SYNC: ActionText = ActionText::new(
     label!("Real fsync"),
     label!("Save everything that the disk has reported as saved, and report correctly from now on"),
 )
-.named(label!("Real fsync on {server}"));
+.with_name(label!("Real fsync on {server}"));
 pub const TRANSFER: ActionText = ActionText::new(
     label!("Transfer"),
     label!("Bring the other server up to date, then let it start an election at once"),
 )
-.named(label!("Transfer the leadership of {server}"));
+.with_name(label!("Transfer the leadership of {server}"));
 pub const READ: ActionText = ActionText::new(
     label!("Read"),
     label!("Read this key without a log entry: the leader first confirms that it still leads (§8)"),
 )
-.named(label!("Read from {server}"));
+.with_name(label!("Read from {server}"));
 
-/// The sentence for an action on the network, a disk or a timer.
+/// Describes a completed action on the network, a disk or a timer.
 pub fn done(action: &Action) -> String {
     match action {
         Action::Cut { from, to } => t!("The link from {from} to {to} is cut.", from, to),
@@ -128,7 +130,7 @@ pub fn done(action: &Action) -> String {
             t!("The network is partitioned: {groups}.", groups = groups.join(" | "))
         }
         Action::SlowLink { from, to, extra } => {
-            t!("Messages from {from} to {to} take {time} longer.", from, to, time = longer(*extra))
+            t!("Messages from {from} to {to} take {time} longer.", from, to, time = format_span(*extra))
         }
         Action::Duplicate { .. } => t!("A message is duplicated.").to_owned(),
         Action::Hold { .. } => t!("A message is held back.").to_owned(),
@@ -152,7 +154,7 @@ pub fn done(action: &Action) -> String {
             t!("{server}'s disk works again: what it reports as saved is saved.", server)
         }
         Action::SlowDisk { server, extra } => {
-            t!("Writes to {server}'s disk take {time} longer.", server, time = longer(*extra))
+            t!("Writes to {server}'s disk take {time} longer.", server, time = format_span(*extra))
         }
         // These cause events that have their own sentences.
         Action::Propose { .. }
@@ -176,7 +178,7 @@ pub fn done(action: &Action) -> String {
     }
 }
 
-fn longer(Span { min, max }: Span) -> String {
+fn format_span(Span { min, max }: Span) -> String {
     if min == max {
         milliseconds(min.0)
     } else {

@@ -1,19 +1,20 @@
 //! The assumptions of an exam question.
 
-use super::phrases::{cluster_size, sentences};
+use super::exam_helpers::{cluster_size, sentences};
 use super::servers::server_list;
 use raftglass_practice::{
     AfterStory, Change, Committed, Elected, IncomingMessage, Kind, Prompt, Question, Refusals, Scene, Timing,
 };
 use raftglass_raft::{Backtracking, ServerId, ServerSet};
 
-/// Who runs, what is in flight, what may happen next, and how to read the logs.
+/// Returns the assumptions of an exam question: which servers are running, which messages are in flight, what
+/// may happen next, and how to read the logs.
 pub fn assumed(question: &Question) -> String {
     if question.name.kind == Kind::Study {
         return super::study::CREDIT.to_string();
     }
     let appends_noop = matches!(question.asked, Prompt::Changed(Change::StartWithNoop, _));
-    let matters = matches!(
+    let noop_matters = matches!(
         question.asked,
         Prompt::Committed(_)
             | Prompt::Story(AfterStory::Logs)
@@ -22,7 +23,7 @@ pub fn assumed(question: &Question) -> String {
             | Prompt::Applied(_)
             | Prompt::Statements(_)
     );
-    let noop = (matters && !appends_noop)
+    let noop = (noop_matters && !appends_noop)
         .then(|| t!("A new leader appends nothing by itself (no no-op).").to_owned());
     let logs = !question.scene.servers.is_empty() || matches!(question.asked, Prompt::Possible(_));
     let logs = logs.then(|| t!("Each number in a log is the term of an entry, from index 1 on.").to_owned());
@@ -104,7 +105,7 @@ fn situation(question: &Question) -> String {
     }
 }
 
-/// Also explains why some servers' logs are behind the leader's.
+/// States that no message is in flight, and explains why some logs are behind the leader's.
 fn all_replies_received(scene: &Scene, leader: ServerId) -> String {
     let behind = scene.server(leader).map(|seen| scene.behind(seen)).filter(|behind| !behind.is_empty());
     let cut_off = behind.map(|servers| {
@@ -118,7 +119,7 @@ fn all_replies_received(scene: &Scene, leader: ServerId) -> String {
     sentences(cut_off.into_iter().chain([replies]))
 }
 
-/// Empty if the question has no setup line.
+/// States the number of servers. Empty if the question has no setup line.
 fn server_count(question: &Question) -> String {
     cluster_size(question).map_or_else(String::new, |servers| t!("There are {servers} servers.", servers))
 }

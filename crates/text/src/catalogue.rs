@@ -6,7 +6,7 @@ use std::cmp::Ordering;
 /// Every English sentence with its index in the catalogues, sorted by the sentence. Used only at compile time.
 pub(super) const ENGLISH: &[(&str, u16)] = &include!(concat!(env!("OUT_DIR"), "/english.rs"));
 
-/// All sentences in a language that is not English.
+/// The translations of all sentences into one language other than English.
 #[derive(Clone, Copy, Debug)]
 pub struct Catalogue {
     language: Language,
@@ -14,7 +14,7 @@ pub struct Catalogue {
 }
 
 impl Catalogue {
-    /// `sentences` is ordered by [`place`].
+    /// Creates a catalogue. `sentences` must be ordered by [`index_of`].
     pub(super) const fn new(language: Language, sentences: &'static [&'static str]) -> Catalogue {
         Catalogue { language, sentences }
     }
@@ -23,27 +23,27 @@ impl Catalogue {
         self.language
     }
 
-    pub(super) fn sentence(self, place: u16) -> Option<&'static str> {
-        self.sentences.get(usize::from(place)).copied()
+    pub(super) fn sentence(self, index: u16) -> Option<&'static str> {
+        self.sentences.get(usize::from(index)).copied()
     }
 }
 
 /// Returns the index of a sentence in every catalogue. A sentence without a translation is a compile error.
-pub(super) const fn place(english: &str) -> u16 {
+pub(super) const fn index_of(english: &str) -> u16 {
     let (mut from, mut to) = (0, ENGLISH.len());
     while from < to {
         let middle = usize::midpoint(from, to);
-        let (sentence, place) = ENGLISH[middle];
+        let (sentence, index) = ENGLISH[middle];
         match compare(sentence.as_bytes(), english.as_bytes()) {
             Ordering::Less => from = middle + 1,
-            Ordering::Equal => return place,
+            Ordering::Equal => return index,
             Ordering::Greater => to = middle,
         }
     }
     panic!("this sentence has no translation: add it to each file in crates/text/locales")
 }
 
-/// `Ord::cmp`, which is not `const`.
+/// Compares two byte strings. `Ord::cmp` is not `const`.
 const fn compare(left: &[u8], right: &[u8]) -> Ordering {
     let mut at = 0;
     while at < left.len() && at < right.len() && left[at] == right[at] {

@@ -1,6 +1,6 @@
 //! The list of challenges, and the texts of a challenge's card.
 
-use super::lessons::{ENDING, Part, name_in, names_of, translated};
+use super::lessons::{EXTENSION, Part, format_names, localized_path, name_in};
 use super::{Label, votes};
 use raftglass_raft::{Kind, ServerId, VoteRefusal};
 use raftglass_script::script::{Blocker, ClientOutcome, Judgement, Pattern, print_action};
@@ -9,7 +9,7 @@ use raftglass_sim::{Action, Micros};
 /// A challenge in the list. Its script is `www/challenges/NAME.raft`, in Chinese `www/challenges/zh/NAME.raft`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ChallengeCard {
-    /// In file names and URLs.
+    /// The identifier used in file names and URLs.
     pub name: &'static str,
     pub part: Part,
     pub title: Label,
@@ -46,34 +46,36 @@ const fn card(part: Part, level: u8, name: &'static str, title: Label) -> Challe
     ChallengeCard { name, part, title, level }
 }
 
-/// The path of a challenge's English script.
+/// Returns the path of a challenge's English script.
 pub fn address_of(name: &str) -> String {
-    format!("{FOLDER}{name}{ENDING}")
+    format!("{FOLDER}{name}{EXTENSION}")
 }
 
-/// The inverse of [`address_of`].
-pub fn name_at(address: &str) -> Option<&str> {
-    name_in(FOLDER, address)
+/// Returns the challenge name in a script's path; the inverse of [`address_of`].
+pub fn name_at(path: &str) -> Option<&str> {
+    name_in(FOLDER, path)
 }
 
 impl ChallengeCard {
+    /// Returns the challenge with this name.
     pub fn named(name: &str) -> Option<&'static ChallengeCard> {
         CHALLENGES.iter().find(|card| card.name == name)
     }
 
-    /// The challenge whose English script has this path.
+    /// Returns the challenge whose English script has this path.
     pub fn at(path: &str) -> Option<&'static ChallengeCard> {
         ChallengeCard::named(name_at(path)?)
     }
 
-    /// The path of its script in the current language.
+    /// Returns the path of the challenge's script in the current language.
     pub fn path(&self) -> String {
-        translated(FOLDER, self.name)
+        localized_path(FOLDER, self.name)
     }
 
+    /// Returns the following challenge in `CHALLENGES`.
     pub fn next(&self) -> Option<&'static ChallengeCard> {
-        let place = CHALLENGES.iter().position(|card| card == self)?;
-        CHALLENGES.get(place + 1)
+        let index = CHALLENGES.iter().position(|card| card == self)?;
+        CHALLENGES.get(index + 1)
     }
 
     pub fn difficulty(&self) -> Label {
@@ -87,15 +89,16 @@ impl ChallengeCard {
 
 pub const TITLE: Label = label!("Challenges");
 
-/// The title and all names, as in [`lessons::names`](super::lessons::names).
+/// Returns the title and the names of all challenges, as in [`lessons::names`](super::lessons::names).
 pub fn names() -> String {
-    names_of(TITLE, CHALLENGES.iter().map(|card| card.name))
+    format_names(TITLE, CHALLENGES.iter().map(|card| card.name))
 }
 
 pub const ABOUT: Label = label!(
     "Each challenge has a goal. Time is paused until you press Play. You may use everything on the page. Going back and undoing are free."
 );
 pub const GOALS: Label = label!("Goals");
+/// Returns the label of the button that reveals hint number `next`.
 pub fn hint(next: usize, all: usize) -> String {
     t!("Hint {next} of {all}", next, all)
 }
@@ -111,13 +114,14 @@ pub fn next_challenge(card: &ChallengeCard) -> String {
     t!("Next challenge: {title}", title = card.title)
 }
 
-fn actions(count: usize) -> String {
+fn action_count(count: usize) -> String {
     if count == 1 { t!("1 action").to_string() } else { t!("{count} actions", count) }
 }
 
-/// The status line: the actions so far, or the result beside the best known one.
+/// Returns a challenge's status line: the number of actions so far or, once solved, the result and the best
+/// known one.
 pub fn standing(judgement: &Judgement, best: usize) -> String {
-    let (actions, best) = (actions(judgement.actions), best);
+    let (actions, best) = (action_count(judgement.actions), best);
     if judgement.solved.is_some() && judgement.actions < best {
         t!("Solved with {actions}. That is fewer than the best known: {best}.", actions, best)
     } else if judgement.solved.is_some() {
@@ -127,14 +131,15 @@ pub fn standing(judgement: &Judgement, best: usize) -> String {
     }
 }
 
+/// Returns the message for an action that the challenge does not allow.
 pub fn forbidden(action: &Action) -> String {
     t!("“{action}” is not allowed in this challenge. Undo it to go on.", action = print_action(action))
 }
 
-/// Seeks to the last moment at which the goal could still be reached.
+/// Label of the button that seeks to the last moment at which the goal was still reachable.
 pub const GO_BACK: Label = label!("Go back to just before");
 
-/// Why the next goal can no longer be reached.
+/// Explains why the next goal can no longer be reached.
 pub fn hindrance(hindrance: &Blocker) -> String {
     match hindrance {
         Blocker::LaterTerm { server, term } => t!(
@@ -148,11 +153,14 @@ pub fn hindrance(hindrance: &Blocker) -> String {
             t!("{server} has no vote left: {reason}.", server, reason)
         }
         Blocker::TooMany { messages, most: 0, .. } => {
-            t!("A server has sent {messages}, which this goal does not allow.", messages = kind(messages))
+            t!(
+                "A server has sent {messages}, which this goal does not allow.",
+                messages = kind_name(messages)
+            )
         }
         Blocker::TooMany { messages, sent, most } => t!(
             "{messages}: {sent} were sent, but this goal allows only {most}.",
-            messages = kind(messages),
+            messages = kind_name(messages),
             sent,
             most
         ),
@@ -171,18 +179,20 @@ pub fn hindrance(hindrance: &Blocker) -> String {
     }
 }
 
-fn kind(messages: &Pattern) -> &'static str {
+fn kind_name(messages: &Pattern) -> &'static str {
     messages.kind.map_or_else(|| t!("Messages"), Kind::name)
 }
 
-pub fn heartbeats_are_rare(leader: ServerId, apart: Micros) -> String {
+/// Returns the hint to time out the leader instead of waiting for a long heartbeat interval.
+pub fn heartbeats_are_rare(leader: ServerId, interval: Micros) -> String {
     t!(
         "Nothing happens by itself for a while: heartbeats are {time} apart here. Time out {leader}, and it sends one now.",
-        time = whole_seconds(apart),
+        time = whole_seconds(interval),
         leader
     )
 }
 
+/// Returns the hint to time out a server instead of waiting for a long election timeout.
 pub fn timers_are_long(timeout: Micros) -> String {
     t!(
         "Nothing happens by itself for a while: election timers take {time} here. Time out a server, and it asks for votes now.",
@@ -194,6 +204,7 @@ fn whole_seconds(length: Micros) -> String {
     format!("{} s", length.0 / 1_000_000)
 }
 
+/// Returns “solved with `count` actions”.
 pub fn solved_with(count: usize) -> String {
-    t!("solved with {actions}", actions = actions(count))
+    t!("solved with {actions}", actions = action_count(count))
 }

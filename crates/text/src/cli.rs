@@ -61,35 +61,35 @@ With several scripts, the exit status of run is the highest.
 "
 );
 
-/// `run` without a file.
+/// Error for `run` without a file.
 pub const NO_SCRIPT: Label =
     label!("No script given. Usage: raftglass run FILE.raft, or - for standard input.");
-/// `check` without a file.
+/// Error for `check` without a file.
 pub const NO_TRACE: Label = label!("No trace given. Usage: raftglass check FILE, or - for standard input.");
-/// `check --open` with several files.
+/// Error for `check --open` with several files.
 pub const ONE_TRACE: Label = label!("--open and --watch accept only one trace file.");
-/// `serve` of a program that has no page.
+/// Error for `serve` in a build without the page.
 pub const NO_PAGE: Label = label!(
     "This build of raftglass does not include the page. In a clone of Raftglass, run ./dev serve. To include the page, run \
      ./dev build there, then cargo install --path . --features serve, or npm install --global ./dist/api."
 );
-/// `result` without a script or a code.
+/// Error for `result` without a script or a code.
 pub const NO_CODE: Label = label!(
     "Expected a lesson or challenge, then result codes or a CSV file. Usage: raftglass result figure-8 CODE..., or \
             raftglass result figure-8 FILE.csv -o FILE.csv."
 );
-/// `scorm` without a lesson.
+/// Error for `scorm` without a lesson.
 pub const NO_UNIT: Label = label!(
     "Expected a lesson, challenge or script. Usage: raftglass scorm figure-8, or raftglass scorm FILE.raft -o FILE.zip."
 );
-/// In a SCORM package, until a learning platform answers.
+/// Notice in a SCORM package, shown until a learning platform responds.
 pub const UNREPORTED: Label = label!("No learning platform was found. Your result is not reported.");
 pub const REVIEWED: Label =
     label!("This is a finished attempt: what you do here is not saved. To try again, start a new attempt.");
-/// The result code follows.
+/// Notice in a SCORM package, followed by the result code.
 pub const UNSAVED: Label =
     label!("The learning platform did not save your result. Send this code to your teacher:");
-/// Follows a file's name, like the other texts in lower case.
+/// Error printed after a file name, like the other lowercase texts.
 pub const MISSING: Label = label!("this file does not exist");
 pub const FOLDER: Label = label!("this is a folder; specify the files in it");
 pub const FORBIDDEN: Label = label!("permission denied");
@@ -97,17 +97,20 @@ pub const EMPTY: Label = label!("no script found: every line is empty or a comme
 pub const FOREIGN: Label =
     label!("not a script or a saved run. If it is a trace of your own Raft, try raftglass check FILE");
 
-/// After the errors of one of several files.
+/// Printed after the errors of one of several files.
 pub const NOT_CHECKED: Label = label!("could not be checked");
 
+/// Returns the error for a failed write to the output.
 pub fn output_lost(why: &str) -> String {
     t!("Some of the output could not be written, so the result is incomplete: {why}", why)
 }
 
+/// Returns the error for a script that is still running after `events` events.
 pub fn endless(events: u64) -> String {
     t!("The script did not finish within {events} events. Shorten its waits.", events = grouped(events))
 }
 
+/// Returns the error for an unknown subcommand.
 pub fn no_command(word: &str) -> String {
     t!(
         "Unknown command “{word}”. Use raftglass run FILE to run a script, raftglass serve to serve the page, or see raftglass --help.",
@@ -115,27 +118,33 @@ pub fn no_command(word: &str) -> String {
     )
 }
 
+/// Returns the error for an unknown option.
 pub fn no_option(word: &str) -> String {
     t!("Unknown option “{word}”. See raftglass --help. If it is a file name, put -- before it.", word)
 }
 
+/// Returns the error for an extra argument to `serve`.
 pub fn too_much(word: &str) -> String {
     t!("Unexpected argument “{word}”. Usage: raftglass serve [PORT].", word)
 }
 
+/// Returns the error for an invalid port.
 pub fn no_port(word: &str) -> String {
     t!("Invalid port “{word}”. Use a number up to 65535, or 0 for any free port.", word)
 }
 
+/// Returns the error for a script that exceeds the size limit of `bytes`.
 pub fn too_long(bytes: usize) -> String {
     t!("the file exceeds the size limit of {megabytes} MB", megabytes = bytes >> 20)
 }
 
+/// Returns the error for a file that cannot be read.
 pub fn refused(why: &str) -> String {
     t!("cannot read the file: {why}", why)
 }
 
-/// The result of a script. `holds`: no safety property is violated; `stopped`: the line that failed.
+/// Summarizes a script's result. `holds` is whether no safety property is violated, and `stopped` is the line
+/// that failed.
 pub fn verdict(holds: bool, stopped: Option<usize>, (met, all): (usize, usize)) -> String {
     match stopped {
         Some(line) => t!("stopped at line {line}; {met} of {all} expectations met", line, met, all),
@@ -145,31 +154,37 @@ pub fn verdict(holds: bool, stopped: Option<usize>, (met, all): (usize, usize)) 
     }
 }
 
+/// Summarizes the results of several scripts.
 pub fn summary(all: usize, [passed, failed, mistaken]: [usize; 3]) -> String {
     t!("{all} scripts: {passed} ok, {failed} failed, {mistaken} with errors", all, passed, failed, mistaken)
 }
 
+/// Returns the message that the page is being served at a URL.
 pub fn served(address: &str) -> String {
     t!("Raftglass is running at {address} - press Ctrl-C to stop it.", address)
 }
 
+/// Returns the message that the page shows `file` at a URL.
 pub fn opened(file: &str, address: &str) -> String {
     t!("The page shows {file} at {address} - press Ctrl-C to stop it.", file, address)
 }
 
-/// `taken`: the port is in use; otherwise `why` is the system's error.
-pub fn not_served(port: u16, taken: bool, why: &str) -> String {
-    if taken {
+/// Returns the error for a port that cannot be bound: it is in use if `in_use` is set, and otherwise `why` is
+/// the system's error.
+pub fn not_served(port: u16, in_use: bool, why: &str) -> String {
+    if in_use {
         t!("Port {port} is in use. Choose another port, or omit it to use the next free one.", port)
     } else {
         t!("Cannot serve the page on port {port}: {why}", port, why)
     }
 }
 
+/// Returns the message that a SCORM package was written.
 pub fn packed(file: &str, title: &str) -> String {
     t!("{file}: a SCORM 1.2 package of “{title}”. Upload it to your learning platform.", file, title)
 }
 
+/// Returns the error for a file that cannot be written.
 pub fn not_written(file: &str, why: &str) -> String {
     t!("{file}: cannot write the file: {why}", file, why)
 }
@@ -193,17 +208,18 @@ pub const NEITHER_CODE_NOR_FILE: Label =
     label!("not a result code or an existing file. Codes begin with answers=, run= or practice=");
 pub const NO_TABLE: Label = label!("not a text file. Export the spreadsheet as CSV");
 pub const NO_CODES: Label = label!("no result codes found. Codes begin with answers=, run= or practice=");
-/// A CSV file whose encoding is ambiguous.
+/// Error for a CSV file whose encoding is ambiguous.
 pub const LEGACY_TABLE: Label = label!(
     "the file is not in Unicode, so names could be garbled when printed. Use -o FILE.csv to preserve them"
 );
-/// This and the next two head the columns that `raftglass result` adds to a CSV file.
+/// Heading of a column that `raftglass result` adds to a CSV file, like `OF` and `REMARK`.
 pub const POINTS: Label = label!("points");
 pub const OF: Label = label!("of");
 pub const REMARK: Label = label!("remark");
-/// In the column [`REMARK`].
+/// Value of the column [`REMARK`] for a student without a code.
 pub const WITHOUT_CODE: Label = label!("no code");
 
+/// Returns the message that the marks were written to `file`.
 pub fn marks_written(file: &str, marked: usize, all: usize) -> String {
     t!("{file}: marks for {marked} of {all} students", file, marked, all)
 }
@@ -211,6 +227,7 @@ pub fn marks_written(file: &str, marked: usize, all: usize) -> String {
 pub const DAMAGED_CODE: Label =
     label!("the code is incomplete or has been changed. Ask the student to copy all of it again");
 pub const OTHER_SCRIPT: Label = label!("this code belongs to another lesson or challenge");
+/// Returns the error for a result code that belongs to the lesson `name`.
 pub fn other_lesson(name: &str) -> String {
     t!("this code belongs to the lesson {name}", name)
 }

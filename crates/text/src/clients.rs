@@ -1,7 +1,7 @@
 //! The panel “Clients”: state machines, requests, and clients that retry (§8).
 
-use super::answers::reply;
-pub use super::answers::reply as answer;
+use super::command_status::reply;
+pub use super::command_status::reply as answer;
 use super::units::milliseconds;
 use crate::Label;
 use raftglass_node::kv::{Answer, RequestTag};
@@ -50,9 +50,9 @@ pub(super) fn client_step(tag: RequestTag, step: &ClientStep) -> String {
 }
 
 pub const STATE_MACHINES: Label = label!("State machines");
-/// Heads the column of keys.
+/// Heading of the column of keys.
 pub const KEY: Label = label!("key");
-/// Heads the row that says how far each server has applied its log.
+/// Heading of the row that shows how far each server has applied its log.
 pub const APPLIED: Label = label!("lastApplied");
 pub const NO_PAIRS: Label = label!("Nothing is stored yet. Try set x 5 below.");
 pub const DIFFERS: Label = label!("The servers have different values. Some have applied fewer entries.");
@@ -70,9 +70,9 @@ pub const DUPLICATES_WHY: Label = label!(
 pub const SIGNS: Label = label!(
     "↪ redirected, ↻ retried after a timeout, ✗ lost; #7 ✓ executed at index 7, ⊘ duplicate, not executed"
 );
-/// Names the list of servers that a command was sent to.
+/// Accessible name of the list of servers that a command was sent to.
 pub const WAY: Label = label!("Servers it was sent to");
-/// A server's name follows, as after the next two.
+/// Prefix of a server's name, like `ASKED_AGAIN` and `ASKED_FIRST`.
 pub const SENT_ON: Label = label!("redirected to");
 pub const ASKED_AGAIN: Label = label!("retried at");
 pub const ASKED_FIRST: Label = label!("sent to");
@@ -80,7 +80,7 @@ pub const NOT_REACHED: Label = label!("lost on the way there");
 pub const IGNORED: Label = label!("no reply: too many uncommitted commands there");
 pub const NOT_HEARD: Label = label!("its reply is lost");
 pub const WAITS: Label = label!("Waiting for a reply");
-/// A copy is one of the log entries of a command that was retried.
+/// State of a copy, which is one of the log entries of a retried command.
 pub const COPY_WAITS: Label = label!("not committed yet");
 pub const COPY_DONE: Label = label!("committed and executed");
 pub const COPY_SUPPRESSED: Label =
@@ -88,7 +88,7 @@ pub const COPY_SUPPRESSED: Label =
 pub const COPY_AGAIN: Label = label!("committed, and executed again: there is no duplicate table (§8)");
 pub const COPY_GONE: Label = label!("lost: another entry was committed there, or no log has it");
 
-/// The reply of a server that is not the leader; its name stands before it.
+/// Describes the redirect of a server that is not the leader. Displayed after that server's name.
 pub fn redirects(leader: Option<ServerId>) -> String {
     match leader {
         Some(leader) => t!("says that {leader} is the leader", leader),
@@ -96,7 +96,7 @@ pub fn redirects(leader: Option<ServerId>) -> String {
     }
 }
 
-/// The number of earlier attempts that are not listed.
+/// Returns the note for `count` earlier attempts that are not listed.
 pub fn asked_before(count: u32) -> String {
     match count {
         1 => t!("1 server before").to_owned(),
@@ -104,10 +104,12 @@ pub fn asked_before(count: u32) -> String {
     }
 }
 
+/// Formats the reply to a command with its latency.
 pub fn answered(answer: &Answer, micros: u64) -> String {
     t!("Reply after {time}: {answer}", time = milliseconds(micros), answer = reply(answer))
 }
 
+/// Describes why a client gave up on a command.
 pub fn gave_up(why: WhyGaveUp) -> String {
     let why = match why {
         WhyGaveUp::NoAnswer => t!("Outcome unknown: no reply"),
@@ -116,7 +118,8 @@ pub fn gave_up(why: WhyGaveUp) -> String {
     why.to_owned()
 }
 
-/// A command was sent, or is committed, more than once. `table`: the servers have a duplicate table.
+/// Describes a command that was sent or committed more than once. `table` is whether the servers have a
+/// duplicate table.
 pub fn repeated(attempts: u32, entries: usize, table: bool) -> String {
     match (entries, table) {
         (0 | 1, _) => t!("Sent {attempts} times.", attempts),
@@ -134,12 +137,12 @@ pub fn repeated(attempts: u32, entries: usize, table: bool) -> String {
     }
 }
 
-/// A command in flight.
+/// Describes a client's command in flight.
 pub fn asks(tag: RequestTag, server: ServerId, command: &str) -> String {
     t!("{client} → {server}: {tag} {command}", client = tag.client, server, tag, command)
 }
 
-/// A redirect in flight.
+/// Describes a redirect in flight to a client.
 pub fn sent_elsewhere(tag: RequestTag, server: ServerId, leader: Option<ServerId>) -> String {
     let client = tag.client;
     match leader {
@@ -148,7 +151,7 @@ pub fn sent_elsewhere(tag: RequestTag, server: ServerId, leader: Option<ServerId
     }
 }
 
-/// A reply in flight.
+/// Describes a reply in flight to a client.
 pub fn answers(tag: RequestTag, server: ServerId, answer: &Answer) -> String {
     t!("{server} → {client}: {tag} {answer}", server, client = tag.client, tag, answer = reply(answer))
 }

@@ -1,14 +1,14 @@
-//! A decision as a plain sentence, with the section of the paper that it follows.
+//! Describes a server's decision in a sentence, with the section of the paper that it follows.
 
 use super::servers::server_list;
 use super::votes::{log_comparison, refusal, refusal_reason};
 use raftglass_raft::{Decision, EntryId, Ignored, Index, ServerId, Term, VoteRefusal};
 
-/// A sentence with the section of the paper that it rests on.
+/// An explanatory sentence with the section of the paper that it is based on.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sentence {
     pub sentence: String,
-    /// The section or rule, such as `§5.4.1`; empty when the paper has nothing on it.
+    /// The section or rule, such as `§5.4.1`; empty if the paper does not cover the case.
     pub section: &'static str,
 }
 
@@ -18,7 +18,7 @@ impl Sentence {
     }
 }
 
-/// What `server` decided, and on which numbers the decision rests.
+/// Describes a decision of `server`, including the values that it is based on.
 pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
     match *decision {
         Decision::Campaign { term, majority, told_by: Some(leader) } => Sentence::new(
@@ -29,7 +29,7 @@ pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
                 leader,
                 server,
                 term,
-                majority = votes(majority)
+                majority = vote_count(majority)
             ),
         ),
         Decision::Campaign { term, majority, told_by: None } => Sentence::new(
@@ -39,7 +39,7 @@ pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
                  {majority} to win.",
                 server,
                 term,
-                majority = votes(majority)
+                majority = vote_count(majority)
             ),
         ),
         Decision::GrantVote { candidate, term, mine, theirs, .. } => Sentence::new(
@@ -205,7 +205,7 @@ pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
                 leader_commit
             ),
         ),
-        // These occur only with options of the core.
+        // The following decisions occur only with optional features of the algorithm.
         Decision::AskBeforeCampaign { term, majority } => Sentence::new(
             t!("thesis §9.6"),
             t!(
@@ -213,7 +213,7 @@ pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
                  (pre-vote). With {majority} it will start an election.",
                 server,
                 term,
-                majority = votes(majority)
+                majority = vote_count(majority)
             ),
         ),
         Decision::GrantPreVote { candidate, mine, theirs } => Sentence::new(
@@ -253,11 +253,11 @@ pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
                 confirmed_by = server_list(confirmed_by)
             ),
         ),
-        Decision::Ignore { from, because } => Sentence::new("", ignore(server, from, because)),
+        Decision::Ignore { from, because } => Sentence::new("", ignored_sentence(server, from, because)),
     }
 }
 
-/// Why a follower cannot append a leader's entries.
+/// Explains why a follower cannot append a leader's entries.
 fn mismatch_reason(prev_log: EntryId, mine: Option<Term>, last: EntryId) -> String {
     let index = prev_log.index;
     match mine {
@@ -271,7 +271,7 @@ fn mismatch_reason(prev_log: EntryId, mine: Option<Term>, last: EntryId) -> Stri
     }
 }
 
-fn ignore(server: ServerId, from: ServerId, because: Ignored) -> String {
+fn ignored_sentence(server: ServerId, from: ServerId, because: Ignored) -> String {
     match because {
         Ignored::NotForMe => {
             t!("{server} ignores {from}'s message: it is not meant for {server}.", server, from)
@@ -303,7 +303,7 @@ fn ignore(server: ServerId, from: ServerId, because: Ignored) -> String {
     }
 }
 
-/// The reason of a reply alone, as a clause; `None` where only the whole sentence says it.
+/// Returns only the reason for a reply, as a clause, or `None` if the decision has no such clause.
 pub fn reason(server: ServerId, decision: &Decision) -> Option<String> {
     Some(match *decision {
         Decision::GrantVote { candidate, mine, theirs, .. } => {
@@ -315,7 +315,7 @@ pub fn reason(server: ServerId, decision: &Decision) -> Option<String> {
     })
 }
 
-fn votes(number: usize) -> String {
+fn vote_count(number: usize) -> String {
     if number == 1 { t!("1 vote").to_string() } else { t!("{number} votes", number) }
 }
 

@@ -1,8 +1,8 @@
-//! The space-time diagram.
+//! Texts of the space-time diagram.
 
 use super::Label;
 use super::decisions::Sentence;
-use super::happenings::happening;
+use super::sim_events::happening;
 use super::units::{grouped, milliseconds, seconds};
 use super::violations::violation;
 use raftglass_raft::{ServerId, Term};
@@ -12,12 +12,12 @@ pub use super::timeline::term;
 
 /// The accessible name of the drawing.
 pub const DIAGRAM: Label = label!("Space-time diagram");
-/// The accessible name of its toolbar.
+/// The accessible name of the diagram's toolbar.
 pub const CONTROLS: Label = label!("View of the diagram");
 pub const ZOOM_IN: Label = label!("Zoom in");
 pub const ZOOM_OUT: Label = label!("Zoom out");
 pub const FIT: Label = label!("Whole run");
-/// A switch: scrolls with the run.
+/// Label of the switch that scrolls the diagram with the run.
 pub const FOLLOW: Label = label!("Follow");
 pub const FOLLOW_ABOUT: Label = label!("Keep the newest events in view");
 pub const FOLD: Label = label!("Hide heartbeats");
@@ -27,15 +27,15 @@ pub const SAVE_SVG: Label = label!("Save as SVG");
 pub const SAVE_PNG: Label = label!("Save as PNG");
 pub const NOT_SAVED: Label = label!("The PNG could not be created. Save it as SVG instead.");
 pub const GATHERING: Label = label!("Replaying earlier events…");
-/// Shown while the pointer is over nothing.
+/// Hint shown while the pointer is not over an element.
 pub const HINT: Label =
     label!("Point at an arrow or a symbol to see what it is. Click it to go to that moment.");
 /// Replaces [`HINT`] when zoomed out too far for single messages.
 pub const FAR_HINT: Label =
     label!("The shading of a lane shows how many messages its server sent. Zoom in to see single messages.");
-/// Names the list for screen readers.
+/// Accessible name of the event list for screen readers.
 pub const LATEST: Label = label!("Latest events in view");
-/// For screen readers.
+/// Keyboard instructions for screen readers.
 pub const KEYS: Label = label!(
     "Left and right: move through time. Up and down: previous or next event. Enter: go to that moment. \
      Plus and minus: zoom. 0: whole run. End: now."
@@ -67,6 +67,7 @@ pub enum Key {
     Commit,
 }
 
+/// Returns the label of a legend item.
 pub fn key(key: Key) -> &'static str {
     match key {
         Key::Vote => t!("vote"),
@@ -87,7 +88,7 @@ pub fn key(key: Key) -> &'static str {
     }
 }
 
-/// A label of the time axis.
+/// Formats a label of the time axis.
 pub fn tick(at: Micros) -> String {
     match at.0 % 1_000 {
         0 => format!("{} ms", grouped(at.0 / 1_000)),
@@ -95,7 +96,7 @@ pub fn tick(at: Micros) -> String {
     }
 }
 
-/// The drawing's description for screen readers.
+/// Returns the diagram's description for screen readers.
 pub fn summary(from: Micros, to: Micros, messages: usize, lost: usize) -> String {
     let (from, to) = (seconds(from.0), seconds(to.0));
     let messages = grouped(messages as u64);
@@ -115,7 +116,7 @@ pub fn summary_from_afar(from: Micros, to: Micros, elections: u64, crashes: u64,
     )
 }
 
-/// The tooltip of a stretch of a server's lane.
+/// Returns the tooltip of a segment of a server's lane.
 pub fn lane(server: ServerId, role: Key, term: Term, from: Micros, to: Micros) -> String {
     t!(
         "{server}: {role}, term {term}, from {from} to {to}.",
@@ -127,7 +128,7 @@ pub fn lane(server: ServerId, role: Key, term: Term, from: Micros, to: Micros) -
     )
 }
 
-/// The outcome of a message. Durations count from when it was sent.
+/// The outcome of a message. Durations are measured from when it was sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ended {
     Flying,
@@ -136,7 +137,7 @@ pub enum Ended {
     Lost(Micros, LossReason),
 }
 
-/// The tooltip of a message's arrow.
+/// Returns the tooltip of a message's arrow.
 pub fn message(trip: &MessageSummary, sent: Micros, ended: Ended) -> Sentence {
     let MessageSummary { from, to, term, .. } = *trip;
     let (what, sent) = (message_kind(trip), seconds(sent.0));
@@ -197,24 +198,24 @@ fn loss_reason(why: LossReason) -> &'static str {
     }
 }
 
-/// The tooltip of an event's symbol.
-pub fn mark(what: &HappeningKind, at: Micros) -> Sentence {
-    let Sentence { section, sentence } = happening(what);
+/// Returns the tooltip of an event's symbol.
+pub fn mark(event: &HappeningKind, at: Micros) -> Sentence {
+    let Sentence { section, sentence } = happening(event);
     Sentence::new(section, format!("{}: {sentence}", seconds(at.0)))
 }
 
-/// The tooltip of a violation.
+/// Returns the tooltip of a safety violation.
 pub fn broken(found: &Violation) -> Sentence {
     let Sentence { section, sentence } = violation(found);
     Sentence::new(section, format!("{}: {sentence}", seconds(found.at.0)))
 }
 
-/// The exported picture's title.
+/// Returns the title of the exported picture.
 pub fn title(from: Micros, to: Micros) -> String {
     t!("Raft from {from} to {to}", from = seconds(from.0), to = seconds(to.0))
 }
 
-/// Says in the exported picture which run it shows.
+/// Returns the caption that identifies the run in the exported picture.
 pub fn origin(seed: u64, servers: u8, engine: u32, actions: usize) -> String {
     t!(
         "Raftglass · seed {seed} · servers {servers} · actions {actions} · engine {engine}",

@@ -8,7 +8,7 @@ pub const WHAT: Label = label!("Content");
 pub const CLUSTER: Label = label!("A new cluster");
 pub const RUN: Label = label!("This run, from here");
 pub const SCRIPT: Label = label!("This script, from the start");
-/// Names the choice between [`PLAYING`] and [`PAUSED`].
+/// Label of the choice between [`PLAYING`] and [`PAUSED`].
 pub const BEGINS: Label = label!("Start");
 pub const PLAYING: Label = label!("automatically");
 pub const PAUSED: Label = label!("paused");
@@ -17,18 +17,18 @@ pub const AUTO: Label = label!("reader’s setting");
 pub const LIGHT: Label = label!("light");
 pub const DARK: Label = label!("dark");
 pub const LANGUAGE: Label = label!("Language");
-/// Names the checkboxes for the parts of the page.
+/// Label of the checkboxes for the parts of the page.
 pub const PARTS: Label = label!("Show");
 pub const HEAD: Label = label!("Header");
 pub const NARRATION: Label = label!("Narration");
 pub const COMMAND: Label = label!("Command field");
 pub const LINKS: Label = label!("Links to other lessons");
-/// Names the choice between the next three.
+/// Label of the choice between `FORGOTTEN`, `OF_THE_TAB` and `OF_THE_BROWSER`.
 pub const DISKS: Label = label!("Save the run");
 pub const FORGOTTEN: Label = label!("no");
 pub const OF_THE_TAB: Label = label!("in the tab");
 pub const OF_THE_BROWSER: Label = label!("in the browser");
-/// The name under which the run is saved.
+/// Label of the field for the name under which the run is saved.
 pub const ID: Label = label!("Name");
 pub const SIZE: Label = label!("Size");
 pub const WIDTH: Label = label!("Width in pixels; empty for full width");
@@ -55,7 +55,7 @@ pub const COPY_BY_HAND: Label =
 /// The `title` of the iframe.
 pub const TITLE: Label = label!("Raft cluster simulation");
 
-/// The length of the embed code.
+/// States the length of the embed code, with a warning if it is `long`.
 pub fn length(characters: usize, long: bool) -> String {
     if long {
         t!(

@@ -1,4 +1,4 @@
-//! A log entry in the inspector, and its quorum.
+//! Texts of the inspector for a log entry and its replication state.
 
 use super::units::{milliseconds, seconds};
 use crate::Label;
@@ -8,9 +8,9 @@ pub const JUMP: Label = label!("Go to index");
 /// The placeholder of the field [`JUMP`].
 pub const JUMP_HINT: Label = label!("index");
 pub const ENTRY_HOLDERS: Label = label!("Servers that have it");
-/// The server has another entry at the index.
+/// Shown for a server that has a different entry at the index.
 pub const HAS_ANOTHER: Label = label!("another entry");
-/// The server's log ends before the index.
+/// Shown for a server whose log ends before the index.
 pub const HAS_NOTHING: Label = label!("nothing there");
 pub const KNOWS_COMMITTED: Label = label!("knows it is committed");
 pub const CONFLICTS: Label = label!(
@@ -23,10 +23,12 @@ pub fn entry_heading(index: Index) -> String {
     t!("Entry {index}", index)
 }
 
+/// Returns “in `server`'s log”, the subtitle of an entry.
 pub fn entry_of(server: ServerId) -> String {
     t!("in {server}'s log", server)
 }
 
+/// States on how many disks an entry is, and whether it is committed.
 pub fn quorum(on_disk: ServerSet, all: usize, majority: usize, committed: bool) -> String {
     let count = on_disk.len();
     match (committed, count >= majority) {
@@ -42,27 +44,28 @@ pub fn quorum(on_disk: ServerSet, all: usize, majority: usize, committed: bool) 
     }
 }
 
+/// Returns the number of disks that hold an entry, such as `2/5 disks`.
 pub fn quorum_in_short(count: usize, all: usize) -> String {
     t!("{count}/{all} disks", count, all)
 }
 
-/// Heads the time at which a leader appended the entry.
+/// Label of the time at which a leader appended the entry.
 pub const PROPOSED: Label = label!("Proposed");
-/// Heads the time at which a commitIndex first covered the entry.
+/// Label of the time at which a commitIndex first covered the entry.
 pub const FIRST_COMMITTED: Label = label!("Committed");
 pub const NOT_PROPOSED: Label = label!("before this run began");
 pub const NOT_COMMITTED: Label = label!("not yet");
-/// The entry is committed, but no running server's commitIndex covers it.
+/// Shown if the entry is committed, but no running server's commitIndex covers it.
 pub const FORGOTTEN: Label = label!(
     "No running server knows this now, because commitIndex is only in memory. They learn it again when the next leader commits an entry (Figure 2)."
 );
 
-/// When it was proposed or committed, in microseconds; the server's name stands before it.
+/// Formats the time of a proposal or commit, given in microseconds. Displayed after a server's name.
 pub fn at_moment(at: u64) -> String {
     t!("at {time}", time = seconds(at))
 }
 
-/// The time from proposal to commit.
+/// Formats the time from proposal to commit.
 pub fn took(micros: u64) -> String {
     t!("after {time}", time = milliseconds(micros))
 }

@@ -1,4 +1,4 @@
-//! Error messages for a script's lines, a setup and a replay: what was found, and what was expected.
+//! Error messages for script lines, setups, replays and rejected actions.
 
 use raftglass_script::script::{Expected, FoundText, LineError, ScriptError};
 use raftglass_sim::ActionError;
@@ -10,7 +10,7 @@ pub(super) fn line_error(error: &LineError) -> String {
         "column {column}: found {found}, expected {fits}",
         column,
         found = found_text(found),
-        fits = fits(*expected)
+        fits = expected_text(*expected)
     )
 }
 
@@ -25,9 +25,9 @@ fn found_text(found: &FoundText) -> String {
     }
 }
 
-pub(super) fn fits(expected: Expected) -> String {
+pub(super) fn expected_text(expected: Expected) -> String {
     let fixed = match expected {
-        Expected::OneOf(words) => return words.join(super::servers::LISTED.say()),
+        Expected::OneOf(words) => return words.join(super::servers::LIST_SEPARATOR.say()),
         Expected::Word(word) => return word.to_owned(),
         Expected::Number { before: "", min, max } => return t!("a number from {min} to {max}", min, max),
         Expected::Number { before, min, max } => {
@@ -126,6 +126,7 @@ pub(super) fn replay_error(error: &ReplayError) -> String {
     }
 }
 
+/// Explains why an action was rejected.
 pub fn refused(error: &ActionError) -> String {
     match error {
         ActionError::NoSuchServer { server } => t!("There is no {server}.", server),

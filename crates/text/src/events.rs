@@ -4,11 +4,11 @@ use super::units::{grouped, seconds};
 use crate::Label;
 use raftglass_raft::ServerId;
 
-/// A category of the filter.
+/// A category in the event filter.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Kind {
     Elections,
-    /// Entries, and how far they are committed.
+    /// Replication and commitment of entries.
     Replication,
     /// Heartbeats and the replies to them.
     Heartbeats,
@@ -35,6 +35,7 @@ impl Kind {
     ];
 }
 
+/// Returns the label of a filter category.
 pub fn kind(kind: Kind) -> &'static str {
     match kind {
         Kind::Elections => t!("Elections"),
@@ -62,38 +63,41 @@ pub const CLEAR: Label = label!("Clear the filter");
 pub const TO_PRESENT: Label = label!("Scroll to the current moment");
 pub const BEGINNING: Label = label!("Start of the run.");
 
-/// How many categories the filter lets through.
+/// States how many categories the filter shows, such as `3/8 types`.
 pub fn kinds_listed(listed: usize) -> String {
     t!("{listed} types", listed = kinds_in_short(listed))
 }
 
+/// Formats how many categories the filter shows, such as `3/8`.
 pub fn kinds_in_short(listed: usize) -> String {
     format!("{listed}/{}", Kind::ALL.len())
 }
 
-/// The empty list's message, which names the filter.
+/// Returns the message for an empty event list, which names the active filter.
 pub fn nothing(words: &str, server: Option<ServerId>, kinds: usize) -> String {
-    let mut of: Vec<String> = Vec::new();
+    let mut filters: Vec<String> = Vec::new();
     if !words.is_empty() {
-        of.push(t!("“{words}”", words));
+        filters.push(t!("“{words}”", words));
     }
     if let Some(server) = server {
-        of.push(server.to_string());
+        filters.push(server.to_string());
     }
     if kinds < Kind::ALL.len() {
-        of.push(kinds_listed(kinds));
+        filters.push(kinds_listed(kinds));
     }
-    if of.is_empty() {
+    if filters.is_empty() {
         t!("Nothing has happened yet.").to_owned()
     } else {
-        t!("No events match {filter}.", filter = of.join(", "))
+        t!("No events match {filter}.", filter = filters.join(", "))
     }
 }
 
+/// Returns the progress message of a search through the run.
 pub fn reading(event: u64) -> String {
     t!("Searching the run, at event {event}…", event = grouped(event))
 }
 
+/// Returns the label of the button that seeks to `at`, in microseconds.
 pub fn go_there(at: u64) -> String {
     t!("Go to {time}", time = seconds(at))
 }
@@ -106,7 +110,7 @@ pub const COMPARED: Label = label!("Numbers compared");
 /// Marks the comparison that settled the decision.
 pub const DECIDED: Label = label!("decides");
 
-/// Whose decisions [`DECISION_BEFORE`] and [`NEXT_DECISION`] go through.
+/// Returns the label for the servers whose decisions [`DECISION_BEFORE`] and [`NEXT_DECISION`] step through.
 pub fn decisions_of(server: Option<ServerId>) -> String {
     server.map_or_else(|| t!("all servers").to_owned(), |server| t!("{server} only", server))
 }

@@ -17,15 +17,17 @@ pub const MARKING: Label = label!(
 );
 pub const NUMBER: Label = label!("Write a number:");
 
+/// Returns the title of one version of the exam.
 pub fn version(letter: char) -> String {
     t!("Raft exam, version {letter}", letter)
 }
 
+/// Returns the title of the answer key for one version.
 pub fn key_of(letter: char) -> String {
     t!("Key to version {letter}", letter)
 }
 
-/// A question's number. The letter shows the version on each page.
+/// Formats a question's number, with the version's letter so that each page shows it.
 pub fn number(letter: char, number: usize) -> String {
     format!("{letter}\u{a0}{number}")
 }
@@ -34,10 +36,12 @@ pub fn points(points: u32) -> String {
     if points == 1 { t!("1 point").to_owned() } else { t!("{points} points", points) }
 }
 
+/// Returns the line in which the marker enters the points.
 pub fn points_of(all: u32) -> String {
     t!("Points: ____ of {all}", all)
 }
 
+/// Returns the answer key's note on the seed that reproduces the exam.
 pub fn seed(seed: u64) -> String {
     t!(
         "Seed: {seed}. Whoever knows it can print this key: raftglass exam --seed {seed}, with the same options.",
@@ -45,28 +49,31 @@ pub fn seed(seed: u64) -> String {
     )
 }
 
+/// Returns the answer key's note on the seed for an exam generated from a trace.
 pub fn seed_of_trace(seed: u64) -> String {
     t!("Seed: {seed}. Whoever knows it can print this key: raftglass exam --trace FILE --seed {seed}.", seed)
 }
 
-/// The line of a trace that a question is about, and its event.
-pub fn at_line(names: &Trace, test: &Test, event: &Event) -> String {
+/// Describes the line of a trace that a question is about, and its event.
+pub fn at_line(trace: &Trace, test: &Test, event: &Event) -> String {
     let test = if test.name.is_empty() { String::new() } else { format!("{}. ", test.name) };
-    let (happens, _) = super::traces::event(names, event);
-    test + &t!("Line {line} of the trace: {happens}.", line = event.line, happens)
+    let (description, _) = super::traces::event(trace, event);
+    test + &t!("Line {line} of the trace: {happens}.", line = event.line, happens = description)
 }
 
-/// Between [`at_line`] and the assumptions.
+/// Printed between [`at_line`] and the assumptions.
 pub const JUST_BEFORE: Label = label!("These were your servers' logs just before. Assume from there:");
 
 pub const NO_MOMENT: Label = label!(
     "Cannot generate questions from this trace. It must have the messages of 3 to 9 servers since their first start, and no error at the beginning."
 );
 
+/// Returns the message for a trace that yields only `questions` questions.
 pub fn few_moments(questions: usize) -> String {
     t!("This trace yields only {questions} questions.", questions)
 }
 
+/// Returns the error for two conflicting options.
 pub fn not_together(option: &str, other: &str) -> String {
     t!("{option} cannot be used together with {other}.", option, other)
 }
@@ -74,10 +81,11 @@ pub fn not_together(option: &str, other: &str) -> String {
 pub const NO_TRACE: Label = label!("--trace needs a file name, such as /tmp/trace.");
 
 pub const NO_FILE: Label = label!("-o needs a file name, such as exam.html.");
-/// For a build without a source of random numbers.
+/// Error for a build without a source of random numbers.
 pub const NO_SEED: Label =
     label!("No random seed is available. Specify one: raftglass exam --seed 48392017465512.");
 
+/// Returns the message that the exam and its answer key were written.
 pub fn written(sheet: &str, key: &str) -> String {
     t!("{sheet}: the exam to print. {key}: the key, which has the seed.", sheet, key)
 }
@@ -86,6 +94,7 @@ pub fn written_quiz(sheet: &str, key: &str) -> String {
     t!("{sheet}: the quiz to print. {key}: the key, with the marking rules.", sheet, key)
 }
 
+/// Returns the message that lists the files of the exam's versions.
 pub fn each_version(sheets: &str) -> String {
     t!("{sheets}: one version each, to print on both sides.", sheets)
 }
@@ -94,21 +103,23 @@ pub fn saved(file: &str) -> String {
     t!("Wrote {file}.", file)
 }
 
-pub fn out_of_range(option: &str, most: usize) -> String {
-    t!("{option} needs a number from 1 to {most}.", option, most)
+pub fn out_of_range(option: &str, max: usize) -> String {
+    t!("{option} needs a number from 1 to {most}.", option, most = max)
 }
 
 pub fn newer_seed(seed: u64) -> String {
     t!("Seed {seed} is from a newer version of Raftglass.", seed)
 }
 
-pub fn unwanted(unwanted: &FilterError) -> String {
-    match unwanted {
+/// Returns the error for an invalid question filter.
+pub fn unwanted(error: &FilterError) -> String {
+    match error {
         FilterError::NoKind(word) => no_kind(word),
         FilterError::NewerSeed(seed) => newer_seed(*seed),
     }
 }
 
+/// Returns the error for an unknown kind of question.
 pub fn no_kind(word: &str) -> String {
     let kinds: Vec<&str> = Kind::ALL.iter().map(|kind| kind.name()).collect();
     t!("Unknown question kind “{word}”. The kinds are: {kinds}.", word, kinds = kinds.join(", "))

@@ -1,32 +1,33 @@
-//! The introduction of a first visit: one sentence for each moment from the first election to the second.
+//! The introduction shown on a first visit: one text for each step from the first election to the second.
 
 use super::{Label, server_list};
 use raftglass_raft::{ServerId, ServerSet, Term};
 
-/// A step of the introduction, with what happened in this run.
+/// A step of the introduction, with the servers involved in this run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Moment {
     /// No server has been a candidate yet.
     NoLeader,
-    /// A server's election timer ran out, and its requests are on their way.
+    /// A server's election timer has expired, and its vote requests are in flight.
     Election(ServerId, Term),
     /// A candidate has the votes of a majority.
     Leader(ServerId, ServerSet),
-    /// All others have heard from this leader, which can take a command.
+    /// All followers have had contact with this leader, so it can accept a command.
     Ready(ServerId),
-    /// This leader's copies of the command are on their way to the followers.
+    /// This leader's AppendEntries with the command are in flight.
     Copies(ServerId),
-    /// This leader knows that these servers have the command on disk: a majority. It crashes next.
+    /// This leader has committed the command, which these servers have on disk. The leader crashes next.
     Committed(ServerId, ServerSet),
+    /// This leader has crashed.
     Crashed(ServerId),
-    /// This server leads now, and has the command.
+    /// This server is the new leader and has the command.
     Kept(ServerId),
 }
 
 impl Moment {
     pub const STEPS: usize = 7;
 
-    /// Counts from 1.
+    /// Returns the step number, starting at 1.
     pub fn step(self) -> usize {
         match self {
             Moment::NoLeader => 1,
@@ -39,6 +40,7 @@ impl Moment {
         }
     }
 
+    /// Returns the narration for this step.
     pub fn says(self) -> String {
         match self {
             Moment::NoLeader => t!(
@@ -81,7 +83,7 @@ impl Moment {
         }
     }
 
-    /// The label of the button to the next step.
+    /// Returns the label of the button that advances to the next step.
     pub fn next(self) -> Label {
         match self {
             Moment::Ready(_) => super::palette::SEND_A_COMMAND,
@@ -91,7 +93,7 @@ impl Moment {
     }
 }
 
-/// The status of the client in the picture.
+/// Returns the status of the client in the picture.
 pub fn client(sent_to: Option<ServerId>, answered: bool) -> String {
     match sent_to {
         None => t!("not sent yet").to_string(),
@@ -109,7 +111,7 @@ pub const PITCH: Label =
 pub const INTRODUCTION: Label = label!("Introduction");
 pub const NEXT: Label = label!("Next");
 pub const BACK: Label = label!("Back");
-/// This and [`NOT_LOST`] answer the question “Is x=5 lost?”.
+/// An answer to the question “Is x=5 lost?”, like [`NOT_LOST`].
 pub const LOST: Label = label!("Yes");
 pub const NOT_LOST: Label = label!("No");
 pub const RIGHT: Label = label!("You are right.");

@@ -1,4 +1,4 @@
-//! Lets `html!` take a [`Label`], translated when it is rendered.
+//! Conversions that let yew's `html!` accept a [`Label`], which is translated when it is rendered.
 
 use crate::Label;
 use yew::html::IntoPropValue;

@@ -1,10 +1,10 @@
 //! The inspector: labels and values of the selected server or message.
 
 use super::commands::command;
-use super::disks::corruption;
-use super::happenings::stored;
+use super::disk_errors::corruption;
 use super::messages::message_kind;
 use super::servers::{FOLLOWER, entry_id};
+use super::sim_events::stored;
 use super::units::milliseconds;
 use crate::Label;
 use raftglass_raft::{
@@ -17,17 +17,17 @@ pub const CLOSE: Label = label!("Close");
 pub const DISMISS: Label = label!("Dismiss");
 pub const MEMORY: Label = label!("Memory");
 pub const DISK: Label = label!("Disk");
-/// In the column “Disk”, for state that is only in memory.
+/// Placeholder in the column “Disk” for state that is only in memory.
 pub const NOT_STORED: Label = label!("—");
 pub const LAST_ENTRY: Label = label!("last entry");
 pub const WRITES: Label = label!("Writes in progress");
-/// Heads the messages that wait for a disk write.
+/// Heading of the messages that wait for a disk write.
 pub const WAITING: Label = label!("Waiting for the disk");
 pub const FOLLOWERS: Label = label!("Followers, as this leader sees them");
 pub const KEY_VALUES: Label = label!("Key-value state");
 pub const TIMER: Label = label!("Timer");
 
-/// Opens the other actions on a server.
+/// Label of the button that reveals the other actions on a server.
 pub const MORE: Label = label!("More");
 pub const DISK_FAULTS: Label = label!("Disk faults");
 pub const RUNS_OUT_IN: Label = label!("Timer runs out in");
@@ -35,15 +35,17 @@ pub const MS: Label = label!("ms");
 pub const HAND_OVER_TO: Label = label!("New leader");
 pub const READ_KEY: Label = label!("Key");
 
-/// The accessible name of a field, like the next two.
+/// Returns the accessible name of the field that sets a server's timer.
 pub fn timer_field(server: ServerId) -> String {
     t!("Milliseconds until {server}'s timer runs out", server)
 }
 
+/// Returns the accessible name of the field that selects the target of a leadership transfer.
 pub fn transfer_field(server: ServerId) -> String {
     t!("Transfer {server}'s leadership to", server)
 }
 
+/// Returns the accessible name of the field for the key to read.
 pub fn read_field(server: ServerId) -> String {
     t!("Key to read from {server}", server)
 }
@@ -52,16 +54,17 @@ pub fn last_entry(entry: EntryId) -> String {
     if entry.index == Index::ZERO { t!("no entries").to_string() } else { entry_id(entry) }
 }
 
-/// A disk write in progress.
+/// Describes a disk write in progress and its remaining time.
 pub fn write_under_way(name: &DurableId, left: Micros) -> String {
     t!("{stored}: done in {left}", stored = stored(name), left = milliseconds(left.0))
 }
 
+/// Describes a message that waits for a disk write.
 pub fn waiting_message(message: &Message) -> String {
     t!("{message} to {to}", message = message_kind(message), to = message.to)
 }
 
-/// The time left on a timer, and what reset it.
+/// Describes a timer: the time left, its full duration, and what last reset it.
 pub fn timer(timer: Timer, left: Micros, whole: Micros, why: TimerReason) -> String {
     let name = match timer {
         Timer::Election => t!("Election timer"),
@@ -89,6 +92,7 @@ pub fn timer(timer: Timer, left: Micros, whole: Micros, why: TimerReason) -> Str
     )
 }
 
+/// Returns the label of a follower's replication mode.
 pub fn replication(replication: Replication) -> &'static str {
     match replication {
         Replication::Probe { awaiting_reply: false } => t!("probing"),
@@ -97,7 +101,7 @@ pub fn replication(replication: Replication) -> &'static str {
     }
 }
 
-/// Why a server is stopped, and what to do.
+/// Explains why a server is stopped, and what to do.
 pub fn stop_reason(reason: &StopReason) -> String {
     match reason {
         StopReason::Crashed => t!("It crashed and lost its memory. Restart it from its disk.").to_string(),
@@ -121,7 +125,7 @@ pub fn stop_reason(reason: &StopReason) -> String {
     }
 }
 
-/// Heads the raw content of a disk.
+/// Returns the heading for the raw contents of a disk with `count` keys.
 pub fn cells(count: usize) -> String {
     match count {
         0 => t!("Bytes on disk: none").to_string(),
@@ -133,7 +137,7 @@ pub fn cells(count: usize) -> String {
 pub const FOLLOWERS_HEAD: [Label; 5] =
     [FOLLOWER, label!("nextIndex"), label!("matchIndex"), label!("in flight"), label!("heard")];
 
-/// The AppendEntries in flight to a follower.
+/// Summarizes the AppendEntries in flight to a follower.
 pub fn on_the_way(messages: usize, entries: usize) -> String {
     match (messages, entries) {
         (0, _) => "—".to_string(),
@@ -143,21 +147,22 @@ pub fn on_the_way(messages: usize, entries: usize) -> String {
     }
 }
 
-/// The time since a leader last heard from a follower.
+/// Formats the time since a leader's last contact with a follower.
 pub fn time_since_heard(since: Option<Micros>) -> String {
     since.map_or_else(|| t!("not recently").to_string(), |since| milliseconds(since.0))
 }
 
-/// A value that has just changed.
-pub fn changed_value(was: &str, is: &str) -> String {
-    format!("{was} → {is}")
+/// Formats a changed value as `old → new`.
+pub fn changed_value(old: &str, new: &str) -> String {
+    format!("{old} → {new}")
 }
 
-/// Heads what the receiver of a message would do.
+/// Heading of the preview of what a message's recipient would do.
 pub const IF_IT_ARRIVED: Label = label!("If it arrived now");
 pub const NO_ANSWER: Label = label!("No reply.");
 pub const NOTHING_NEW: Label = label!("Nothing changes: it already knows this.");
 
+/// Describes a leader's update of matchIndex and nextIndex for a follower.
 pub fn leader_notes(leader: ServerId, follower: ServerId, matched: Index, next: Index) -> String {
     t!(
         "{leader} sets matchIndex for {follower} to {matched}, and nextIndex to {next}.",
@@ -173,7 +178,7 @@ pub const ANSWER_WAITS: Label = label!("The reply is sent once this is on disk."
 /// The accessible name of the table of a server's state.
 pub const FIGURE_2: Label = label!("State as in Figure 2, in memory and on disk");
 
-/// The names of a server's state, as Figure 2 has them.
+/// The names of a server's state variables in Figure 2.
 pub mod figure2 {
     use crate::Label;
 
@@ -184,7 +189,7 @@ pub mod figure2 {
     pub const LAST_APPLIED: Label = label!("lastApplied");
 }
 
-/// A message's fields by the paper's names (Figure 2).
+/// Returns a message's fields as (name, value) pairs, with the names of Figure 2.
 pub fn fields(message: &Message) -> Vec<(&'static str, String)> {
     let mut fields = vec![("term", message.term.to_string())];
     match &message.body {
@@ -213,12 +218,12 @@ pub fn fields(message: &Message) -> Vec<(&'static str, String)> {
                 ("leaderCommit", leader_commit.to_string()),
             ]);
         }
-        Body::AppendEntriesReply(reply) => append_reply(reply, &mut fields),
+        Body::AppendEntriesReply(reply) => push_append_reply_fields(reply, &mut fields),
     }
     fields
 }
 
-fn append_reply(reply: &AppendReply, fields: &mut Vec<(&'static str, String)>) {
+fn push_append_reply_fields(reply: &AppendReply, fields: &mut Vec<(&'static str, String)>) {
     match reply {
         AppendReply::Matched { match_index } => {
             fields.extend([("success", "true".to_string()), ("matchIndex", match_index.to_string())]);
@@ -238,7 +243,7 @@ fn append_reply(reply: &AppendReply, fields: &mut Vec<(&'static str, String)>) {
     }
 }
 
-/// When a message in flight arrives or is lost.
+/// Describes when a message in flight will arrive or be lost, or how long it has been held.
 pub fn journey(flight: &InFlight, now: Micros) -> String {
     let Micros(left) = flight.arrives.since(now);
     let whole = milliseconds(flight.arrives.since(flight.sent).0);
@@ -252,10 +257,10 @@ pub fn journey(flight: &InFlight, now: Micros) -> String {
     }
     match flight.doomed {
         None => t!("Arrives in {left}. Latency: {whole}.", left = milliseconds(left), whole),
-        Some(doom) => t!(
+        Some(loss) => t!(
             "Will be lost in {left}: {why}.",
-            left = milliseconds(doom.at.since(now).0),
-            why = match doom.why {
+            left = milliseconds(loss.at.since(now).0),
+            why = match loss.why {
                 LossReason::Cut => t!("the link is cut"),
                 LossReason::Disconnected => t!("a server is disconnected"),
                 _ => t!("random loss"),
@@ -264,7 +269,7 @@ pub fn journey(flight: &InFlight, now: Micros) -> String {
     }
 }
 
-/// The status of a client's read.
+/// Describes the status of a client's read.
 pub fn read_so_far(read: &ClientRead) -> String {
     let ClientRead { key, at, result, .. } = read;
     match result {
@@ -289,7 +294,7 @@ pub fn bytes(bytes: u32) -> String {
     t!("{bytes} bytes", bytes)
 }
 
-/// A message's kind, without sender and receiver.
+/// Returns a message's kind as a heading, without sender and recipient.
 pub fn message_title(message: &Message) -> &'static str {
     match message.kind() {
         Kind::AppendEntries if message.is_heartbeat() => t!("Heartbeat (AppendEntries)"),
@@ -301,7 +306,7 @@ pub fn from_to(from: &str, to: &str) -> String {
     format!("{from} → {to}")
 }
 
-/// The accessible name of a button that does something to a message: `Drop RequestVote from S1 to S2`.
+/// Returns the accessible name of a button that acts on a message: `Drop RequestVote from S1 to S2`.
 pub fn message_button(label: Label, title: &str, from: &str, to: &str) -> String {
     t!("{label} {title} from {from} to {to}", label, title, from, to)
 }
@@ -313,6 +318,7 @@ pub fn role_in_term(role: Label, term: Term) -> String {
     t!("{role}, term {term}", role, term)
 }
 
+/// Returns the note for `count` key-value pairs that are not shown.
 pub fn more_pairs(count: usize) -> String {
     t!("and {count} more", count)
 }

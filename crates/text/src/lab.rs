@@ -9,7 +9,7 @@ use raftglass_lab::{
 use raftglass_raft::Term;
 use raftglass_sim::Micros;
 
-/// Why a test has failed, or what it warns of.
+/// Describes a test's failure or warning.
 pub fn failure(failure: &Failure) -> String {
     match failure {
         Failure::NoLeader => t!("no connected server became leader within 5 seconds").to_owned(),
@@ -31,7 +31,7 @@ pub fn failure(failure: &Failure) -> String {
         ),
         Failure::TermChangesTooOften => t!("the term changed too often to complete the test").to_owned(),
         Failure::NoAgreement(command) => {
-            t!("the servers did not agree on command “{command}” in time", command = short(command))
+            t!("the servers did not agree on command “{command}” in time", command = shorten(command))
         }
         Failure::TooFewApplied { index, servers, wanted } => {
             t!("expected {wanted} servers to apply index {index}, but {servers} did", wanted, index, servers)
@@ -57,13 +57,13 @@ pub fn failure(failure: &Failure) -> String {
             t!(
                 "{server} is the leader, but did not accept command “{command}”",
                 server,
-                command = short(command)
+                command = shorten(command)
             )
         }
         Failure::NotAt { index, command } => {
             t!(
                 "command “{command}” was not applied at index {index}, which the leader returned for it",
-                command = short(command),
+                command = shorten(command),
                 index
             )
         }
@@ -73,12 +73,12 @@ pub fn failure(failure: &Failure) -> String {
         Failure::Lost { index, command } => {
             t!(
                 "command “{command}” was applied at index {index}, but was later lost",
-                command = short(command),
+                command = shorten(command),
                 index
             )
         }
         Failure::NoRequests => t!("there is a leader, but no server sent a request").to_owned(),
-        Failure::TooMuch { what, got, limit } => too_much(*what, *got, *limit),
+        Failure::TooMuch { what, got, limit } => limit_exceeded(*what, *got, *limit),
         Failure::OutOfOrder { server, index, after: 0 } => {
             t!("{server} applied index {index} first, but logs begin with index 1", server, index)
         }
@@ -95,9 +95,9 @@ pub fn failure(failure: &Failure) -> String {
         Failure::OtherCommand { server, index, applied, before } => t!(
             "{server} applied “{applied}” at index {index}, where “{before}” was applied before",
             server,
-            applied = short(applied),
+            applied = shorten(applied),
             index,
-            before = short(before)
+            before = shorten(before)
         ),
         Failure::LeaderLacks(server, term, index) => {
             t!(
@@ -112,9 +112,9 @@ pub fn failure(failure: &Failure) -> String {
     }
 }
 
-fn too_much(what: Counted, got: u64, limit: u64) -> String {
+fn limit_exceeded(counted: Counted, got: u64, limit: u64) -> String {
     let (got, limit) = (grouped(got), grouped(limit));
-    match what {
+    match counted {
         Counted::Bytes => {
             t!("the messages for ten commands total {got} bytes; the limit is {limit}", got, limit)
         }
@@ -133,7 +133,7 @@ fn too_much(what: Counted, got: u64, limit: u64) -> String {
 
 fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> String {
     match fault {
-        ProgramFault::Silence(silence) => match silence {
+        ProgramFault::Silence(reason) => match reason {
             NoAnswer::NotStarted(why) => not_started(why),
             NoAnswer::Slow(seconds) => t!(
                 "{server} gave no answer within {seconds} seconds. Does it flush standard output after each line?",
@@ -158,18 +158,18 @@ fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> Str
                 t!("the test timed out after {seconds} seconds of real time", seconds)
             }
         },
-        ProgramFault::Mistake(_, mistake) => mistake_of(&server.to_string(), mistake),
+        ProgramFault::Mistake(_, error) => answer_error(&server.to_string(), error),
     }
 }
 
-fn mistake_of(server: &str, mistake: &AnswerError) -> String {
-    match mistake {
+fn answer_error(server: &str, error: &AnswerError) -> String {
+    match error {
         AnswerError::NoObject => {
             t!("the answer from {server} is not a JSON object. Print debug output to standard error", server)
         }
         AnswerError::More => t!("{server} answered with more than one object on a line", server),
         AnswerError::UnknownField(field) => {
-            t!("the answer from {server} has an unknown field “{field}”", server, field = short(field))
+            t!("the answer from {server} has an unknown field “{field}”", server, field = shorten(field))
         }
         AnswerError::Lacks(place, field) => {
             t!("in the answer from {server}, “{place}” is missing the field “{field}”", server, place, field)
@@ -206,29 +206,30 @@ fn mistake_of(server: &str, mistake: &AnswerError) -> String {
     }
 }
 
-/// A text of the program under test, which may be of any length.
-fn short(text: &str) -> String {
+/// Truncates text from the program under test, which may be of any length.
+fn shorten(text: &str) -> String {
     truncated(text, 40)
 }
 
-/// `lab` without a program.
+/// Error for `lab` without a program.
 pub const NO_PROGRAM: Label = label!(
     "No program given. Put it after --, for example: raftglass lab -- python3 my_raft.py. For a template, run raftglass lab --new \
      python."
 );
-/// `lab --new` with something else than a language.
+/// Error for `lab --new` without a supported language.
 pub const NO_LANGUAGE: Label =
     label!("--new needs a language: raftglass lab --new python, or --new javascript.");
 pub const NO_PROCESSES: Label = label!(
     "The npm package cannot start your servers. Use a release binary, or run cargo install --path . in a clone of Raftglass."
 );
 pub const NO_MESSAGES: Label = label!("the servers sent no messages");
-/// For a failed run in whose trace no error is found.
+/// Note for a failed run whose trace has no error.
 pub const NOTHING_WRONG: Label = label!(
     "no message breaks Figure 2 in this run: check the timers, and which entries are applied and when"
 );
 pub const PRINTED: Label = label!("last lines of standard error:");
 
+/// Returns the error for an unknown test or part.
 pub fn no_test(word: &str) -> String {
     t!(
         "Unknown test or part “{word}”. raftglass lab --list lists the tests; the parts are elections, agreement and persistence.",
@@ -236,12 +237,14 @@ pub fn no_test(word: &str) -> String {
     )
 }
 
+/// Returns the error for a starter file that already exists.
 pub fn exists(file: &str) -> String {
     t!("{file} already exists. Rename it, or use another folder.", file)
 }
 
-pub fn begun(file: &str, by: &str) -> String {
-    t!("Created {file}. To test it: raftglass lab elections -- {by} {file}", file, by)
+/// Returns the message that a starter program was written, with the command that tests it.
+pub fn begun(file: &str, interpreter: &str) -> String {
+    t!("Created {file}. To test it: raftglass lab elections -- {by} {file}", file, by = interpreter)
 }
 
 pub fn progress(done: u64, all: u64, failed: u64) -> String {
@@ -252,11 +255,12 @@ pub fn passed(passed: usize, all: usize) -> String {
     t!("{passed} of {all} tests passed", passed, all)
 }
 
+/// Returns the note on tests that were skipped because the program does not persist its state.
 pub fn left_out(tests: usize) -> String {
     t!("{tests} tests with restarts were skipped, because the program has no disk", tests)
 }
 
-/// For a test that passed all its runs.
+/// Formats the number of runs of a test that passed them all.
 pub fn runs(runs: u64) -> String {
     t!("{runs} runs", runs)
 }
@@ -265,6 +269,7 @@ pub fn failed_runs(failed: u64, runs: u64) -> String {
     t!("{failed} of {runs} runs", failed, runs)
 }
 
+/// Formats a run's virtual duration and number of requests.
 pub fn took(time: Micros, requests: u64) -> String {
     t!("{seconds} s, {requests} requests", seconds = decimals(time.0, 6, 1), requests = grouped(requests))
 }
@@ -289,21 +294,22 @@ pub fn questions_about(trace: &str) -> String {
     t!("questions about this run: raftglass exam --trace {trace}", trace)
 }
 
+/// Returns the line with the command that reproduces a run.
 pub fn repeat(command: &str) -> String {
     t!("to reproduce: {command}", command)
 }
 
-/// The input line that a program failed on.
+/// Returns the line that shows the event on which a program failed.
 pub fn given(time: &str, line: &str) -> String {
     t!("input at {time}: {line}", time, line)
 }
 
-/// The program's reply to that line.
+/// Returns the line that shows a program's answer to that event.
 pub fn answer(line: &str) -> String {
     t!("answer: {line}", line)
 }
 
-/// A test's description; empty for an unknown name.
+/// Returns a test's description, or an empty string for an unknown name.
 pub fn about(test: &str) -> &'static str {
     match test {
         "InitialElection" => t!("a leader is elected and remains leader"),
@@ -331,51 +337,55 @@ pub fn about(test: &str) -> &'static str {
     }
 }
 
+/// Returns the error for a program that cannot be started.
 pub fn not_started(why: &str) -> String {
     t!("cannot start the program: {why}", why)
 }
 
+/// Formats the progress of a Maelstrom run.
 pub fn seconds_of(done: u64, all: u64) -> String {
     t!("{done} of {all} seconds", done, all)
 }
 
+/// Returns the success message of a Maelstrom run.
 pub fn answered(commands: usize) -> String {
     t!("{commands} commands were answered, and the history is linearizable", commands)
 }
 
-/// Why a run of Maelstrom nodes has failed, if it has.
-pub fn node_run(found: &maelstrom::Outcome) -> Option<String> {
+/// Explains why a Maelstrom run failed, or returns `None` if it passed.
+pub fn node_run(outcome: &maelstrom::Outcome) -> Option<String> {
     let nodes = |failure: &NodeFailure| match failure {
         NodeFailure::NotThere(node) => t!("{node} did not answer init within 15 seconds", node = name(*node)),
         NodeFailure::NoMessage(node, line) => t!(
             "{node} printed “{line}”, which is not a message. Print debug output to standard error",
             node = name(*node),
-            line = short(line)
+            line = shorten(line)
         ),
         NodeFailure::Ended(node) => t!("the program of {node} ended", node = name(*node)),
     };
-    let why = found.failure.as_ref().map(nodes);
-    let key = found.evidence.as_ref().and_then(|evidence| Some(evidence.operations.first()?.command.key()));
+    let why = outcome.failure.as_ref().map(nodes);
+    let key = outcome.evidence.as_ref().and_then(|evidence| Some(evidence.operations.first()?.command.key()));
     let why = why.or_else(|| key.map(|key| t!("the answers for key {key} are not linearizable: no order of the commands explains the last answer", key)));
-    let none = match found.answered {
+    let no_progress = match outcome.answered {
         (0, _) => Some(t!("no command was answered")),
         (_, 0) => Some(t!("no command was answered in the 10 seconds after the last fault")),
         _ => None,
     };
-    why.or_else(|| none.map(str::to_owned))
+    why.or_else(|| no_progress.map(str::to_owned))
 }
 
-/// The last answered commands on a key that is not linearizable.
-pub fn evidence(found: &maelstrom::Outcome) -> Vec<String> {
-    const SHOWN: usize = 10;
-    let Some(evidence) = &found.evidence else { return Vec::new() };
+/// Formats the last ten answered commands on the key that is not linearizable.
+pub fn evidence(outcome: &maelstrom::Outcome) -> Vec<String> {
+    const MAX_LINES: usize = 10;
+    let Some(evidence) = &outcome.evidence else { return Vec::new() };
     let answers =
         evidence.operations.iter().filter_map(|operation| Some((operation.answered.as_ref()?, operation)));
     let mut answers: Vec<_> = answers.collect();
     answers.sort_by_key(|((at, _), _)| *at);
-    let lines = answers.iter().skip(answers.len().saturating_sub(SHOWN)).map(|((at, answer), operation)| {
-        let (from, client, command) = (seconds(operation.invoked), operation.client, &operation.command);
-        format!("{from} – {}  c{client}: {command} → {answer}", seconds(*at))
-    });
+    let lines =
+        answers.iter().skip(answers.len().saturating_sub(MAX_LINES)).map(|((at, answer), operation)| {
+            let (from, client, command) = (seconds(operation.invoked), operation.client, &operation.command);
+            format!("{from} – {}  c{client}: {command} → {answer}", seconds(*at))
+        });
     lines.collect()
 }

@@ -6,26 +6,26 @@ use super::placeholders::fill;
 use std::fmt;
 use std::ops::Deref;
 
-/// A sentence or word in all languages. It dereferences to its text in the current one.
+/// A translatable text. Dereferences to its text in the current language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Label {
     english: &'static str,
-    place: u16,
+    index: u16,
 }
 
 impl Label {
     /// Called by `label!`. A missing translation is a compile error.
     pub(super) const fn new(english: &'static str) -> Label {
-        Label { english, place: catalogue::place(english) }
+        Label { english, index: catalogue::index_of(english) }
     }
 
-    /// The text in the current language.
+    /// Returns the text in the current language.
     pub fn say(self) -> &'static str {
-        translated(self.place).unwrap_or(self.english)
+        translated(self.index).unwrap_or(self.english)
     }
 
-    /// Fills the placeholders. The values come in the order in which the English first names them;
-    /// `t!` checks that.
+    /// Fills the placeholders. `values` must be in order of first appearance in the English text; `t!` checks
+    /// this.
     pub(super) fn fill(&self, values: &[&dyn fmt::Display]) -> String {
         fill(self.english, self.say(), values)
     }
@@ -45,7 +45,7 @@ impl fmt::Display for Label {
     }
 }
 
-/// A [`Label`]: see the module [`text`](crate).
+/// Creates a [`Label`]; see the [crate documentation](crate).
 macro_rules! label {
     ($english:literal) => {{
         // A `const` item forces evaluation at compile time.
@@ -54,7 +54,7 @@ macro_rules! label {
     }};
 }
 
-/// A sentence in the current language: see the module [`text`](crate).
+/// Formats a sentence in the current language; see the [crate documentation](crate).
 macro_rules! t {
     ($english:literal) => {{
         static SENTENCE: $crate::Label = label!($english);

@@ -1,10 +1,10 @@
-//! The languages, and the current one.
+//! The supported languages and the current language.
 
 use super::catalogue::Catalogue;
 use std::cell::Cell;
 
-/// Passes the languages other than English to another macro, a line each: the variant of [`Language`], the
-/// BCP 47 tag, which names the file in `locales/`, the native name, and the module for the catalogue.
+/// Invokes another macro with the languages other than English. Each line has the [`Language`] variant, the
+/// BCP 47 tag (which names the file in `locales/`), the native name, and the catalogue's module.
 #[macro_export]
 macro_rules! translations {
     ($then:ident) => {
@@ -18,7 +18,7 @@ macro_rules! languages {
     ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
         #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
         pub enum Language {
-            /// Needs no catalogue.
+            /// The source language, which needs no catalogue.
             #[default]
             English,
             $(#[doc = concat!("The language of [`", stringify!($module), "`](super::", stringify!($module), ").")] $language,)+
@@ -27,7 +27,7 @@ macro_rules! languages {
         impl Language {
             pub const ALL: [Language; 1 + [$($tag),+].len()] = [Language::English, $(Language::$language),+];
 
-            /// For the attribute `lang` (BCP 47): `en` or `zh-Hans`.
+            /// Returns the BCP 47 tag for the `lang` attribute: `en` or `zh-Hans`.
             pub const fn tag(self) -> &'static str {
                 match self {
                     Language::English => "en",
@@ -42,7 +42,8 @@ macro_rules! languages {
                 }
             }
 
-            /// The translations, for [`speak`]. The page loads them lazily.
+            /// Returns the catalogue for [`set_language`], or `None` for English. The page loads catalogues
+            /// lazily.
             pub fn catalogue(self) -> Option<Catalogue> {
                 match self {
                     Language::English => None,
@@ -55,7 +56,8 @@ macro_rules! languages {
 translations!(languages);
 
 impl Language {
-    /// Goes by the first part of the tag: `zh-CN` is Chinese, `en-GB` English.
+    /// Returns the language of a BCP 47 tag by its primary subtag: `zh-CN` is Chinese, and `en-GB` is
+    /// English.
     pub fn of_tag(tag: &str) -> Option<Language> {
         let first = tag.split('-').next()?.to_ascii_lowercase();
         Language::ALL.into_iter().find(|language| language.tag().split('-').next() == Some(&*first))
@@ -67,19 +69,19 @@ thread_local! {
     static CURRENT: Cell<Option<Catalogue>> = const { Cell::new(None) };
 }
 
-/// Switches to the language of a catalogue; `None` is English.
-pub fn speak(catalogue: Option<Catalogue>) {
+/// Sets the current thread's language to that of `catalogue`; `None` selects English.
+pub fn set_language(catalogue: Option<Catalogue>) {
     CURRENT.set(catalogue);
 }
 
-/// The current language.
+/// Returns the current language.
 pub fn language() -> Language {
     CURRENT.get().map_or(Language::English, Catalogue::language)
 }
 
-/// The translation at an index of the current catalogue; `None` in English.
-pub(super) fn translated(place: u16) -> Option<&'static str> {
-    CURRENT.get()?.sentence(place)
+/// Returns the translation at an index of the current catalogue, or `None` in English.
+pub(super) fn translated(index: u16) -> Option<&'static str> {
+    CURRENT.get()?.sentence(index)
 }
 
 #[cfg(test)]
@@ -87,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn languages_are_known_by_the_first_part_of_a_tag() {
+    fn matches_language_by_primary_subtag() {
         for (tag, language) in [
             ("en", Some(Language::English)),
             ("en-GB", Some(Language::English)),

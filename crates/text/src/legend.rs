@@ -1,4 +1,4 @@
-//! The legend of the ring and the logs.
+//! The legend for the cluster view and the logs.
 
 use crate::Label;
 use raftglass_raft::Index;
@@ -29,7 +29,7 @@ pub const ABOUT_MATCH: Label = label!("the leader knows that the server has the 
 pub const LEGEND_NEXT: Label = label!("nextIndex");
 pub const ABOUT_NEXT: Label = label!("the leader sends the server entries from here on");
 
-/// The tooltip of a mark at a log entry.
+/// Returns the tooltip of a marker at a log entry, such as commitIndex.
 pub fn mark_at(name: Label, index: Index, about: Label) -> String {
     t!("{name} {index}: {about}", name, index, about)
 }

@@ -4,7 +4,7 @@ pub use super::wrong_answers::why_wrong;
 use super::{Label, Language};
 use raftglass_practice::Kind;
 
-/// A part of the course, in the order of the paper; the first three are those of the lab of MIT 6.5840.
+/// A part of the course, in the order of the paper. The first three match the parts of the MIT 6.5840 lab.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
     Elections,
@@ -28,7 +28,7 @@ impl Part {
         }
     }
 
-    /// The matching part of that lab.
+    /// Returns the matching part of the MIT 6.5840 lab, such as `3A`.
     pub fn lab(self) -> Option<&'static str> {
         match self {
             Part::Elections => Some("3A"),
@@ -42,23 +42,23 @@ impl Part {
 /// A lesson. Its script is `www/lessons/NAME.raft`, in Chinese `www/lessons/zh/NAME.raft`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Lesson {
-    /// In file names and URLs.
+    /// The identifier used in file names and URLs.
     pub name: &'static str,
     pub part: Part,
     pub title: Label,
-    /// What to watch for.
+    /// A one-sentence summary.
     pub about: Label,
     pub minutes: u8,
-    /// The exam questions about it.
+    /// The kind of exam question that the lesson prepares for.
     pub questions: Kind,
 }
 
 const FOLDER: &str = "lessons/";
-pub(super) const ENDING: &str = ".raft";
+pub(super) const EXTENSION: &str = ".raft";
 /// The file extension in a SCORM package: some web servers do not serve unknown extensions.
-const PACKED: &str = ".txt";
+const SCORM_EXTENSION: &str = ".txt";
 
-/// In order: each question can be answered from the lessons before it.
+/// All lessons, ordered so that each question can be answered from the lessons before it.
 pub const LESSONS: &[Lesson] = &[
     lesson(
         Part::Elections,
@@ -266,74 +266,76 @@ const fn lesson(
 }
 
 impl Lesson {
+    /// Returns the lesson with this name.
     pub fn named(name: &str) -> Option<&'static Lesson> {
         LESSONS.iter().find(|lesson| lesson.name == name)
     }
 
-    /// The lesson whose English script has this path.
+    /// Returns the lesson whose English script has this path.
     pub fn at(path: &str) -> Option<&'static Lesson> {
         Lesson::named(name_at(path)?)
     }
 
-    /// The path of its script in the current language.
+    /// Returns the path of the lesson's script in the current language.
     pub fn path(&self) -> String {
-        translated(FOLDER, self.name)
+        localized_path(FOLDER, self.name)
     }
 
+    /// Returns the following lesson in `LESSONS`.
     pub fn next(&self) -> Option<&'static Lesson> {
-        let place = LESSONS.iter().position(|lesson| lesson == self)?;
-        LESSONS.get(place + 1)
+        let index = LESSONS.iter().position(|lesson| lesson == self)?;
+        LESSONS.get(index + 1)
     }
 }
 
-/// The path of a script in the current language.
-pub(super) fn translated(folder: &str, name: &str) -> String {
+/// Returns the path of a script in the current language.
+pub(super) fn localized_path(folder: &str, name: &str) -> String {
     let language = match super::language() {
         Language::English => "",
         Language::Chinese => "zh/",
     };
-    format!("{folder}{language}{name}{ENDING}")
+    format!("{folder}{language}{name}{EXTENSION}")
 }
 
-/// The name of the English script with this path, if it is in the folder.
-pub(super) fn name_in<'a>(folder: &str, address: &'a str) -> Option<&'a str> {
-    let file = address.strip_prefix(folder)?;
-    file.strip_suffix(ENDING).or_else(|| file.strip_suffix(PACKED))
+/// Returns the name of the English script with this path, if it is in `folder`.
+pub(super) fn name_in<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
+    let file = path.strip_prefix(folder)?;
+    file.strip_suffix(EXTENSION).or_else(|| file.strip_suffix(SCORM_EXTENSION))
 }
 
-/// The path of a script in a SCORM package: `lessons/figure-8-zh.txt`. Open edX finds a file by its base name
-/// only, so that differs between languages.
+/// Returns the path of a script in a SCORM package: `lessons/figure-8-zh.txt`. Open edX finds a file by its
+/// base name only, so each language needs its own.
 pub fn packed(path: &str) -> String {
-    let path = path.strip_suffix(ENDING).unwrap_or(path);
+    let path = path.strip_suffix(EXTENSION).unwrap_or(path);
     match path.split_once("/zh/") {
-        Some((folder, name)) => format!("{folder}/{name}-zh{PACKED}"),
-        None => format!("{path}{PACKED}"),
+        Some((folder, name)) => format!("{folder}/{name}-zh{SCORM_EXTENSION}"),
+        None => format!("{path}{SCORM_EXTENSION}"),
     }
 }
 
-/// Whether a script's path is one that [`packed`] makes.
-pub fn is_packed(address: &str) -> bool {
-    address.ends_with(PACKED) && (name_at(address).is_some() || super::challenges::name_at(address).is_some())
+/// Returns whether a script's path has the form that [`packed`] returns.
+pub fn is_packed(path: &str) -> bool {
+    path.ends_with(SCORM_EXTENSION) && (name_at(path).is_some() || super::challenges::name_at(path).is_some())
 }
 
-/// The path of a lesson's English script.
+/// Returns the path of a lesson's English script.
 pub fn address_of(name: &str) -> String {
-    format!("{FOLDER}{name}{ENDING}")
+    format!("{FOLDER}{name}{EXTENSION}")
 }
 
-/// The inverse of [`address_of`].
-pub fn name_at(address: &str) -> Option<&str> {
-    name_in(FOLDER, address)
+/// Returns the lesson name in a script's path; the inverse of [`address_of`].
+pub fn name_at(path: &str) -> Option<&str> {
+    name_in(FOLDER, path)
 }
 
 pub const LESSONS_TITLE: Label = label!("Lessons");
 
-/// The title and all names: `Lessons: first-election, split-vote`.
+/// Returns the title and the names of all lessons: `Lessons: first-election, split-vote`.
 pub fn names() -> String {
-    names_of(LESSONS_TITLE, LESSONS.iter().map(|lesson| lesson.name))
+    format_names(LESSONS_TITLE, LESSONS.iter().map(|lesson| lesson.name))
 }
 
-pub(super) fn names_of(title: Label, names: impl Iterator<Item = &'static str>) -> String {
+pub(super) fn format_names(title: Label, names: impl Iterator<Item = &'static str>) -> String {
     format!("{title}: {}", names.collect::<Vec<_>>().join(", "))
 }
 
@@ -344,7 +346,7 @@ pub const BACK: Label = super::first_minute::BACK;
 pub const STRAYED: Label = label!("You have changed this run. The script will continue from where it was.");
 pub const RETURN: Label = label!("Return to this step");
 pub const LEAVE: Label = label!("Leave");
-/// After a lesson's last step.
+/// Shown after a lesson's last step.
 pub const END: Label =
     label!("All servers are running again, with the usual timers. You can change anything.");
 pub const ALL_LESSONS: Label = label!("All lessons");
@@ -375,11 +377,12 @@ pub const TAKE_ALONG: Label = label!("Continue on another device");
 pub const TAKE_ALONG_ABOUT: Label = label!(
     "Open this link in another browser to continue there. Progress that is already saved there is kept."
 );
+/// Formats the number of completed items, such as `3 of 24 done`.
 pub fn done_of(done: usize, all: usize) -> String {
     t!("{done} of {all} done", done, all)
 }
 
-/// Shown while the run plays on to the right answer.
+/// Repeats the learner's answer while the run plays on to the correct one.
 pub fn guessed(answer: &str) -> String {
     t!("Your answer: {answer}", answer)
 }

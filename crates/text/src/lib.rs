@@ -25,13 +25,14 @@
 //!
 //! # Which language
 //!
-//! One is current at a time, chosen with [`speak`]; [`Label`]s are looked up when they are read, sentences when they are
-//! made. A sentence's index in the catalogue is computed at compile time, so a translation costs one array access.
-//! The English is compiled in where it is used; the Chinese is reached only through [`chinese::catalogue`], so that the
-//! page can load it lazily.
+//! [`set_language`] selects the current language. [`Label`]s are translated when they are read, and sentences
+//! when they are formatted. A sentence's index in the catalogue is computed at compile time, so a translation
+//! costs one array access. English is compiled in where it is used; Chinese is reachable only through
+//! [`chinese::catalogue`], so that the page can load it lazily.
 //!
-//! Code that stores a sentence, rather than its data, has to make it again when the language changes: on the page, parts
-//! are redrawn automatically, components take the [`Language`] as a property, and tools get a message.
+//! Code that stores a sentence instead of its data must format it again when the language changes: on the
+//! page, parts are redrawn automatically, components take the [`Language`] as a property, and tools get a
+//! message.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 // The crate is not public API.
@@ -41,60 +42,60 @@
 mod label;
 
 pub mod actions;
-mod answers;
+pub mod announcements;
+mod answer_explanations;
 mod assumptions;
 mod catalogue;
 pub mod challenges;
 pub mod cli;
 pub mod clients;
+mod command_status;
 mod commands;
 pub mod debugging;
 mod decisions;
 pub mod diagram;
-mod disks;
+mod disk_errors;
 pub mod embedding;
 mod entries;
 mod errors;
 pub mod events;
+mod exam_helpers;
 pub mod exams;
-pub mod finding;
+pub mod faq;
 pub mod first_minute;
-mod happenings;
+pub mod hints;
 #[cfg(all(feature = "yew", target_arch = "wasm32"))]
 mod html;
 mod inspector;
-mod keys;
 pub mod lab;
-mod labels;
 mod language;
 mod legend;
 pub mod lessons;
 mod log_comparisons;
-mod marking;
 pub mod markup;
 mod messages;
 mod misconceptions;
 mod network;
+mod notices;
+mod option_feedback;
+mod page_labels;
 pub mod palette;
 pub mod palette_synonyms;
 mod panels;
-mod phrases;
 pub mod picture;
 mod placeholders;
 #[cfg(test)]
 mod po;
 pub mod practice;
 pub mod practising;
-mod problems;
-pub mod promises;
-pub mod questions;
-mod reasons;
 pub mod rules;
+pub mod safety;
 pub mod scripts;
 mod servers;
 mod share;
+mod shortcuts;
+mod sim_events;
 pub mod solving;
-pub mod spoken;
 pub mod study;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -103,7 +104,7 @@ pub mod traces;
 mod units;
 mod violations;
 mod votes;
-mod why;
+mod why_card;
 pub mod write_raft;
 mod wrong_answers;
 
@@ -126,26 +127,33 @@ macro_rules! catalogues {
 }
 crate::translations!(catalogues);
 
-pub use answers::{CommandState, no_command, no_leader, not_taken, request};
 pub use catalogue::Catalogue;
-pub use commands::{EMPTY, command, command_in_short, letters, pairs_in_short};
+pub use command_status::{CommandState, no_command, no_leader, not_taken, request};
+pub use commands::{EMPTY, command, command_in_short, display_width, pairs_in_short};
 pub use decisions::{Sentence, decision};
-pub use disks::corruption;
+pub use disk_errors::corruption;
 pub use entries::*;
 pub use errors::refused;
-pub use happenings::{happening, stored};
 pub use inspector::*;
-pub use keys::*;
 pub use label::Label;
-pub use labels::*;
-pub use language::{Language, language, speak};
+pub use language::{Language, language, set_language};
 pub use legend::*;
 pub use messages::*;
 pub use network::*;
+pub use notices::*;
+pub use page_labels::*;
 pub use panels::*;
-pub use problems::*;
 pub use servers::*;
 pub use share::*;
+pub use shortcuts::*;
+pub use sim_events::{happening, stored};
 pub use units::*;
 pub use violations::*;
-pub use why::*;
+pub use why_card::*;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    announcements as spoken, display_width as letters, faq as questions, hints as finding,
+    safety as promises, set_language as speak,
+};

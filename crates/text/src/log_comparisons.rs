@@ -1,17 +1,17 @@
-//! Explanations that compare two logs: who gets a vote, what a follower appends, which log cannot exist.
+//! Explanations that compare two logs: for votes, appended entries and impossible logs.
 
-use super::phrases::terms;
+use super::exam_helpers::terms;
 use super::votes::vote;
 use raftglass_practice::{Flaw, ServerInScene};
 use raftglass_raft::{Entry, EntryId, Index, Term};
 
-/// Whether a server votes for a candidate in a new term, and why.
-pub(super) fn why_vote(voter: &ServerInScene, candidate: &ServerInScene) -> String {
+/// Explains whether a server votes for a candidate in a new term.
+pub(super) fn explain_vote(voter: &ServerInScene, candidate: &ServerInScene) -> String {
     vote((voter.id, voter.last()), (candidate.id, candidate.last()))
 }
 
-/// What is wrong with a log.
-pub(super) fn flaw(log: &[Term], flaw: &Flaw) -> String {
+/// Explains why a log is impossible.
+pub(super) fn explain_flaw(log: &[Term], flaw: &Flaw) -> String {
     let term = |index: Index| log.get(index.previous().0 as usize).copied().unwrap_or_default();
     match flaw {
         Flaw::Falls(index) => t!(
@@ -38,7 +38,7 @@ pub(super) fn flaw(log: &[Term], flaw: &Flaw) -> String {
         ),
         Flaw::Gap(index) => t!(
             "{log} is impossible: leaders and followers leave no gap, and index {index} is empty.",
-            log = gaps(log),
+            log = log_with_gaps(log),
             index
         ),
         Flaw::Unsent { leader, at } => t!(
@@ -57,27 +57,27 @@ pub(super) fn flaw(log: &[Term], flaw: &Flaw) -> String {
     }
 }
 
-/// A log within a sentence, which no line breaks.
+/// Formats a log with non-breaking spaces, for use within a sentence.
 fn without_breaks(log: &[Term]) -> String {
     terms(log).replace(' ', "\u{a0}")
 }
 
-/// A log with a dash at each index that has no entry.
-pub(super) fn gaps(log: &[Term]) -> String {
+/// Formats a log with a dash at each index that has no entry.
+pub(super) fn log_with_gaps(log: &[Term]) -> String {
     let sign = |term: &Term| if *term == Term(0) { "–".to_owned() } else { term.to_string() };
     log.iter().map(sign).collect::<Vec<_>>().join(" ")
 }
 
-/// What a follower does with the entries that it accepts.
-pub(super) fn why_appended(server: &ServerInScene, prev_log: EntryId, entries: &[Entry]) -> String {
+/// Explains what a follower does with the entries that it accepts.
+pub(super) fn explain_append(server: &ServerInScene, prev_log: EntryId, entries: &[Entry]) -> String {
     let to = server.id;
     let own = server.log.iter().skip(prev_log.index.0 as usize);
     let conflict = own.zip(entries).position(|(own, new)| *own != new.term);
     match conflict {
-        Some(place) => t!(
+        Some(offset) => t!(
             "{to}'s entry {index} conflicts with the new one, so {to} deletes it and all after it, and appends the new entries.",
             to,
-            index = prev_log.index.plus(place + 1)
+            index = prev_log.index.plus(offset + 1)
         ),
         None if prev_log.index.plus(entries.len()) <= server.last().index => {
             t!("{to} has these entries already. Nothing conflicts, so it deletes nothing.", to)
@@ -90,8 +90,8 @@ pub(super) fn why_appended(server: &ServerInScene, prev_log: EntryId, entries: &
     }
 }
 
-/// How far a follower commits.
-pub(super) fn why_commits(leader_commit: Index, last_new: Index) -> String {
+/// Explains how far a follower advances its commitIndex.
+pub(super) fn explain_follower_commit(leader_commit: Index, last_new: Index) -> String {
     t!(
         "commitIndex only rises, to leaderCommit ({leader_commit}) at most, and not beyond the last entry received ({last_new}).",
         leader_commit,

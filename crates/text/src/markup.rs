@@ -1,6 +1,6 @@
 //! Escaping for HTML and SVG.
 
-/// Safe between tags and in double quotes.
+/// Escapes text for use between tags and in double-quoted attributes.
 pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

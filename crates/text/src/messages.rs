@@ -2,7 +2,7 @@
 
 use raftglass_raft::{Kind, Message};
 
-/// The paper's name, with a note if it is a heartbeat.
+/// Returns the paper's name for a message's kind, with a note if it is a heartbeat.
 pub fn message_kind(message: &Message) -> &'static str {
     match message.kind() {
         Kind::AppendEntries if message.is_heartbeat() => t!("AppendEntries (heartbeat)"),
@@ -10,7 +10,7 @@ pub fn message_kind(message: &Message) -> &'static str {
     }
 }
 
-/// The accessible name of a message.
+/// Returns the accessible name of a message.
 pub fn message_name(message: &Message) -> String {
     let Message { from, to, term, .. } = message;
     t!("{kind} from {from} to {to}, term {term}", kind = message_kind(message), from, to, term)

@@ -3,6 +3,7 @@
 use super::Label;
 use raftglass_practice::Misconception;
 
+/// Returns the feedback for a wrong answer that results from this misconception.
 pub fn misconception(misconception: Misconception) -> Label {
     match misconception {
         Misconception::LongerLog => label!(

@@ -41,42 +41,47 @@ pub mod knobs {
 
 pub const HINT_NOTHING_ARRIVES: Label = label!("No leader is possible: every message is lost.");
 
-pub fn hint_no_election(takes: Micros, patience: Micros) -> String {
+/// Returns the warning that collecting votes can take longer than the longest election timeout.
+pub fn hint_no_election(duration: Micros, timeout: Micros) -> String {
     t!(
         "No election can succeed: collecting votes takes up to {takes}, but a candidate starts over after \
          {patience} at most (§5.6).",
-        takes = milliseconds(takes.0),
-        patience = milliseconds(patience.0)
+        takes = milliseconds(duration.0),
+        patience = milliseconds(timeout.0)
     )
 }
 
-pub fn hint_elections_repeat(takes: Micros, patience: Micros) -> String {
+/// Returns the warning that collecting votes can take longer than the shortest election timeout.
+pub fn hint_elections_repeat(duration: Micros, timeout: Micros) -> String {
     t!(
         "Some elections may fail: collecting votes takes up to {takes}, but a candidate may start over \
          after {patience} (§5.6: broadcastTime ≪ electionTimeout).",
-        takes = milliseconds(takes.0),
-        patience = milliseconds(patience.0)
+        takes = milliseconds(duration.0),
+        patience = milliseconds(timeout.0)
     )
 }
 
-pub fn hint_no_leader_lasts(takes: Micros, patience: Micros) -> String {
+/// Returns the warning that heartbeats can be further apart than the longest election timeout.
+pub fn hint_no_leader_lasts(duration: Micros, timeout: Micros) -> String {
     t!(
         "No leader can last: heartbeats arrive up to {takes} apart, but every follower starts an election \
          after {patience} at most (§5.6).",
-        takes = milliseconds(takes.0),
-        patience = milliseconds(patience.0)
+        takes = milliseconds(duration.0),
+        patience = milliseconds(timeout.0)
     )
 }
 
-pub fn hint_leaders_deposed(takes: Micros, patience: Micros) -> String {
+/// Returns the warning that heartbeats can be further apart than the shortest election timeout.
+pub fn hint_leaders_deposed(duration: Micros, timeout: Micros) -> String {
     t!(
         "A healthy leader may be replaced: heartbeats arrive up to {takes} apart, but a follower may start \
          an election after {patience} (§5.6: broadcastTime ≪ electionTimeout).",
-        takes = milliseconds(takes.0),
-        patience = milliseconds(patience.0)
+        takes = milliseconds(duration.0),
+        patience = milliseconds(timeout.0)
     )
 }
 
+/// Returns the warning that the range of election timeouts is too narrow to avoid split votes.
 pub fn hint_votes_split(range: Micros, request: Micros) -> String {
     t!(
         "Votes will be split: election timeouts differ by at most {range}, but a candidate's request takes \
@@ -86,6 +91,7 @@ pub fn hint_votes_split(range: Micros, request: Micros) -> String {
     )
 }
 
+/// Returns the warning that lost heartbeats will cause an election about once per `every`.
 pub fn hint_heartbeats_lost(loss: &str, in_a_row: u32, every: Micros) -> String {
     let missed = if in_a_row == 1 {
         t!("a heartbeat").to_string()
@@ -95,42 +101,43 @@ pub fn hint_heartbeats_lost(loss: &str, in_a_row: u32, every: Micros) -> String 
     t!(
         "Healthy leaders will be replaced. {loss} of all messages are lost, so about every {every} a follower misses {missed} and starts an election (§5.2).",
         loss,
-        every = roughly(every),
+        every = approximate_duration(every),
         missed
     )
 }
 
-/// A mean length of time, roughly.
-fn roughly(length: Micros) -> String {
+/// Formats a duration, rounded down to 10 ms or to whole seconds.
+fn approximate_duration(length: Micros) -> String {
     let tenths = length.0 / 100_000;
     if tenths < 10 { format!("{} ms", (length.0 / 10_000).max(1) * 10) } else { format!("{} s", tenths / 10) }
 }
 
-pub fn settings_are_good(heartbeats: Micros, votes: Micros, patience: Micros) -> String {
+/// Returns the note that the timing settings allow a stable leader.
+pub fn settings_are_good(heartbeats: Micros, votes: Micros, timeout: Micros) -> String {
     t!(
         "A leader can last with these settings: heartbeats arrive at most {heartbeats} apart, collecting \
          votes takes at most {votes}, and a follower waits at least {patience} (§5.6).",
         heartbeats = milliseconds(heartbeats.0),
         votes = milliseconds(votes.0),
-        patience = milliseconds(patience.0)
+        patience = milliseconds(timeout.0)
     )
 }
 
 // Groups.
 
-/// The groups of a network, in short: `S1 S2 | S3 S4 S5`.
+/// Formats the groups of a partition: `S1 S2 | S3 S4 S5`.
 pub fn groups_in_short(groups: impl Iterator<Item = ServerSet>) -> String {
     let named =
         |group: ServerSet| group.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(" ");
     groups.map(named).collect::<Vec<_>>().join(" | ")
 }
 
-/// A partition, for screen readers.
+/// Describes a partition for screen readers.
 pub fn parted(groups: impl Iterator<Item = ServerSet>, explained: &str) -> String {
     t!("The network is partitioned: {groups}. {explained}", groups = groups_in_short(groups), explained)
 }
 
-/// Which of the groups can elect a leader and commit.
+/// Explains which group of a partition can elect a leader and commit.
 pub fn groups_explained(groups: &[ServerSet], members: ServerSet) -> String {
     let majority = members.majority();
     match groups.iter().find(|group| group.len() >= majority) {
@@ -159,18 +166,19 @@ pub fn groups_explained(groups: &[ServerSet], members: ServerSet) -> String {
     }
 }
 
-pub fn group_letter(place: usize) -> &'static str {
-    ["A", "B", "C", "D", "E", "F", "G", "H", "I"].get(place).copied().unwrap_or("…")
+/// Returns the letter of the partition group at `index`, starting with `A`.
+pub fn group_letter(index: usize) -> &'static str {
+    ["A", "B", "C", "D", "E", "F", "G", "H", "I"].get(index).copied().unwrap_or("…")
 }
 
 // Links.
 
-/// One direction of a link.
+/// Formats one direction of a link: `S1 → S3`.
 pub fn way(from: ServerId, to: ServerId) -> String {
     format!("{from} → {to}")
 }
 
-/// The state of a slow direction; the next three are the other states.
+/// Describes a slowed direction of a link. The other states are `WHOLE`, `CUT` and `CUT_OFF`.
 pub fn slow_direction(Span { min, max }: Span) -> String {
     t!("slow, {min} to {max} ms longer", min = thousandths(min.0), max = thousandths(max.0))
 }
@@ -179,7 +187,7 @@ pub const WHOLE: Label = label!("working");
 pub const CUT: Label = label!("cut");
 pub const CUT_OFF: Label = label!("a server is disconnected");
 
-/// What a direction of a link is, in full: `S1 → S3: cut`.
+/// Formats a direction of a link with its state: `S1 → S3: cut`.
 pub fn link_direction_state(from: ServerId, to: ServerId, state: &str) -> String {
     format!("{}: {state}", way(from, to))
 }
@@ -188,12 +196,12 @@ pub fn link_title(one: ServerId, other: ServerId) -> String {
     t!("Link {one} – {other}", one, other)
 }
 
-/// The accessible name of a link.
-pub fn link_name(one: ServerId, other: ServerId, ways: &str) -> String {
-    t!("{link}. {ways}", link = link_title(one, other), ways)
+/// Returns the accessible name of a link. `directions` describes the state of both directions.
+pub fn link_name(one: ServerId, other: ServerId, directions: &str) -> String {
+    t!("{link}. {ways}", link = link_title(one, other), ways = directions)
 }
 
-/// The buttons of a link.
+/// Labels of the buttons for a link.
 pub mod ways {
     use crate::Label;
 
@@ -203,12 +211,12 @@ pub mod ways {
     pub const BOTH: Label = label!("Both directions");
 }
 
-/// The accessible name of a button for one direction of a link.
+/// Returns the accessible name of a button for one direction of a link.
 pub fn link_direction_button(label: Label, from: ServerId, to: ServerId) -> String {
     format!("{label} {}", way(from, to))
 }
 
-/// The accessible name of a button for both directions.
+/// Returns the accessible name of a button for both directions of a link.
 pub fn link_button(label: Label, one: ServerId, other: ServerId) -> String {
     t!("{label} {one} – {other}, both directions", label, one, other)
 }
@@ -224,14 +232,14 @@ pub const ISOLATE: Label = label!("Isolate the leader");
 pub const HEAL_ALL: Label = label!("Heal all links");
 pub const HEAL_SHORT: Label = label!("Heal");
 
-/// For screen readers, between a server and the letter of its group.
+/// Text between a server and the letter of its group, for screen readers.
 pub const IN_GROUP: Label = label!(" in group ");
 
 pub const LINKS: Label = label!("Links");
 pub const LINKS_ABOUT: Label =
     label!("Rows send, columns receive. Click a link to cut it, again to slow it down, again to restore it.");
 pub const DIALS: Label = label!("Settings");
-/// Resets all settings to those at the start of the run.
+/// Label of the button that resets all settings to those at the start of the run.
 pub const RESET_SETTINGS: Label = label!("Reset");
 pub const CHAOS: Label = label!("Chaos");
 pub const CHAOS_ABOUT: Label = label!("Causes random faults, all of a kind that Raft must survive.");
@@ -240,7 +248,7 @@ pub const HEAL_EVERYTHING: Label = label!("Heal everything");
 pub const HEAL_EVERYTHING_ABOUT: Label =
     label!("Restore all links, servers and disks, and release held messages. Settings stay as they are.");
 
-/// The name of a chaos level.
+/// Returns the name of a chaos level.
 pub fn dose(dose: Option<Dose>) -> &'static str {
     match dose {
         None => t!("off"),
@@ -250,7 +258,7 @@ pub fn dose(dose: Option<Dose>) -> &'static str {
     }
 }
 
-/// The faults of a chaos level.
+/// Describes the faults of a chaos level.
 pub fn chaos_level_faults(dose: Option<Dose>) -> &'static str {
     match dose {
         None => t!("No random faults."),
@@ -262,7 +270,7 @@ pub fn chaos_level_faults(dose: Option<Dose>) -> &'static str {
     }
 }
 
-/// The accessible name of a setting's field.
+/// Returns the accessible name of a setting's field.
 pub fn knob_field(name: Label, unit: &str) -> String {
     t!("{name} in {unit}", name, unit)
 }
@@ -271,6 +279,7 @@ pub fn not_a_number(typed: &str, unit: &str) -> String {
     t!("“{typed}” is not a number in {unit}. The setting has not changed.", typed, unit)
 }
 
+/// Returns the error for a number whose separator could be a thousands separator or a decimal point.
 pub fn two_numbers(typed: &str, thousands: &str, decimal: &str) -> String {
     t!(
         "“{typed}” could mean {thousands} or {decimal}: type one of these. The setting has not changed.",
@@ -280,23 +289,23 @@ pub fn two_numbers(typed: &str, thousands: &str, decimal: &str) -> String {
     )
 }
 
-pub fn out_of_range(typed: &str, least: &str, most: &str) -> String {
+pub fn out_of_range(typed: &str, min: &str, max: &str) -> String {
     t!(
         "“{typed}” is out of range: this setting goes from {least} to {most}. It has not changed.",
         typed,
-        least,
-        most
+        least = min,
+        most = max
     )
 }
 
-// The stage.
+// The cluster view.
 
-/// The button on the stage that turns line drawing on.
+/// Label of the button that starts drawing a partition line.
 pub const PARTITION: Label = label!("Partition");
 pub const PARTITION_ABOUT: Label = label!(
     "Draw a line between servers, or drag a server into another group. Hold Shift to draw a line at any \
      time"
 );
 pub const DRAW: Label = label!("Draw a line");
-/// Continues [`DRAW`].
+/// The rest of the sentence that begins with [`DRAW`].
 pub const DRAW_NOW: Label = label!("between servers, or drag a server into another group.");

@@ -9,7 +9,7 @@ pub const KEY_PALETTE: Label = label!("search: answers to questions, and everyth
 pub const PALETTE_ABOUT: Label = label!("Search for answers and commands (Ctrl K)");
 /// The accessible name of the input field.
 pub const PALETTE_LINE: Label = label!("Question or command");
-/// Its placeholder.
+/// The placeholder of the input field.
 pub const PALETTE_HINT: Label = label!("Ask about Raft, or type a command");
 pub const PALETTE_LIST: Label = label!("Suggestions");
 pub const PALETTE_WHOLE: Label = label!("Press Enter to run this line.");
@@ -24,6 +24,7 @@ pub fn line_failed(line: &str, why: &str) -> String {
     t!("{line}: {why}", line, why)
 }
 
+/// Prefixes a syntax error with its column.
 pub fn in_column(column: usize, mistake: &str) -> String {
     t!("Column {column}: {mistake}", column, mistake)
 }
@@ -32,7 +33,7 @@ pub fn nothing_found(line: &str) -> String {
     t!("Nothing found for “{line}”. Learn has lessons and short answers.", line)
 }
 
-/// The description of a script command; empty for any other word.
+/// Returns the description of a script command, or an empty string for any other word.
 pub fn command_explained(word: &str) -> &'static str {
     match word {
         "elect" => t!("let a server start elections until it leads"),
@@ -78,6 +79,7 @@ fn verb_explained(verb: Verb) -> &'static str {
 
 const RULE: Label = label!("a rule of the paper");
 
+/// Returns the description of a setting in a script's first line.
 pub fn setting_explained(name: &str) -> &'static str {
     match name {
         "engine" => t!("engine version"),
@@ -106,7 +108,7 @@ pub fn setting_explained(name: &str) -> &'static str {
     }
 }
 
-/// The description of a word within a line; empty if it needs none.
+/// Returns the description of a keyword within a line, or an empty string if it needs none.
 pub fn word_explained(word: &str) -> &'static str {
     match word {
         "within" => t!("time limit"),
@@ -145,11 +147,12 @@ pub fn word_explained(word: &str) -> &'static str {
     }
 }
 
-/// Describes a suggestion, like the next two.
+/// Description of a suggestion, like `ON_ITS_WAY` and `FOR_EXAMPLE`.
 pub const A_SERVER: Label = label!("server");
 pub const ON_ITS_WAY: Label = label!("in flight");
 pub const FOR_EXAMPLE: Label = label!("for example");
 
+/// Returns the name of the command that switches to `language`.
 pub fn speak_in(language: Language) -> String {
     t!("Language: {name}", name = language.own_name())
 }
@@ -187,17 +190,17 @@ pub fn show_panel(panel: &str) -> String {
     t!("Show {panel}", panel)
 }
 
-/// The heading of a server's context menu.
+/// Returns the heading of a server's context menu.
 pub fn in_role(server: ServerId, role: &str) -> String {
     t!("{server}, {role}", server, role)
 }
 
-/// The heading of a message's context menu.
+/// Returns the heading of a message's context menu.
 pub fn message(kind: &str, from: &str, to: &str) -> String {
     t!("{kind}, {from} → {to}", kind, from, to)
 }
 
-/// The heading of a log entry's context menu.
+/// Returns the heading of a log entry's context menu.
 pub fn entry_of(server: ServerId, index: u64, term: u64) -> String {
     t!("{server}, entry {index} of term {term}", server, index, term)
 }
@@ -206,7 +209,7 @@ pub const LOOK_INTO: Label = label!("Show the server's details");
 pub const PROPOSE_AGAIN: Label = label!("Send the command again");
 pub const KEY_MENU: Label = label!("menu of the focused server or message; also right-click or long press");
 
-/// What `theme` may be.
+/// The valid values of the URL parameter `theme`.
 pub const FITS_THEME: Label = label!("light, dark or auto");
 
 pub const FIRST_THINGS: Label = label!("First things to try");
@@ -225,7 +228,7 @@ pub const WATCH_CUT: Label = label!(
     "The old leader is left in a minority and can no longer commit. The majority elects a new leader in a \
      higher term. “Heal” reconnects them."
 );
-/// Marks one of the first things to try.
+/// Marks a completed item in the list of first things to try.
 pub const TRIED: Label = label!("done");
 pub const ALL_TRIED: Label =
     label!("Lessons, challenges and exam questions are under Learn. Ctrl K finds everything else.");
@@ -243,12 +246,12 @@ pub const KEY_PRESENT: Label = label!(
      exit"
 );
 
-/// In presenter mode.
+/// Formats the seed for presenter mode.
 pub fn seed(seed: u64) -> String {
     t!("seed {seed}", seed)
 }
 
-/// The palette's footer.
+/// The key hints in the palette's footer.
 pub const PALETTE_KEYS: [(&str, Label); 4] = [
     ("↑↓", label!("choose")),
     ("Tab", label!("complete")),
@@ -262,22 +265,22 @@ mod tests {
     use raftglass_script::script::{CompletionContext, OfferKind, complete};
     use raftglass_sim::{Setup, World};
 
-    fn sorts(line: &str) -> Vec<OfferKind> {
-        let around = CompletionContext::of(&World::new(Setup::new(1, 3)).expect("a world"));
-        complete(line, line.len(), &around).into_iter().map(|offer| offer.sort).collect()
+    fn suggestion_kinds(line: &str) -> Vec<OfferKind> {
+        let context = CompletionContext::of(&World::new(Setup::new(1, 3)).expect("a world"));
+        complete(line, line.len(), &context).into_iter().map(|suggestion| suggestion.sort).collect()
     }
 
     #[test]
-    fn all_that_a_line_begins_with_is_explained() {
-        for sort in sorts("") {
+    fn every_command_has_a_description() {
+        for sort in suggestion_kinds("") {
             let OfferKind::Command(word) = sort else { panic!("{sort:?}") };
             assert!(!command_explained(word).is_empty(), "{word}");
         }
     }
 
     #[test]
-    fn settings_that_are_no_rules_are_explained() {
-        let explained = sorts("raftglass ").into_iter().filter(|sort| {
+    fn non_rule_settings_have_descriptions() {
+        let explained = suggestion_kinds("raftglass ").into_iter().filter(|sort| {
             let OfferKind::Setting(name) = sort else { panic!("{sort:?}") };
             setting_explained(name) != RULE.say()
         });

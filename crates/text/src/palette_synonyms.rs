@@ -21,7 +21,7 @@ pub const KEYS: Label = label!("help hotkeys");
 pub const SAFETY: Label = label!("invariants properties bugs");
 pub const LOGS: Label = label!("state machine entries");
 
-/// The synonyms of a script command; empty if it has none.
+/// Returns the search synonyms of a script command, or an empty string if it has none.
 pub fn for_line(word: &str) -> &'static str {
     match word {
         "crash" => t!("kill shut down turn off fail"),

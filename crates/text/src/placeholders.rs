@@ -2,18 +2,18 @@
 
 use std::fmt::{Display, Write as _};
 
-/// A sentence up to its first name in braces, the name, and the rest.
-fn first_name(sentence: &str) -> Option<(&str, &str, &str)> {
+/// Splits a sentence at its first placeholder into the text before, the name, and the text after.
+fn split_at_placeholder(sentence: &str) -> Option<(&str, &str, &str)> {
     let (before, rest) = sentence.split_once('{')?;
     let (name, after) = rest.split_once('}')?;
     Some((before, name, after))
 }
 
-/// The names of a sentence in the order of their first appearance.
+/// Returns a sentence's placeholder names in order of first appearance.
 fn names(sentence: &str) -> Vec<&str> {
     let mut names = Vec::new();
     let mut rest = sentence;
-    while let Some((_, name, after)) = first_name(rest) {
+    while let Some((_, name, after)) = split_at_placeholder(rest) {
         if !names.contains(&name) {
             names.push(name);
         }
@@ -22,12 +22,12 @@ fn names(sentence: &str) -> Vec<&str> {
     names
 }
 
-/// A sentence with values in place of its names. `english` says in which order the values come.
+/// Replaces the placeholders of `sentence` with `values`, whose order is defined by `english`.
 pub(super) fn fill(english: &str, sentence: &str, values: &[&dyn Display]) -> String {
     let names = names(english);
     let mut filled = String::with_capacity(sentence.len());
     let mut rest = sentence;
-    while let Some((before, name, after)) = first_name(rest) {
+    while let Some((before, name, after)) = split_at_placeholder(rest) {
         filled.push_str(before);
         if let Some(value) = names.iter().position(|known| *known == name).and_then(|at| values.get(at)) {
             // Writing to a string does not fail.
@@ -39,7 +39,8 @@ pub(super) fn fill(english: &str, sentence: &str, values: &[&dyn Display]) -> St
     filled
 }
 
-/// A compile error unless these are the sentence's placeholders, in the order of their first appearance.
+/// Panics unless `names` are the sentence's placeholders in order of first appearance. `t!` calls this at
+/// compile time.
 pub(super) const fn assert_names(sentence: &str, names: &[&str]) {
     let text = sentence.as_bytes();
     let (mut at, mut known) = (0, 0);
@@ -47,14 +48,14 @@ pub(super) const fn assert_names(sentence: &str, names: &[&str]) {
         if known < names.len() && equals_at(text, start, end, names[known].as_bytes()) {
             known += 1;
         } else if !contains(names, known, text, start, end) {
-            panic!("the names after a sentence are not those in its braces, in their order");
+            panic!("the arguments do not match the sentence's placeholders in order");
         }
         at = end;
     }
-    assert!(known == names.len(), "a name after a sentence does not stand in its braces");
+    assert!(known == names.len(), "an argument has no placeholder in the sentence");
 }
 
-/// Where the next name after a place begins and ends, without its braces.
+/// Returns the byte range of the first placeholder name at or after `from`, without its braces.
 const fn next_name(text: &[u8], from: usize) -> Option<(usize, usize)> {
     let mut at = from;
     while at < text.len() && text[at] != b'{' {
@@ -100,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_go_where_their_names_stand() {
+    fn fills_placeholders_by_name() {
         let english = "{server} sends {kind} to {to}; {to} waits for {server}.";
         let values: [&dyn Display; 3] = [&"S1", &"it", &2];
         assert_eq!(fill(english, english, &values), "S1 sends it to 2; 2 waits for S1.");
@@ -111,13 +112,13 @@ mod tests {
     }
 
     #[test]
-    fn names_are_given_in_their_order() {
+    fn arguments_must_match_placeholder_order() {
         assert_names("{a} {b} {a} {c}", &["a", "b", "c"]);
-        let refused = |sentence: &'static str, names: &'static [&'static str]| {
+        let rejects = |sentence: &'static str, names: &'static [&'static str]| {
             std::panic::catch_unwind(|| assert_names(sentence, names)).is_err()
         };
-        assert!(refused("{a} {b}", &["b", "a"]));
-        assert!(refused("{a} {b}", &["a"]));
-        assert!(refused("{a}", &["a", "b"]));
+        assert!(rejects("{a} {b}", &["b", "a"]));
+        assert!(rejects("{a} {b}", &["a"]));
+        assert!(rejects("{a}", &["a", "b"]));
     }
 }

@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_compared_as_sets() {
+    fn placeholders_are_compared_as_sets() {
         let same_names = |one, other| placeholders(one) == placeholders(other);
         assert!(same_names("{a} and {b}", "{b}、{a}"));
         assert!(same_names("{a}: {b} of {a}", "{b}{a}"));
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sentence_of_one_language_must_be_in_all() {
+    fn every_language_must_have_every_sentence() {
         let all = parse_body(BODY).expect("a valid file");
         let english = sentences([&all[1..], &all].into_iter());
         assert_eq!(ordered(&all, &english), Ok(vec!["\"Halt\"", "{b}: {a}"]));

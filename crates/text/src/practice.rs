@@ -1,12 +1,12 @@
 //! The wording of exam questions and of their options.
 
+pub use super::answer_explanations::{reason, why};
 pub use super::assumptions::assumed;
-use super::log_comparisons::gaps;
-pub use super::marking::reasons;
+use super::exam_helpers::join_list;
+pub use super::exam_helpers::{cluster_size, sentences, terms};
+use super::log_comparisons::log_with_gaps;
 pub use super::misconceptions::misconception;
-use super::phrases::listed;
-pub use super::phrases::{cluster_size, sentences, terms};
-pub use super::reasons::{reason, why};
+pub use super::option_feedback::reasons;
 use super::{Label, study};
 use raftglass_practice::{
     AfterStory, Answer, Applied, Claim, Committed, Elected, Forgotten, IncomingMessage, Kind, Level, Outcome,
@@ -16,7 +16,7 @@ use raftglass_raft::{Body, EntryId, Message, ServerSet, Term};
 use raftglass_script::script::{Condition, Fact, Line, LogEntry, ServerSelector, Step, Wait};
 use raftglass_sim::Action;
 
-/// The title of a kind of question.
+/// Returns the title of a kind of question.
 pub fn kind(kind: Kind) -> Label {
     match kind {
         Kind::Elected => label!("Who can be elected?"),
@@ -33,6 +33,7 @@ pub fn kind(kind: Kind) -> Label {
     }
 }
 
+/// Returns the label of a difficulty level.
 pub fn level(level: Level) -> Label {
     match level {
         Level::Easy => label!("Easy"),
@@ -41,7 +42,7 @@ pub fn level(level: Level) -> Label {
     }
 }
 
-/// The question itself.
+/// Returns the prompt of a question.
 pub fn asked(question: &Question) -> String {
     if let Some(number) = question.name.study() {
         return study::asked(number).to_owned();
@@ -58,7 +59,7 @@ pub fn asked(question: &Question) -> String {
             term,
             known
         ),
-        // Its servers have restarted.
+        // The servers have restarted, so none is leader.
         Prompt::Committed(Committed { leader, .. })
             if question.scene.server(*leader).is_some_and(|server| !server.leads) =>
         {
@@ -90,9 +91,9 @@ pub fn asked(question: &Question) -> String {
         Prompt::Story(AfterStory::Logs) => {
             t!("Which commands are in the logs of all servers in the end?").to_owned()
         }
-        Prompt::Story(AfterStory::NextLeader { back, term, .. }) => t!(
+        Prompt::Story(AfterStory::NextLeader { back: rejoining, term, .. }) => t!(
             "{back} was cut off and started elections by itself. Now the network is whole again, and {back}'s RequestVote of term {term} reaches all others. Who can lead next, and in which term at the earliest?",
-            back,
+            back = rejoining,
             term
         ),
         Prompt::Changed(..) | Prompt::Forgotten(..) => {
@@ -110,7 +111,7 @@ pub fn asked(question: &Question) -> String {
     }
 }
 
-/// One sentence for each step.
+/// Returns one sentence for each step of a question's story.
 pub fn story(question: &Question) -> Vec<String> {
     question.story.iter().map(story_step).collect()
 }
@@ -139,12 +140,12 @@ fn story_step(event: &StoryEvent) -> String {
     }
 }
 
-/// `{S1, S2}`, so that two groups are told apart.
+/// Formats a partition group in braces: `{S1, S2}`.
 fn group(servers: ServerSet) -> String {
-    format!("{{{}}}", listed(servers.iter()))
+    format!("{{{}}}", join_list(servers.iter()))
 }
 
-/// A message with its arguments, and what it asks of the learner.
+/// Describes an arriving message with its arguments, and asks what the recipient does.
 fn arriving_message(IncomingMessage { message, late }: &IncomingMessage) -> String {
     let Message { from, to, term, body } = message;
     match body {
@@ -176,12 +177,12 @@ fn arriving_message(IncomingMessage { message, late }: &IncomingMessage) -> Stri
             index = last_log.index,
             last = last_log.term
         ),
-        // No question is about others.
+        // No question uses other messages.
         _ => String::new(),
     }
 }
 
-/// The text of an option.
+/// Returns the text of an answer option.
 pub fn claim(claim: &Claim) -> String {
     match claim {
         Claim::Server(server) => server.to_string(),
@@ -189,21 +190,21 @@ pub fn claim(claim: &Claim) -> String {
         Claim::Nobody => t!("No server").to_owned(),
         Claim::That(statement) => statement_text(*statement),
         Claim::Study { number, place } => study::answer(*number, *place).to_owned(),
-        Claim::Log(log) => gaps(log),
+        Claim::Log(log) => log_with_gaps(log),
         Claim::Outcome(outcome) => self::outcome(outcome),
         Claim::Command(command) => command.clone(),
         Claim::Breaks(Some(invariant)) => super::invariant_name(*invariant).to_owned(),
         Claim::Breaks(None) => t!("No property").to_owned(),
         Claim::Leads { servers, term } => {
-            t!("in term {term}: {servers}", term, servers = listed(servers.iter()))
+            t!("in term {term}: {servers}", term, servers = join_list(servers.iter()))
         }
     }
 }
 
-/// What the run shows in the end, where no option says it.
+/// Describes the end of the run that demonstrates an answer, for questions whose options do not state it.
 pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
     let lines = question.watch(answer).lines;
-    let proposes = lines.iter().rev().find_map(|line| match line {
+    let last_proposer = lines.iter().rev().find_map(|line| match line {
         Line::Step { step: Step::Act(Action::Propose { server, .. }), .. } => Some(*server),
         _ => None,
     });
@@ -218,11 +219,11 @@ pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
         }
         (
             Prompt::Committed(Committed { known: Some(_), .. }),
-            Step::Wait(Wait::Until { condition: Condition::Servers(who, fact), .. }),
-        ) => match (who, fact) {
+            Step::Wait(Wait::Until { condition: Condition::Servers(selector, fact), .. }),
+        ) => match (selector, fact) {
             (ServerSelector::None, Fact::Has(LogEntry { term, command: Some(command) })) => Some(t!(
                 "{winner} is elected without command {command} of term {term}, and its own entry replaces it. So that was not committed.",
-                winner = proposes?,
+                winner = last_proposer?,
                 command,
                 term
             )),
@@ -236,6 +237,7 @@ pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
     }
 }
 
+/// Formats a log entry as an answer option.
 pub fn entry(entry: EntryId) -> String {
     t!("entry {index}, from term {term}", index = entry.index, term = entry.term)
 }
@@ -258,7 +260,7 @@ fn statement_text(statement: Statement) -> String {
     }
 }
 
-/// What a server does with a message.
+/// Describes a server's reaction to a message, as an answer option.
 pub fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Votes { grants: true, term, vote } => {
@@ -268,14 +270,14 @@ pub fn outcome(outcome: &Outcome) -> String {
             t!("It refuses. currentTerm: {term}, votedFor: {vote}", term, vote = super::vote(*vote))
         }
         Outcome::Appends { accepts: true, log, commit } => {
-            t!("It accepts. Log: {log}, commitIndex: {commit}", log = log_of(log), commit)
+            t!("It accepts. Log: {log}, commitIndex: {commit}", log = format_log(log), commit)
         }
         Outcome::Appends { log, commit, .. } => {
-            t!("It refuses. Log: {log}, commitIndex: {commit}", log = log_of(log), commit)
+            t!("It refuses. Log: {log}, commitIndex: {commit}", log = format_log(log), commit)
         }
     }
 }
 
-fn log_of(log: &[Term]) -> String {
+fn format_log(log: &[Term]) -> String {
     if log.is_empty() { t!("none").to_owned() } else { terms(log) }
 }

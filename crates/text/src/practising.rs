@@ -9,7 +9,7 @@ pub const ABOUT: Label = label!(
     "Questions as in exams, new each time. Answer as many as you like; the cluster then shows why an answer is right."
 );
 pub const START: Label = label!("Start");
-/// The button that submits the answer.
+/// Label of the button that submits the answer.
 pub const ANSWER: Label = label!("Answer");
 pub const WATCH: Label = super::scripts::WATCH;
 pub const WATCH_ABOUT: Label = label!("See in the cluster why this is the right answer");
@@ -21,13 +21,13 @@ pub const RIGHT: Label = label!("Right");
 pub const MISSED: Label = label!("You missed this");
 /// Marks a wrong option that was chosen.
 pub const WRONG: Label = label!("Wrong");
-/// For screen readers.
+/// Marks a wrong option that was not chosen, for screen readers.
 pub const RIGHTLY_LEFT: Label = label!("Not chosen, and not right");
 pub const WATCHED: Label = label!("In the cluster:");
 
 pub const RESULT: Label = label!("Result");
 pub const ALL_RIGHT: Label = label!("Everything right. The next questions are harder.");
-/// Heads the kinds of question that went wrong.
+/// Heading of the kinds of question that were answered wrongly.
 pub const WEAK: Label = label!("To practise again");
 pub const MORE: Label = label!("More of these");
 pub const AGAIN: Label = label!("More questions");
@@ -37,9 +37,9 @@ pub const PRINT: Label = label!("Print an exam");
 pub const PRINT_ABOUT: Label = label!(
     "New questions of all kinds, from easy to hard. Open the saved files in a browser to print them. The key has the answers with their reasons."
 );
-/// The field for their number.
+/// Label of the field for the number of questions.
 pub const QUESTIONS: Label = label!("Questions");
-/// The field for their number. Versions have different questions of the same difficulty.
+/// Label of the field for the number of versions. Versions have different questions of the same difficulty.
 pub const VERSIONS: Label = label!("Versions");
 pub const SAVE_SHEET: Label = label!("Save the exam");
 pub const SAVE_KEY: Label = label!("Save the key");
@@ -47,11 +47,12 @@ pub const NOT_SAVED: Label = label!("The browser could not save the file.");
 
 pub const NOT_YET: Label = label!("Not practised yet");
 
+/// Formats a learner's level and recent score.
 pub fn so_far(level: Label, right: usize, of: usize) -> String {
     t!("{level} · {right} of the last {of} right", level, right, of)
 }
 
-/// The lesson that helps with a kind of question.
+/// Returns the lesson that prepares for a kind of question.
 pub fn lesson(kind: Kind) -> Option<&'static Lesson> {
     Lesson::named(match kind {
         Kind::Elected => "election-restriction",
@@ -66,21 +67,23 @@ pub fn lesson(kind: Kind) -> Option<&'static Lesson> {
     })
 }
 
+/// Formats a score, such as `3 of 5 right`.
 pub fn right_of(right: usize, of: usize) -> String {
     t!("{right} of {of} right", right, of)
 }
 
-/// The accessible name of [`MORE`].
+/// Returns the accessible name of [`MORE`].
 pub fn more_of(kind: Label) -> String {
     t!("More questions: {kind}", kind)
 }
 
-/// A question's position in its series, and its level.
+/// Formats a question's position in its series, and its level.
 pub fn place(number: Option<(usize, usize)>, level: Option<Label>) -> String {
     let number = number.map(|(number, all)| super::first_minute::progress(number, all));
     number.into_iter().chain(level.map(|level| level.to_string())).collect::<Vec<_>>().join(" · ")
 }
 
+/// States after which step of the story the cluster is shown.
 pub fn stands_at(step: usize) -> String {
     t!("The cluster is shown after step {step}.", step)
 }
@@ -90,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_kind_leads_to_a_lesson() {
+    fn every_kind_has_a_lesson() {
         for kind in Kind::ALL {
             assert!(lesson(*kind).is_some(), "{kind:?}");
         }

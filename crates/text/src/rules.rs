@@ -1,16 +1,17 @@
-//! The panel “Rules” and `raftglass search`: the search for a run that breaks, and questions to many runs.
+//! The panel “Rules” and `raftglass search`: the search for a failing run, and statistics over many runs.
 
-mod lines;
+mod variants;
 
 use super::Label;
 pub use super::panels::PANEL_RULES as TITLE;
-use super::promises::rules_off;
+use super::safety::rules_off;
 use super::units::{grouped, milliseconds, percentage};
 use super::violations::invariant_name;
-pub use lines::{RULES, Rule, WrongLine};
 use raftglass_script::script::{Line, Script};
 use raftglass_script::search::{Answer, Breach, Question, Sample};
+pub use variants::{RULES, Rule, WrongLine};
 
+/// Describes the failure that a search found: a safety violation, or no leader.
 pub fn breach(breach: Breach) -> String {
     match breach {
         Breach::Violated(invariant) => {
@@ -23,6 +24,7 @@ pub fn breach(breach: Breach) -> String {
     }
 }
 
+/// Returns the result of a search that found no failure in `runs` runs.
 pub fn in_vain(runs: u64) -> String {
     t!("Nothing breaks in {runs} runs.", runs = grouped(runs))
 }
@@ -35,22 +37,25 @@ pub fn found_after(runs: u64) -> String {
     }
 }
 
+/// Returns the error for an unknown rule name.
 pub fn no_rule(word: &str) -> String {
-    t!("Unknown rule “{word}”. The rules are: {rules}.", word, rules = names())
+    t!("Unknown rule “{word}”. The rules are: {rules}.", word, rules = rule_names())
 }
 
+/// Returns the error for `--off` without a rule name.
 pub fn names_no_rule() -> String {
-    t!("--off needs a rule name. The rules are: {rules}.", rules = names())
+    t!("--off needs a rule name. The rules are: {rules}.", rules = rule_names())
 }
 
+/// Returns the error for an option without its number.
 pub fn no_number(option: &str) -> String {
     t!("{option} needs a whole number.", option)
 }
 
-/// `search --runs 0`.
+/// Error for `search --runs 0`.
 pub const NO_RUNS: Label = label!("--runs must be at least 1.");
 
-fn names() -> String {
+fn rule_names() -> String {
     RULES.map(|rule| rule.setting).join(", ")
 }
 
@@ -65,9 +70,9 @@ pub const WRITE_ABOUT: Label =
 pub const GAP: Label = label!("Choose a line…");
 pub const CLEAR: Label = label!("Start with gaps");
 pub const FILL: Label = label!("Use the paper's lines");
-/// Below a line without which the run that was found breaks nothing.
+/// Shown below a rule variant without which the found run does not fail.
 pub const CAUSE: Label = label!("This line breaks it.");
-/// Replaces [`CAUSE`] where it may be another line.
+/// Replaces [`CAUSE`] if another variant may be the cause.
 pub const POSSIBLE_CAUSE: Label = label!("This line may break it.");
 pub const SEARCH: Label = label!("Find a run that breaks");
 pub const STOP: Label = label!("Stop the search");
@@ -80,7 +85,7 @@ pub const QUESTIONS_ABOUT: Label = label!(
 pub const EXAMPLES: Label = label!("Choose a question");
 pub const QUESTION: Label = label!("Question");
 pub const TIMEOUTS_FROM: Label = label!("Election timeouts from");
-/// Between the fields for the shortest and the longest timeout.
+/// Text between the fields for the shortest and the longest timeout.
 pub const TIMEOUTS_TO: Label = label!("to");
 pub const ASK: Label = label!("Run 1000 clusters");
 /// The chart's caption.
@@ -88,12 +93,12 @@ pub const TIMES: Label =
     label!("Runs by the time of their answer, in milliseconds: filled for yes, outlined for no");
 pub const NO_QUESTION: Label = label!("--ask needs a question, such as \"wait until leader within 300ms\".");
 
-/// `--csv` without a question.
+/// Error for `--csv` without a question.
 pub const NO_ANSWERS: Label = label!("--csv can only be used with --ask.");
 pub const SAVE_CSV: Label = label!("Save as CSV");
 pub const SAVE_CHART: Label = label!("Save the chart");
 
-/// What [`Question::EXAMPLES`] ask, in their order.
+/// Descriptions of [`Question::EXAMPLES`], in the same order.
 pub const EXAMPLES_ASK: [Label; Question::EXAMPLES.len()] = [
     label!("Is a vote split before the first leader is elected?"),
     label!("Is there still no leader after 1 second?"),
@@ -102,6 +107,7 @@ pub const EXAMPLES_ASK: [Label; Question::EXAMPLES.len()] = [
     label!("Is x = 5 on all servers within 60 ms?"),
 ];
 
+/// States how many rules still have to be chosen.
 pub fn gaps_left(gaps: usize) -> String {
     if gaps == 1 {
         t!("1 line is still to be chosen.").to_owned()
@@ -110,16 +116,17 @@ pub fn gaps_left(gaps: usize) -> String {
     }
 }
 
+/// Formats the progress of a search.
 pub fn searched(runs: u64) -> String {
     t!("{runs} runs searched…", runs = grouped(runs))
 }
 
-/// The progress of a question.
+/// Formats the progress of sampling runs for a question.
 pub fn asked(runs: usize, all: u64) -> String {
     t!("{runs} of {all} runs…", runs = grouped(runs as u64), all = grouped(all))
 }
 
-/// In how many runs the answer is yes.
+/// States in how many of the sampled runs the answer is yes.
 pub fn answered(samples: &[Sample]) -> String {
     let count = |answer| samples.iter().filter(|sample| sample.answer == answer).count() as u64;
     let (yes, runs, impossible) = (count(Answer::Yes), samples.len() as u64, count(Answer::Impossible));
@@ -129,10 +136,12 @@ pub fn answered(samples: &[Sample]) -> String {
     if impossible == 0 {
         return answered;
     }
-    let not = t!("In {runs} of them, a line of the script was not possible.", runs = grouped(impossible));
-    format!("{answered} {not}")
+    let impossible_note =
+        t!("In {runs} of them, a line of the script was not possible.", runs = grouped(impossible));
+    format!("{answered} {impossible_note}")
 }
 
+/// Describes one sampled run: its answer, seed and time.
 pub fn example(sample: &Sample) -> String {
     let answer = match sample.answer {
         Answer::Yes => t!("Yes"),
@@ -143,6 +152,7 @@ pub fn example(sample: &Sample) -> String {
     t!("{answer}: for example seed {seed}, after {time}", answer, seed, time)
 }
 
+/// Returns the label of the button that plays a run with this answer.
 pub fn watch(answer: Answer) -> Label {
     match answer {
         Answer::Yes => label!("Watch a “yes”"),
@@ -151,19 +161,20 @@ pub fn watch(answer: Answer) -> Label {
     }
 }
 
-/// The chart for screen readers. A bar is its start in milliseconds and its runs with yes and with no.
+/// Describes the histogram for screen readers. Each bar is its start in milliseconds and its numbers of yes
+/// and no answers.
 pub fn chart(bars: impl Iterator<Item = (u64, u64, u64)>) -> String {
     let bar = |(from, yes, no)| t!("from {from} ms on: {yes} yes, {no} no", from, yes, no);
     bars.map(bar).collect::<Vec<_>>().join("; ")
 }
 
-/// The settings of a question's clusters: the election timeouts, a warning if their range is narrow, and the
-/// rules that are off.
+/// Describes a question's cluster settings: the election timeouts, a warning if their range is narrow, and
+/// the rules that are off.
 pub fn asked_of(question: &Question) -> String {
     let timeouts = question.setup.dials.election_timeout;
     let (from, to) = (timeouts.min.0 / 1_000, timeouts.max.0 / 1_000);
     let mut text = t!("Election timeouts: {from} to {to} ms.", from, to);
-    if to - from < NARROW {
+    if to - from < NARROW_RANGE_MS {
         text.push(' ');
         text.push_str(t!("They are almost equal, so votes are often split. Try 150 to 300 ms."));
     }
@@ -175,16 +186,16 @@ pub fn asked_of(question: &Question) -> String {
     text
 }
 
-/// Election timeouts that differ by less than this, in milliseconds, split votes again and again.
-const NARROW: u64 = 30;
+/// Range of election timeouts, in milliseconds, below which votes split repeatedly.
+const NARROW_RANGE_MS: u64 = 30;
 
-/// An example question in words; any other as it was typed.
+/// Returns the description of an example question, or `text` itself for any other question.
 pub fn in_words(text: &str) -> &str {
-    let place = Question::EXAMPLES.iter().position(|example| *example == text);
-    place.map_or(text, |place| EXAMPLES_ASK[place].say())
+    let index = Question::EXAMPLES.iter().position(|example| *example == text);
+    index.map_or(text, |index| EXAMPLES_ASK[index].say())
 }
 
-/// The previous answer, for comparison.
+/// Describes the previous question and its result, for comparison.
 pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> String {
     t!(
         "Before: {text} {clusters} {answered}",
@@ -194,7 +205,7 @@ pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> S
     )
 }
 
-/// The wrong lines that these settings of a script choose.
+/// Describes the incorrect rule variants that these script settings select.
 pub fn changed(settings: &[String]) -> String {
     let sentence = |setting: &String| {
         let (name, value) = setting.split_once('=')?;
@@ -210,7 +221,7 @@ pub fn changed(settings: &[String]) -> String {
     }
 }
 
-/// The script of a run that was found, with a note before it that says what is going to happen.
+/// Returns the script of a found run with an introductory note on the changed rules and the failure.
 pub fn introduced(script: &Script, off: &[String]) -> Script {
     let breach = breach(Breach::expected_by(script));
     let note = if off.is_empty() { breach } else { format!("{} {breach}", changed(off)) };

@@ -1,7 +1,7 @@
 //! The panel “Script”: the record, the editor, syntax errors, progress and failures.
 
 use super::errors::refused;
-use super::errors::{self, fits};
+use super::errors::{self, expected_text};
 use crate::Label;
 use raftglass_script::script::{
     Cause, Condition, Expected, Failure, FoundText, ScriptError, Step, Wait, WhyFailed,
@@ -9,7 +9,7 @@ use raftglass_script::script::{
 use raftglass_sim::Micros;
 use std::fmt::Display;
 
-/// The tab with the actions of this run.
+/// Label of the tab with the actions of this run.
 pub const RECORD: Label = label!("Record");
 pub const SCRIPT: Label = label!("Script");
 pub const PROGRESS: Label = label!("Progress of the script");
@@ -22,7 +22,7 @@ pub const RECORD_LINES: Label = label!("The record’s lines");
 pub const SCRIPT_LINES: Label = label!("The script’s lines");
 pub const SCRIPT_TEXT: Label = label!("Script");
 pub const EXAMPLES: Label = label!("Examples");
-/// Restores the text that the last example has replaced.
+/// Label of the button that restores the text that the last example replaced.
 pub const TEXT_BEFORE: Label = label!("Previous text");
 pub const WATCH: Label = label!("Watch");
 pub const WATCH_EXPLAINED: Label =
@@ -51,8 +51,8 @@ pub const FROM_THE_BEGINNING: Label = label!("Watch from the beginning");
 pub const ANSWERS: Label = label!("Answers");
 pub const RIGHT: Label = label!("Right.");
 pub const WRONG: Label = label!("Not quite.");
-/// A failure lists at most this many messages in flight.
-const MOST_NAMED: usize = 6;
+/// Maximum number of messages in flight that a failure lists.
+const MAX_LISTED_MESSAGES: usize = 6;
 /// The separator of a list.
 pub const JOINED: Label = label!("; ");
 
@@ -64,6 +64,7 @@ pub fn lines(count: usize) -> String {
     if count == 1 { t!("1 line").to_owned() } else { t!("{count} lines", count) }
 }
 
+/// States the number of syntax errors.
 pub fn mistakes(count: usize) -> String {
     match count {
         0 => t!("No errors.").to_owned(),
@@ -72,11 +73,12 @@ pub fn mistakes(count: usize) -> String {
     }
 }
 
+/// Formats the line and column of a syntax error.
 pub fn mistake_at(mistake: &ScriptError) -> String {
     t!("Line {line}, column {column}", line = mistake.line, column = mistake.error.column)
 }
 
-/// What is wrong, and what is expected unless that is a long list.
+/// Describes a syntax error, including what is expected unless that is a long list.
 pub fn mistake(mistake: &ScriptError) -> String {
     let found = match &mistake.error.found {
         FoundText::End => t!("the line ends").to_owned(),
@@ -86,10 +88,11 @@ pub fn mistake(mistake: &ScriptError) -> String {
         (Some(nearest), _) => t!("{found}: did you mean {nearest}?", found, nearest),
         (None, Expected::End) => t!("{found}: the line should end here.", found),
         (None, fits) if is_long(fits) => t!("{found}: not valid here.", found),
-        (None, expected) => t!("{found}: expected {fits}.", found, fits = fits(expected)),
+        (None, expected) => t!("{found}: expected {fits}.", found, fits = expected_text(expected)),
     }
 }
 
+/// Returns the warning for a duration without a unit.
 pub fn unitless(length: &ScriptError) -> String {
     let found = match &length.error.found {
         FoundText::End => "",
@@ -98,10 +101,10 @@ pub fn unitless(length: &ScriptError) -> String {
     t!("“{found}” has no unit, so it is in microseconds. For milliseconds write {found}ms.", found)
 }
 
-/// The list that [`mistake`] leaves out.
+/// Returns the list of expected words, if [`mistake`] omits it.
 pub fn all_that_fits(mistake: &ScriptError) -> Option<String> {
     let fits = mistake.error.expected;
-    (mistake.error.nearest().is_some() || is_long(fits)).then(|| errors::fits(fits))
+    (mistake.error.nearest().is_some() || is_long(fits)).then(|| errors::expected_text(fits))
 }
 
 pub const ALL_THAT_FITS: Label = label!("possible here");
@@ -110,20 +113,21 @@ fn is_long(fits: Expected) -> bool {
     matches!(fits, Expected::OneOf(words) if words.len() > 6)
 }
 
-/// Stands beside the line.
+/// Returns a short form of a syntax error, to display beside its line.
 pub fn mistake_in_short(mistake: &ScriptError) -> String {
     match (mistake.error.nearest(), mistake.error.expected) {
         (Some(nearest), _) => format!("{nearest}?"),
         (None, fits) if is_long(fits) => "?".to_owned(),
-        (None, expected) => format!("{}?", fits(expected)),
+        (None, expected) => format!("{}?", expected_text(expected)),
     }
 }
 
-/// `line` counts from 0.
+/// Formats a script's progress. `line` is zero-based.
 pub fn script_progress(line: usize, all: usize) -> String {
     t!("Line {line} of {all}", line = (line + 1).min(all), all)
 }
 
+/// States how many of a script's expectations are met. Empty if it has none.
 pub fn met((met, all): (usize, usize)) -> String {
     match (met, all) {
         (_, 0) => String::new(),
@@ -132,6 +136,7 @@ pub fn met((met, all): (usize, usize)) -> String {
     }
 }
 
+/// Returns the message at the end of a script.
 pub fn script_done((_, expectations): (usize, usize), at: Micros) -> String {
     let at = super::units::seconds(at.0);
     match expectations {
@@ -148,7 +153,7 @@ pub fn failed_at(failure: &Failure) -> String {
     t!("Line {line} failed at {at}", line = failure.line, at = super::units::seconds(failure.place.at.0))
 }
 
-/// Why a line failed, with the likely cause.
+/// Explains why a script line failed, with the likely cause.
 pub fn failure(failure: &Failure) -> String {
     let why = &failure.why;
     // A very short wait may lack its unit.
@@ -157,11 +162,11 @@ pub fn failure(failure: &Failure) -> String {
     } else {
         ""
     };
-    why_failed(why) + &likely_cause(failure) + unit
+    describe_failure(why) + &likely_cause(failure) + unit
 }
 
-/// For a failed `elect`: a leader that crashes right away leaves entries that only some servers have.
-const ELECTABLE: Label = label!(
+/// Hint for a failed `elect`: a leader that crashes right away leaves entries that only some servers have.
+const ELECT_HINT: Label = label!(
     " A server is elected only if its log is as up-to-date as those of a majority. Elect another server, or let the leader \
      replicate its entries before it crashes."
 );
@@ -191,29 +196,29 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
         None => String::new(),
     };
     if matches!(why, WhyFailed::TooLate { step: Step::Elect { .. }, .. }) {
-        return ELECTABLE.say().to_owned() + &cause;
+        return ELECT_HINT.say().to_owned() + &cause;
     }
     cause
 }
 
-fn why_failed(why: &WhyFailed) -> String {
+fn describe_failure(why: &WhyFailed) -> String {
     match why {
         WhyFailed::Unmet { condition, observed } => {
-            t!("Expected: {condition}. Found: {observed}.", condition, observed = list(observed))
+            t!("Expected: {condition}. Found: {observed}.", condition, observed = join_conditions(observed))
         }
         WhyFailed::TooLate { step: Step::Wait(Wait::Until { condition, within }), observed } => {
             t!(
                 "Waited {within} for: {condition}. Found: {observed}.",
                 within = super::units::seconds(within.0),
                 condition,
-                observed = list(observed)
+                observed = join_conditions(observed)
             )
         }
         WhyFailed::TooLate { step, observed } => {
             let instead = if observed.is_empty() {
                 String::new()
             } else {
-                t!(" Found: {observed}.", observed = list(observed))
+                t!(" Found: {observed}.", observed = join_conditions(observed))
             };
             t!("Timed out: {step}.{instead}", step, instead)
         }
@@ -221,7 +226,7 @@ fn why_failed(why: &WhyFailed) -> String {
             t!(
                 "No message in flight matches {name}. In flight: {in_flight}.",
                 name,
-                in_flight = joined(in_flight, MOST_NAMED)
+                in_flight = join_limited(in_flight, MAX_LISTED_MESSAGES)
             )
         }
         WhyFailed::Action(error) => refused(error),
@@ -238,13 +243,13 @@ fn why_failed(why: &WhyFailed) -> String {
     }
 }
 
-fn list(observed: &[Condition]) -> String {
-    joined(observed, observed.len())
+fn join_conditions(observed: &[Condition]) -> String {
+    join_limited(observed, observed.len())
 }
 
-fn joined(things: &[impl Display], most: usize) -> String {
-    let shown: Vec<String> = things.iter().take(most).map(ToString::to_string).collect();
-    match (shown.is_empty(), things.len() - shown.len()) {
+fn join_limited(items: &[impl Display], max: usize) -> String {
+    let shown: Vec<String> = items.iter().take(max).map(ToString::to_string).collect();
+    match (shown.is_empty(), items.len() - shown.len()) {
         (true, _) => t!("nothing").to_owned(),
         (false, 0) => shown.join(JOINED.say()),
         (false, left) => t!("{shown}; and {left} more", shown = shown.join(JOINED.say()), left),
@@ -270,14 +275,16 @@ pub const LYING_DISK: Label = label!("A disk with fake fsync");
 
 pub const UNSCRIPTED: Label = label!("The script in the URL cannot be run");
 
+/// Returns the error for a script URL on another host.
 pub fn script_elsewhere(url: &str) -> String {
     t!("{url} is on another host. Put the script on the host of this page, or include it in the URL.", url)
 }
 
-pub fn script_not_fetched(url: &str, said: &str) -> String {
-    t!("{url} could not be loaded ({said}). Check the URL, and that the file exists.", url, said)
+/// Returns the error for a script that could not be downloaded.
+pub fn script_not_fetched(url: &str, error: &str) -> String {
+    t!("{url} could not be loaded ({said}). Check the URL, and that the file exists.", url, said = error)
 }
 
-pub fn script_too_long(most: usize) -> String {
-    t!("The script is longer than {most} characters.", most)
+pub fn script_too_long(max: usize) -> String {
+    t!("The script is longer than {most} characters.", most = max)
 }

@@ -1,24 +1,24 @@
-//! A server's role and state: on the ring, and as its accessible name.
+//! A server's role and state, for the cluster view and for accessible names.
 
 use crate::Label;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
 
-/// The roles as the paper has them (§5.1).
+/// A role as the paper names it (§5.1), like `CANDIDATE` and `LEADER`.
 pub const FOLLOWER: Label = label!("follower");
 pub const CANDIDATE: Label = label!("candidate");
 pub const LEADER: Label = label!("leader");
-/// In place of a role, like [`UNKNOWN`].
+/// Shown instead of a role, like [`UNKNOWN`].
 pub const STOPPED: Label = label!("stopped");
 
 pub const UNKNOWN: Label = label!("unknown");
 
-/// `S1, S2 and S4`; `nobody` for the empty set.
+/// Formats a set of servers as `S1, S2 and S4`, or `nobody` if it is empty.
 pub fn server_list(servers: ServerSet) -> String {
     let names: Vec<String> = servers.iter().map(|server| server.to_string()).collect();
     match names.split_last() {
         None => t!("nobody").to_string(),
         Some((only, [])) => only.clone(),
-        Some((last, others)) => t!("{others} and {last}", others = others.join(LISTED.say()), last),
+        Some((last, others)) => t!("{others} and {last}", others = others.join(LIST_SEPARATOR.say()), last),
     }
 }
 
@@ -26,17 +26,17 @@ pub fn entry_id(entry: EntryId) -> String {
     t!("index {index}, term {term}", index = entry.index, term = entry.term)
 }
 
-/// The value of votedFor.
+/// Formats the value of votedFor.
 pub fn vote(voted_for: Option<ServerId>) -> String {
     voted_for.map_or_else(|| t!("none").to_string(), |server| server.to_string())
 }
 
-/// The accessible name of a server: `S1: leader, term 3, commit index 7`.
+/// Returns the accessible name of a server: `S1: leader, term 3, commit index 7`.
 pub fn server_name(server: ServerId, role: Label, term: Term, commit_index: Index) -> String {
     t!("{server}: {role}, term {term}, commit index {commit_index}", server, role, term, commit_index)
 }
 
-/// [`server_name`], followed by the words beside the server on the ring.
+/// Appends the status words shown beside a server to its [`server_name`].
 pub fn server_name_and(name: &str, more: &str) -> String {
     t!("{name}, {more}", name, more)
 }
@@ -49,12 +49,12 @@ pub fn term_badge(term: Term) -> String {
     t!("term {term}", term)
 }
 
-/// A vote, on the ring.
+/// Formats a server's vote for the cluster view.
 pub fn voted(voted_for: ServerId) -> String {
     t!("vote: {voted_for}", voted_for)
 }
 
-/// A candidate's votes, on the ring.
+/// Formats a candidate's vote count for the cluster view.
 pub fn votes_of(votes: usize, majority: usize) -> String {
     t!("{votes}/{majority} votes", votes, majority)
 }
@@ -63,12 +63,13 @@ pub const DISCONNECTED: Label = label!("disconnected");
 pub const PAUSED: Label = label!("paused");
 pub const FROZEN: Label = label!("timers frozen");
 
-/// The disk reports writes as saved and loses them in a crash.
+/// Status of a server whose disk reports writes as saved but loses them in a crash.
 pub const DISK_LIES: Label = label!("loses writes");
 
+/// Formats a role, followed by `more` unless that is empty.
 pub fn role_and(role: Label, more: &str) -> String {
     if more.is_empty() { role.to_string() } else { format!("{role} · {more}") }
 }
 
 /// The separator of a list.
-pub(super) const LISTED: Label = label!(", ");
+pub(super) const LIST_SEPARATOR: Label = label!(", ");

@@ -10,6 +10,7 @@ use raftglass_run::share::{Agreement, MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES, 
 use raftglass_script::script::ScriptError;
 use raftglass_sim::ENGINE;
 
+/// Explains why a result code cannot be checked.
 pub fn result_error(why: &Uncheckable) -> String {
     match why {
         Uncheckable::Other => cli::OTHER_SCRIPT.to_string(),
@@ -23,6 +24,7 @@ pub fn result_error(why: &Uncheckable) -> String {
     }
 }
 
+/// Explains why a shared link or file cannot be opened.
 pub fn share_error(error: &ShareError) -> String {
     match error {
         ShareError::NotALink => {
@@ -77,7 +79,7 @@ pub fn share_error(error: &ShareError) -> String {
             id
         ),
         ShareError::Line(error) => t!("Its actions cannot be read: {error}.", error = script_error(error)),
-        ShareError::Script(errors) => script_mistakes(errors),
+        ShareError::Script(errors) => script_errors(errors),
         ShareError::Note { line, found } => {
             t!("Line {line} is not valid in a saved run: “{found}”.", line, found = truncated(found, 60))
         }
@@ -95,7 +97,7 @@ pub fn share_error(error: &ShareError) -> String {
     }
 }
 
-fn script_mistakes(errors: &[ScriptError]) -> String {
+fn script_errors(errors: &[ScriptError]) -> String {
     match errors {
         [] => t!("This is neither a saved run nor a script.").to_owned(),
         [error] => t!("This is neither a saved run nor a script: {error}.", error = script_error(error)),
@@ -107,7 +109,7 @@ fn script_mistakes(errors: &[ScriptError]) -> String {
     }
 }
 
-/// Whether the replay of a shared run gives the same run.
+/// States whether the replay of a shared run matches the original, and where it first differs.
 pub fn share_agreement(agreement: &Agreement) -> String {
     match agreement {
         Agreement::Same => t!("Its replay gives the same digest.").to_owned(),
@@ -115,7 +117,7 @@ pub fn share_agreement(agreement: &Agreement) -> String {
             t!("It has no digest, so there is nothing to compare its replay with.").to_owned()
         }
         Agreement::Other { engine, same_until, other_from, stopped } => {
-            let by = engine.map_or_else(
+            let cause = engine.map_or_else(
                 || t!("It was changed after it was shared").to_owned(),
                 |engine| {
                     t!(
@@ -129,7 +131,7 @@ pub fn share_agreement(agreement: &Agreement) -> String {
             let end = stopped.map_or_else(String::new, |why| t!(" Its replay stops there ({why}).", why));
             t!(
                 "{by}: the result first differs between {from} and {to} (events {first} to {last}).{end}",
-                by,
+                by = cause,
                 from,
                 to,
                 first = grouped(same_until.events),
@@ -140,14 +142,14 @@ pub fn share_agreement(agreement: &Agreement) -> String {
     }
 }
 
-// The dialog with which a run is shared.
+// The dialog for sharing a run.
 
 pub const SHARE_TITLE: Label = label!("Share this run");
 pub const GATHERING: Label = label!("Preparing the link…");
 pub const LINK: Label = label!("Link");
 pub const COPY_LINK: Label = label!("Copy link");
 pub const COPIED_LINK: Label = label!("Copied");
-/// For screen readers.
+/// Confirmation for screen readers.
 pub const LINK_IS_COPIED: Label = label!("Link copied.");
 pub const COPY_BY_HAND: Label =
     label!("This browser blocks clipboard access. The link is selected: press Ctrl+C, or ⌘C.");
@@ -161,6 +163,7 @@ pub const COPY_FILE: Label = label!("Copy the text");
 pub const FILE_IS_COPIED: Label = label!("Text copied.");
 pub const OPEN_FILE: Label = label!("Open file…");
 pub const DROP_HERE: Label = label!("Drop the file to open it");
+/// Returns the notice that only the file `name` of several was opened.
 pub fn one_file(name: &str) -> String {
     t!("Only one file can be opened at a time. Opening {name}.", name)
 }
@@ -171,7 +174,7 @@ pub const STOP: Label = label!("Stop");
 pub const KEEP: Label = label!("Save it");
 pub const KEEP_ABOUT: Label = label!("Save this run in this browser");
 
-/// What a link shares. `end` is in microseconds.
+/// States how much of a run a link shares. `end` is in microseconds.
 pub fn shares(end: u64) -> String {
     t!("Anyone with the link sees this run up to {end}.", end = seconds(end))
 }
@@ -185,6 +188,7 @@ pub fn link_length(characters: usize, long: bool) -> String {
     }
 }
 
+/// Returns the hint for a text file whose download may have been blocked.
 pub fn text_not_saved(name: &str) -> String {
     t!(
         "{name} not downloaded? The embedding page may block downloads. Copy the text into a file instead.",
@@ -192,6 +196,7 @@ pub fn text_not_saved(name: &str) -> String {
     )
 }
 
+/// Returns the hint for a picture whose download may have been blocked.
 pub fn picture_not_saved(name: &str) -> String {
     t!(
         "{name} not downloaded? The embedding page may block downloads. Right-click or long-press the \
@@ -204,7 +209,7 @@ pub fn file_name(seed: u64) -> String {
     format!("raftglass-seed-{seed}.raft")
 }
 
-/// The notice over a shared run that is not saved yet.
+/// Returns the notice for a shared run that is not saved yet.
 pub fn arrived(agreement: &Agreement) -> String {
     match agreement {
         Agreement::Same | Agreement::NotStated => {
@@ -217,6 +222,7 @@ pub fn arrived(agreement: &Agreement) -> String {
     }
 }
 
+/// Explains why a shared run could not be saved in the browser.
 pub fn not_kept(error: &StorageError) -> String {
     match error {
         StorageError::Full => t!("The run was not saved: this browser’s storage is full.").to_owned(),
@@ -230,7 +236,7 @@ mod tests {
     use raftglass_sim::{Micros, Place, ReplayError};
 
     #[test]
-    fn an_outcome_is_told_with_its_place() {
+    fn replay_mismatch_names_its_position() {
         let place = |at, events| Place { at: Micros(at), events };
         let stopped = Some(ReplayError::Misplaced { number: 3, place: place(9, 9) });
         let (same_until, other_from) = (place(1_250_000, 1_000), place(1_500_000, 1_200));
@@ -244,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn long_lines_are_told_by_their_beginning() {
+    fn long_lines_are_truncated() {
         let sentence = share_error(&ShareError::Note { line: 7, found: "x".repeat(1_000) });
         assert!(sentence.len() < 150, "{sentence}");
     }

@@ -6,7 +6,7 @@ use raftglass_raft::{Index, ServerId};
 
 pub const NOT_TEXT: Label = label!("This is not a text file.");
 pub const NO_QUESTION: Label = label!("This file contains no questions.");
-/// No option is right.
+/// The answer if no option is correct.
 pub const NONE: Label = label!("none");
 pub const YES: Label = label!("Yes");
 pub const NO: Label = label!("No");
@@ -21,7 +21,7 @@ pub const POSSIBLE_COMMIT: Label = label!(
     "“Can be committed” is ambiguous. Write “is committed” for what is committed now, or “can still be committed” for what may be \
      committed later."
 );
-/// Stands for a sender that the question does not name.
+/// Placeholder for a sender that the question does not name.
 pub const SENDER: Label = label!("the sender");
 pub const NO_FILE: Label =
     label!("No question file given. Usage: raftglass exam --solve FILE.json, or - for standard input.");
@@ -30,12 +30,12 @@ pub fn not_json(line: usize) -> String {
     t!("Line {line} is not valid JSON.", line)
 }
 
-pub fn too_many_questions(most: usize) -> String {
-    t!("This file has more than {most} questions.", most)
+pub fn too_many_questions(max: usize) -> String {
+    t!("This file has more than {most} questions.", most = max)
 }
 
-pub fn too_many_servers(most: usize) -> String {
-    t!("A question can have up to {most} servers.", most)
+pub fn too_many_servers(max: usize) -> String {
+    t!("A question can have up to {most} servers.", most = max)
 }
 
 pub fn same_name(name: &str) -> String {
@@ -46,15 +46,16 @@ pub fn no_log(name: &str) -> String {
     t!("“log” is missing for {name}: the terms of its entries, such as [1, 1, 2].", name)
 }
 
+/// Returns the error for a log that is not a list of terms.
 pub fn unread_log(name: &str) -> String {
     t!("The log of {name} must be a list of terms, such as [1, 1, 2].", name)
 }
 
-pub fn long_log(name: &str, most: usize) -> String {
-    t!("The log of {name} has more than {most} entries.", name, most)
+pub fn long_log(name: &str, max: usize) -> String {
+    t!("The log of {name} has more than {most} entries.", name, most = max)
 }
 
-/// Shows by an example how the missing field is written.
+/// Returns the error for a missing field, with an example of it.
 pub fn no_field(name: &str) -> String {
     let example = match name {
         "servers" => r#""servers": {"S1": [1, 1, 2], "S2": [1, 1]}"#,
@@ -74,7 +75,7 @@ pub fn no_field(name: &str) -> String {
     t!("“{name}” is missing. Write it as {example}.", name, example)
 }
 
-/// The file answers with yes or no, but the question was understood as one of another kind.
+/// Returns the error for a file that answers yes or no to a question that was parsed as another kind.
 pub fn other_answer(found: &str, stated: &str) -> String {
     t!(
         "The question is ambiguous: the computed answer is “{found}”, but the file has “{stated}”. Add “kind”, or “options” to choose from.",
@@ -83,10 +84,12 @@ pub fn other_answer(found: &str, stated: &str) -> String {
     )
 }
 
+/// Returns the error for a message that lacks the field `name`.
 pub fn no_argument(name: &str) -> String {
     t!("The message has no “{name}”.", name)
 }
 
+/// Returns the error for a question whose kind cannot be inferred.
 pub fn no_kind_told<'a>(kinds: impl Iterator<Item = &'a str>) -> String {
     t!(
         "Cannot determine the kind of question. Add “kind”, one of {kinds}.",
@@ -94,6 +97,7 @@ pub fn no_kind_told<'a>(kinds: impl Iterator<Item = &'a str>) -> String {
     )
 }
 
+/// Returns the error for a kind of question that is supported only in the format of `exam --json`.
 pub fn unanswered(kind: Kind) -> String {
     t!(
         "Questions of the kind “{kind}” are supported only in the format of raftglass exam --json.",
@@ -101,10 +105,12 @@ pub fn unanswered(kind: Kind) -> String {
     )
 }
 
+/// Returns the error for a statement that cannot be parsed.
 pub fn unread_question(text: &str) -> String {
     t!("Cannot interpret this true-or-false question: “{text}”", text)
 }
 
+/// Returns the error for an option that cannot be parsed.
 pub fn unread_option(letter: char, text: &str) -> String {
     t!("Option {letter} cannot be judged: “{text}”", letter, text)
 }
@@ -117,6 +123,7 @@ pub fn commit_without_entry(name: &str, commit: u64, length: u64) -> String {
     t!("The commitIndex of {name} is {commit}, but its log ends at index {length}.", name, commit, length)
 }
 
+/// Returns the error for a commitIndex that contradicts the logs.
 pub fn uncommitted(server: ServerId, commit: Index) -> String {
     t!(
         "The logs shown contradict {server}'s commitIndex, {commit}: a majority and all later leaders must have every committed entry.",
@@ -134,14 +141,17 @@ pub fn assumed_commit(leader: ServerId, commit: Index) -> String {
     )
 }
 
+/// Returns the note for a log that could be shown neither possible nor impossible.
 pub fn unknown_log(log: &str) -> String {
     t!("No run was found that leads to the log {log}, and no rule that forbids it.", log)
 }
 
+/// Returns the note that a run with `servers` servers produces the possible logs.
 pub fn reached(servers: u8) -> String {
     t!("A run of {servers} servers leads to the possible logs.", servers)
 }
 
+/// Returns the note that no run with `servers` servers produces the logs.
 pub fn unreachable(servers: u8) -> String {
     t!("No run of {servers} servers leads to these logs, whoever is elected in each term.", servers)
 }
@@ -162,11 +172,12 @@ pub fn answer(answer: &str) -> String {
     t!("Answer: {answer}", answer)
 }
 
+/// Returns the note that the file states a different answer.
 pub fn wrong(stated: &str) -> String {
     t!("The file has a different answer: {stated}", stated)
 }
 
-/// With its section.
+/// Formats an explanation followed by its section of the paper.
 pub fn reason(reason: &super::Sentence) -> String {
-    super::phrases::sentences([reason.sentence.clone(), format!("({})", reason.section)])
+    super::exam_helpers::sentences([reason.sentence.clone(), format!("({})", reason.section)])
 }

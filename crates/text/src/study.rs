@@ -10,14 +10,14 @@ pub const ABOUT: Label = label!("Seven questions that 45 students answered in 20
 pub const CREDIT: Label = label!(
     "By Diego Ongaro and John Ousterhout, 2013 (CC BY 4.0). Shortened, and the answers to choose from are added."
 );
-/// Replaces [`CREDIT`] on a sheet, which has no answers to choose from.
+/// Replaces [`CREDIT`] on the printed quiz, which has no answers to choose from.
 pub const PRINTED_CREDIT: Label = label!(
     "Questions and marking rules by Diego Ongaro and John Ousterhout, 2013 (CC BY 4.0, github.com/ongardie/dissertation). Shortened, without the eighth question, which is about membership changes."
 );
 
 pub const EXPLAIN: Label = label!("Explain each answer briefly.");
 
-/// Questions count from 1.
+/// Returns the text of question `number`, starting at 1.
 pub fn asked(number: usize) -> &'static str {
     match number {
         1 => t!(
@@ -44,9 +44,9 @@ pub fn asked(number: usize) -> &'static str {
     }
 }
 
-/// An option of a question; `place` counts from 0.
-pub fn answer(number: usize, place: usize) -> &'static str {
-    match (number, place) {
+/// Returns an answer option of question `number`. `option` is zero-based.
+pub fn answer(number: usize, option: usize) -> &'static str {
+    match (number, option) {
         (4, 0) => t!("No. The follower refuses what does not fit, and keeps what it already has."),
         (4, 1) => t!("Yes. If nextIndex is too small, the follower deletes entries that it needs."),
         (4, _) => t!("Yes. If nextIndex is too large, the follower's log gets a gap."),
@@ -63,7 +63,7 @@ pub fn answer(number: usize, place: usize) -> &'static str {
     }
 }
 
-/// Why the right answer is right, for questions whose servers do not show it.
+/// Explains the correct answer to one of the questions 4 to 7, which show no servers.
 pub fn reason(number: usize) -> Sentence {
     let (section, reason) = match number {
         4 => (
@@ -94,7 +94,7 @@ pub fn reason(number: usize) -> Sentence {
     Sentence::new(section, reason.to_owned())
 }
 
-/// The authors' marking rules.
+/// Returns the authors' marking rules for question `number`.
 pub fn marking(number: usize) -> &'static str {
     match number {
         1 => t!(
@@ -121,7 +121,7 @@ pub fn marking(number: usize) -> &'static str {
     }
 }
 
-/// How the students of the study did in one question.
+/// Summarizes the scores of the study's participants in one question.
 pub fn results(study: &Study) -> String {
     t!(
         "{students} students, 2013: {mean} of {points} points on average, {full} with full marks.",
@@ -132,10 +132,10 @@ pub fn results(study: &Study) -> String {
     )
 }
 
-/// After [`study_results`], for a learner who has named these entries, too.
+/// Appended to [`study_results`] if the learner also named the correct entries.
 pub const SO_DID_YOU: Label = label!("So did you.");
 
-/// How the students of the study did, for comparison with a learner's result.
+/// Summarizes the results of the study's participants, for comparison with a learner's.
 pub fn study_results() -> String {
     t!(
         "In 2013, {students} students answered these questions in writing, after a lecture of one hour. {named} of them named the entries that are safe to apply (question 2).",

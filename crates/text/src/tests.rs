@@ -1,8 +1,9 @@
-//! Tests of all sentences: each is made with the macros, no translation is unused, and a busy run is translated.
+//! Tests of all sentences: each uses the macros, no translation is unused, and the events of a busy run are
+//! translated.
 
 use super::catalogue::ENGLISH;
 use super::chinese::catalogue;
-use super::{Language, happening, language, speak};
+use super::{Language, happening, language, set_language};
 use raftglass_raft::ServerId;
 use raftglass_run::{Header, HeaderError, HeaderLine, Unreadable};
 use raftglass_sim::{Action, ActionError, Setup, SetupError, World};
@@ -10,14 +11,14 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-fn in_chinese<T>(act: impl FnOnce() -> T) -> T {
-    speak(Some(catalogue()));
-    let done = act();
-    speak(None);
-    done
+fn in_chinese<T>(f: impl FnOnce() -> T) -> T {
+    set_language(Some(catalogue()));
+    let result = f();
+    set_language(None);
+    result
 }
 
-/// Whether a text has a sentence of English in it, or a part of one: two words of small letters, one after the other.
+/// Returns whether a text contains English: two consecutive lowercase ASCII words.
 fn is_english(text: &str) -> bool {
     let words: Vec<&str> = text.split(' ').collect();
     let is_word = |word: &str| word.len() > 1 && word.bytes().all(|byte| byte.is_ascii_lowercase());
@@ -29,15 +30,15 @@ fn is_chinese(text: &str) -> bool {
 }
 
 #[test]
-fn a_label_is_said_in_the_language_that_is_in_force() {
+fn label_uses_the_current_language() {
     assert_eq!((language(), super::CLUSTER.say()), (Language::English, "Cluster"));
-    let (said, shown) = in_chinese(|| (super::CLUSTER.to_string(), (language(), super::CLUSTER.say())));
-    assert_eq!((&*said, shown), ("集群", (Language::Chinese, "集群")));
+    let (formatted, shown) = in_chinese(|| (super::CLUSTER.to_string(), (language(), super::CLUSTER.say())));
+    assert_eq!((&*formatted, shown), ("集群", (Language::Chinese, "集群")));
     assert_eq!(super::CLUSTER.say(), "Cluster");
 }
 
 #[test]
-fn a_busy_run_is_told_in_both_languages() {
+fn events_of_a_busy_run_are_translated() {
     let mut world = World::new(Setup::new(7, 5)).expect("a cluster");
     let mut count = 0;
     for round in 0..3_000_u64 {
@@ -48,31 +49,31 @@ fn a_busy_run_is_told_in_both_languages() {
             let _ = world.act(action);
         }
         world.step();
-        for news in world.recent() {
-            let english = happening(&news.what).sentence;
-            let chinese = in_chinese(|| happening(&news.what).sentence);
+        for event in world.recent() {
+            let english = happening(&event.what).sentence;
+            let chinese = in_chinese(|| happening(&event.what).sentence);
             assert!(is_chinese(&chinese) && !is_english(&chinese), "{english}: {chinese}");
             assert!(!chinese.contains(['{', '}']) && !english.contains(['{', '}']), "{english}: {chinese}");
             count += 1;
         }
     }
-    assert!(count > 1_000, "only {count} happenings");
+    assert!(count > 1_000, "only {count} events");
 }
 
-/// What is quoted is the same in all languages.
+/// Removes quoted text, which is the same in all languages.
 fn unquoted(text: &str) -> String {
     let parts = text.split('“').map(|part| part.split_once('”').map_or(part, |(_, after)| after));
     parts.collect::<Vec<_>>().join("")
 }
 
-fn assert_translated(say: impl Fn() -> String) {
-    let (english, chinese) = (say(), in_chinese(&say));
+fn assert_translated(render: impl Fn() -> String) {
+    let (english, chinese) = (render(), in_chinese(&render));
     let plain = unquoted(&chinese);
     assert!(is_chinese(&plain) && !is_english(&plain), "{english}: {chinese}");
 }
 
 #[test]
-fn what_is_wrong_with_a_header_is_told_in_both_languages() {
+fn header_errors_are_translated() {
     let world = World::new(Setup::new(7, 5)).expect("a cluster");
     let whole = Header::of(&world).to_string();
     let lines: Vec<&str> = whole.lines().collect();
@@ -80,7 +81,7 @@ fn what_is_wrong_with_a_header_is_told_in_both_languages() {
         let mut changed = lines.clone();
         changed[number] = "nonsense";
         for text in [changed.join("\n"), lines[..number].join("\n")] {
-            let error = Header::parse(&text).expect_err("it does not fit");
+            let error = Header::parse(&text).expect_err("the header is invalid");
             assert_translated(|| super::unreadable(&Unreadable::Header(error.clone())));
         }
     }
@@ -91,7 +92,7 @@ fn what_is_wrong_with_a_header_is_told_in_both_languages() {
 }
 
 #[test]
-fn why_something_is_not_possible_is_told_in_both_languages() {
+fn action_errors_are_translated() {
     let server = ServerId::new(1).expect("S1");
     let errors = [
         ActionError::NotAPeer { server },
@@ -104,35 +105,35 @@ fn why_something_is_not_possible_is_told_in_both_languages() {
 }
 
 #[test]
-fn every_sentence_is_made_with_the_macros_and_none_is_left_over() {
-    let (mut said, mut others) = (BTreeSet::new(), Vec::new());
-    for file in files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")) {
+fn every_sentence_uses_the_macros_and_every_translation_is_used() {
+    let (mut used, mut untranslated) = (BTreeSet::new(), Vec::new());
+    for file in source_files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")) {
         let source = fs::read_to_string(&file).expect("a source file is readable text");
         let source = source.split("#[cfg(test)]").next().unwrap_or_default();
         for Literal { text, translated } in literals(source) {
             if translated {
-                said.insert(text);
+                used.insert(text);
             } else if is_english(&text) {
-                others.push(format!("{}: {text}", file.display()));
+                untranslated.push(format!("{}: {text}", file.display()));
             }
         }
     }
-    assert!(said.len() > 800, "the sources were not read: {} sentences", said.len());
-    assert_eq!(others, [""; 0], "sentences in one language only");
-    let left: Vec<&str> = ENGLISH.iter().map(|pair| pair.0).filter(|key| !said.contains(*key)).collect();
-    assert_eq!(left, [""; 0], "Chinese that nothing says");
+    assert!(used.len() > 800, "the sources were not read: {} sentences", used.len());
+    assert_eq!(untranslated, [""; 0], "sentences in one language only");
+    let unused: Vec<&str> = ENGLISH.iter().map(|pair| pair.0).filter(|key| !used.contains(*key)).collect();
+    assert_eq!(unused, [""; 0], "unused translations");
 }
 
-/// The sources of sentences, without the catalogue and what it is made with.
-fn files(folder: &Path) -> Vec<PathBuf> {
-    const MADE_WITH: [&str; 5] = ["catalogue.rs", "placeholders.rs", "po.rs", "label.rs", "tests.rs"];
+/// Returns the source files that contain sentences, without those that implement translation.
+fn source_files(folder: &Path) -> Vec<PathBuf> {
+    const EXCLUDED: [&str; 5] = ["catalogue.rs", "placeholders.rs", "po.rs", "label.rs", "tests.rs"];
     let mut found = Vec::new();
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     for path in entries.map(|entry| entry.path()) {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         if path.is_dir() {
-            found.extend(files(&path));
-        } else if path.is_file() && !MADE_WITH.contains(&&*name) {
+            found.extend(source_files(&path));
+        } else if path.is_file() && !EXCLUDED.contains(&&*name) {
             found.push(path);
         }
     }
@@ -141,11 +142,11 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 
 struct Literal {
     text: String,
-    /// Whether it is the sentence of `label!` or `t!`.
+    /// Whether the literal is the argument of `label!` or `t!`.
     translated: bool,
 }
 
-/// The string literals of a source without comments.
+/// Returns the string literals of a source file, ignoring comment lines.
 fn literals(source: &str) -> Vec<Literal> {
     let code: String =
         source.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
@@ -169,7 +170,7 @@ fn literals(source: &str) -> Vec<Literal> {
     literals
 }
 
-/// A literal as the compiler reads it: what these sources have of escapes.
+/// Resolves the escapes that these sources use: line continuations and quotes.
 fn unescaped(literal: &str) -> String {
     let mut lines = literal.split("\\\n");
     let first = lines.next().unwrap_or_default().to_string();

@@ -2,11 +2,11 @@
 
 use crate::Label;
 mod branches;
-mod comparing;
+mod comparison;
 mod marks;
 
 pub use branches::*;
-pub use comparing::*;
+pub use comparison::*;
 pub use marks::*;
 
 use super::units::{milliseconds, seconds};
@@ -19,7 +19,7 @@ pub const STEP_BACK: Label = label!("Step back to the previous event");
 pub const UNDO: Label = label!("Undo");
 pub const REDO: Label = label!("Redo");
 pub const BACK_TO_NOW: Label = label!("Back to now");
-/// [`BACK_TO_NOW`] on a small button.
+/// Short form of [`BACK_TO_NOW`] for a small button.
 pub const NOW: Label = label!("Now");
 pub const LOOKING_AT_THE_PAST: Label = label!("Viewing the past");
 /// The status while the present is shown.
@@ -39,7 +39,7 @@ pub const ZOOM_ALL: Label = label!("Whole run");
 pub const BRANCH_TREE: Label = label!("Branches of this run");
 pub const BRANCHES_ABOUT: Label =
     label!("If you change something in the past, a new branch starts, and the old one is kept.");
-/// The state of a branch, like the next three.
+/// The state of a branch, like `ACTIVE_UNSAVED`, `SAVED_BRANCH` and `IN_MEMORY_BRANCH`.
 pub const ACTIVE: Label = label!("current, saved");
 pub const ACTIVE_UNSAVED: Label = label!("current");
 pub const SAVED_BRANCH: Label = label!("saved");
@@ -52,19 +52,19 @@ pub const OPEN_BRANCH: Label = label!("Open");
 pub const RENAME: Label = label!("Rename");
 pub const SAVE_NAME: Label = label!("Save");
 pub const DELETE: Label = label!("Delete");
-/// Cancels the deletion of a branch.
+/// Label of the button that cancels the deletion of a branch.
 pub const KEEP: Label = label!("Keep");
 pub const BRANCH_NAME: Label = label!("Name of the branch");
 pub const COMPARE: Label = label!("Side by side");
 pub const ONE_SIDE: Label = label!("On the left");
 pub const OTHER_SIDE: Label = label!("On the right");
 pub const LATER: Label = label!("Later by");
-/// The option of [`LATER`] for no time at all.
+/// The option of [`LATER`] for an offset of zero.
 pub const AT_DIFFERENCE: Label = label!("first difference");
 pub const SERVER: Label = label!("Server");
 pub const NO_DIFFERENCE: Label = label!("Both branches have the same actions.");
 
-/// A label of the time axis: `1.5 s`, `2:30`, `1:02:30`.
+/// Formats a label of the time axis: `1.5 s`, `2:30`, `1:02:30`.
 pub fn scale(at: Micros) -> String {
     let whole = at.0 / 1_000_000;
     if whole < 60 {
@@ -77,11 +77,12 @@ pub fn scale(at: Micros) -> String {
     if hours > 0 { format!("{hours}:{minutes:02}:{seconds:02}") } else { format!("{minutes}:{seconds:02}") }
 }
 
+/// Formats the distance to the end of the current branch: `1.2 s before now`.
 pub fn before_now(time: Micros) -> String {
     t!("{time} before now", time = duration(time))
 }
 
-/// [`before_now`] for a branch that is not the current one.
+/// Formats the distance to the end of another branch, like [`before_now`].
 pub fn before_its_end(time: Micros) -> String {
     if time == Micros::ZERO {
         t!("at its end").to_string()
@@ -98,13 +99,13 @@ fn duration(time: Micros) -> String {
     }
 }
 
-/// The slider's value for screen readers.
+/// Returns the slider's value for screen readers.
 pub fn place(at: Micros, end: Micros, term: Term, past: bool) -> String {
     let past = if past { t!(", viewing the past") } else { "" };
     t!("{at} of {end}, term {term}{past}", at = seconds(at.0), end = seconds(end.0), term, past)
 }
 
-/// For screen readers, like [`PAST_ENDS`].
+/// Announces to screen readers that the past is shown; see also [`PAST_ENDS`].
 pub fn past_begins(at: Micros) -> String {
     t!("Viewing the past: {at}. A change here starts a new branch.", at = seconds(at.0))
 }
@@ -116,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn moments_of_the_scale_are_short() {
+    fn formats_axis_labels() {
         let text = |micros: u64| scale(Micros(micros));
         assert_eq!(text(0), "0 s");
         assert_eq!(text(200_000), "0.2 s");
@@ -127,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn how_long_ago_is_told_as_people_do() {
+    fn formats_time_before_now() {
         let text = |micros: u64| before_now(Micros(micros));
         assert_eq!(text(12_300), "12.3 ms before now");
         assert_eq!(text(1_234_567), "1.2 s before now");

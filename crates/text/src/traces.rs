@@ -1,17 +1,17 @@
 //! Traces of other Rafts: the results of `raftglass check`, and the trace viewer.
 
-mod failed;
+mod code_hints;
+mod failure_hints;
 mod faults;
 mod hangs;
-mod places;
-mod unjudged;
+mod inconclusive;
 
-pub use failed::{OTHER_REASONS, why_failed};
+pub use code_hints::place_in_code;
+pub use failure_hints::{OTHER_REASONS, why_failed};
 use faults::short_command;
 pub use faults::{fault, fault_here};
 pub use hangs::hang;
-pub use places::place_in_code;
-pub use unjudged::not_judged;
+pub use inconclusive::not_judged;
 
 use super::servers::server_list;
 use super::units::grouped;
@@ -22,6 +22,7 @@ use raftglass_trace::{
     Source, Trace, Unreadable,
 };
 
+/// Returns the verdict on a test without errors, with the number of replies that cannot be judged.
 pub fn nothing_wrong(events: usize, unsure: usize) -> String {
     let events = grouped(events as u64);
     match unsure {
@@ -38,7 +39,7 @@ pub fn nothing_wrong(events: usize, unsure: usize) -> String {
 pub const PACKED: Label =
     label!("unsupported archive format. Extract the file first; only gzip is read directly");
 
-/// Lines that begin like those of a trace but cannot be read.
+/// Returns the note on `lines` truncated trace lines that were skipped.
 pub fn torn(lines: usize) -> String {
     if lines == 1 {
         t!("1 line is incomplete and was skipped").to_owned()
@@ -47,6 +48,7 @@ pub fn torn(lines: usize) -> String {
     }
 }
 
+/// Returns the note on calls whose lines are missing from the trace.
 pub fn missing(calls: u64) -> String {
     if calls == 1 {
         t!("1 call is missing from the trace").to_owned()
@@ -57,7 +59,7 @@ pub fn missing(calls: u64) -> String {
 
 pub const LACKS_COMMANDS: Label = label!("the trace has only entry counts, so commands are not compared");
 
-/// As a clause; [`not_read`] is the sentence.
+/// Explains why a trace cannot be read, as a clause. [`not_read`] returns a full sentence.
 pub fn unreadable(why: Unreadable) -> String {
     match why {
         Unreadable::TooLarge => {
@@ -80,7 +82,7 @@ pub fn unreadable(why: Unreadable) -> String {
     }
 }
 
-/// What a file has that is no trace but belongs to one.
+/// Describes the contents of a file that is not a trace but accompanies one, such as a debug log.
 pub fn found(notes: &Notes) -> String {
     let lines = grouped(notes.notes.len() as u64);
     match notes.source {
@@ -91,6 +93,7 @@ pub fn found(notes: &Notes) -> String {
     }
 }
 
+/// Returns the error for a file that has only notes and no messages.
 pub fn no_messages(notes: &Notes) -> String {
     t!(
         "the file has {found}, but no messages between servers; see docs/debug.md to record them",
@@ -111,6 +114,7 @@ pub fn tester_notes(notes: &str) -> String {
     t!("The tester: {notes}", notes)
 }
 
+/// Formats the range of visible notes, such as `1 to 50 of 900`.
 pub fn notes_in_sight(first: usize, last: usize, all: usize) -> String {
     t!(
         "{first} to {last} of {all}",
@@ -124,6 +128,7 @@ pub const NOT_KNOWN: Label = label!(
     "This is not a saved run, a script or a Raft trace or log. To record a trace, see “Debug your own Raft” under Share."
 );
 
+/// Explains why a trace cannot be read, as a sentence.
 pub fn not_read(why: Unreadable) -> String {
     t!("This trace cannot be read: {why}.", why = unreadable(why))
 }
@@ -135,25 +140,25 @@ pub fn not_written_yet(file: &str) -> String {
 pub const READING: Label = label!("Reading the trace…");
 pub const TESTS: Label = label!("Tests");
 pub const BACK: Label = label!("Back to the cluster");
-/// The verdict on a test, like the next two.
+/// The verdict on a test, like `NOT_WRONG` and `NOT_JUDGED`.
 pub const WRONG: Label = label!("wrong");
 pub const NOT_WRONG: Label = label!("nothing wrong");
 pub const NOT_JUDGED: Label = label!("not judged");
-/// A note at a server, like the next one.
+/// A note shown at a server, like `STEPS_DOWN`.
 pub const CONNECTED_AGAIN: Label = label!("connected again");
 pub const STEPS_DOWN: Label = label!("steps down");
 pub const FIRST_WRONG: Label = label!("First step that breaks Figure 2");
 pub const STEP_MISSING: Label = label!("No step breaks Figure 2, but one is missing");
-/// Heads the right reply, beside [`said_by`].
+/// Heading of the correct reply, shown beside [`said_by`].
 pub const FIGURE_2_SAYS: Label = label!("Figure 2 says");
 pub const CORRECT_FIRST: Label = label!("Fix this first: later errors are often a consequence of it.");
 
-/// A test without a name.
+/// Returns the display name of a test that has no name.
 pub fn unnamed(number: usize) -> String {
     t!("Run {number}", number)
 }
 
-/// The result that the lab's tester reported.
+/// Returns the label for the result that the lab's tester reported.
 pub fn result(failed: Option<bool>) -> Label {
     match failed {
         Some(true) => label!("test failed"),
@@ -162,6 +167,7 @@ pub fn result(failed: Option<bool>) -> Label {
     }
 }
 
+/// Returns the heading of the reply that a server actually sent.
 pub fn said_by(server: ServerId) -> String {
     t!("{server} said", server)
 }
@@ -170,6 +176,7 @@ pub fn line_of(line: usize, file: &str) -> String {
     t!("line {line} of {file}", line, file)
 }
 
+/// Summarizes the verdicts on all tests of a trace.
 pub fn summary(tests: usize, wrong: usize, not_judged: usize) -> String {
     match (tests, wrong) {
         (1, 0) if not_judged > 0 => t!("1 test, which cannot be judged").to_owned(),
@@ -183,6 +190,7 @@ pub fn summary(tests: usize, wrong: usize, not_judged: usize) -> String {
     }
 }
 
+/// States how many replies cannot be judged.
 pub fn unsure(replies: usize) -> String {
     if replies == 1 {
         t!("1 reply cannot be judged from this trace.").to_owned()
@@ -205,7 +213,7 @@ fn outcome(call: &Call) -> Label {
     }
 }
 
-/// A row of the list: what happened, and the outcome of a call. Servers have their names from the trace.
+/// Describes a trace event and, for a call, its outcome. Uses the trace's server names.
 pub fn event(trace: &Trace, event: &Event) -> (String, Option<Label>) {
     let (sentence, outcome) = match &event.what {
         EventKind::Call(call) => (request(&call.request), Some(outcome(call))),
@@ -261,18 +269,19 @@ pub const TRY_RIGHT_EXPLAINED: Label = label!(
 );
 pub const FIRST_DIFFERENCE: Label = label!("First difference from a correct Raft");
 pub const ALIKE: Label = label!("The terms, votes, logs and commit indexes of both runs are the same.");
-/// A note in the run on a correct Raft, where the trace goes wrong.
+/// Returns the note shown in the run on a correct Raft at the point where the trace goes wrong.
 pub fn wrong_here(sentence: &str) -> String {
     t!("Here the trace differs from this run. In the trace: {sentence}", sentence)
 }
 
+/// Joins the descriptions of the correct behaviour and of the behaviour in the trace.
 pub fn right_and_wrong(right: &str, wrong: &str) -> String {
     t!("{right} In the trace: {wrong}", right, wrong)
 }
 
-/// What a correct server does at this moment, where that can be said in a few words.
+/// Describes what a correct server does instead of `fault`, if there is a short description.
 pub fn right_here(trace: &Trace, fault: &Fault) -> Option<String> {
-    let does = match fault {
+    let description = match fault {
         Fault::Answer { said, right, .. } if said.term != right.term => return None,
         Fault::Answer { server, asked_by, vote: true, right, .. } if right.agreed => {
             t!("In this run, {server} votes for {asked_by}.", server, asked_by)
@@ -291,7 +300,7 @@ pub fn right_here(trace: &Trace, fault: &Fault) -> Option<String> {
         }
         _ => return None,
     };
-    Some(trace.rename(&does))
+    Some(trace.rename(&description))
 }
 
 pub const ONLY_CHANCE: Label = label!(
@@ -305,11 +314,12 @@ pub const ASK_ABOUT: Label = label!("Quiz me on this run");
 pub const ASK_ABOUT_EXPLAINED: Label =
     label!("Five questions at moments of this trace, such as who could be elected then");
 
+/// States a server's name in the trace.
 pub fn called(server: ServerId, name: &str) -> String {
     t!("{server} is {name} in the trace.", server, name)
 }
 
-/// Introduces the run on a correct Raft. `other` is a server that has another name in the trace.
+/// Introduces the run on a correct Raft. `other` is a server that has a different name in the trace.
 pub fn retried(other: Option<(ServerId, &str)>) -> String {
     match other {
         Some((server, name)) => t!(
@@ -325,6 +335,7 @@ pub fn retried(other: Option<(ServerId, &str)>) -> String {
     }
 }
 
+/// Describes a vote from an earlier term that a candidate wrongly counted.
 pub fn old_vote(trace: &Trace, vote: &OldVote) -> String {
     let OldVote { voter, candidate, term: old, current, .. } = *vote;
     trace.rename(&t!(
@@ -392,6 +403,7 @@ pub fn servers_before(line: usize) -> String {
     t!("The servers just before line {line}", line)
 }
 
+/// Returns the note that the trace may omit entries of `servers`.
 pub fn may_have_more(trace: &Trace, servers: ServerSet) -> String {
     trace.rename(&t!("The trace may not show all entries of {servers}.", servers = server_list(servers)))
 }

@@ -1,45 +1,45 @@
 //! Formatting of times, speeds and numbers, and truncation of long texts.
 
-/// A playback speed given in millionths of real time: `1/50×`, `2.5×`.
+/// Formats a playback speed given in millionths of real time: `1/50×`, `2.5×`.
 pub fn speed(millionths: u32) -> String {
     let one = 1_000_000;
     if millionths >= one {
         return format!("{}×", decimals(u64::from(millionths), 6, 2));
     }
-    let below = (one + millionths / 2) / millionths.max(1);
-    if one / below == millionths {
-        format!("1/{below}×")
+    let denominator = (one + millionths / 2) / millionths.max(1);
+    if one / denominator == millionths {
+        format!("1/{denominator}×")
     } else {
         format!("{}×", decimals(u64::from(millionths), 6, 4))
     }
 }
 
-/// A playback speed given in millionths, as a bare number: `0.02`.
+/// Formats a playback speed given in millionths as a plain number: `0.02`.
 pub fn speed_number(millionths: u32) -> String {
     decimals(u64::from(millionths), 6, 6)
 }
 
-/// A virtual time in microseconds, as seconds with three decimals: `1.234 s`.
+/// Formats microseconds as seconds with three decimals: `1.234 s`.
 pub fn seconds(micros: u64) -> String {
     format!("{}.{:03} s", micros / 1_000_000, micros / 1_000 % 1_000)
 }
 
-/// A duration in microseconds, as milliseconds: `12.3 ms`.
+/// Formats microseconds as milliseconds: `12.3 ms`.
 pub fn milliseconds(micros: u64) -> String {
     format!("{} ms", decimals(micros, 3, 1))
 }
 
-/// A whole number of thousandths, as a bare number: `12.5`.
+/// Formats a number of thousandths as a decimal number: `12.5`.
 pub fn thousandths(number: u64) -> String {
     decimals(number, 3, 3)
 }
 
-/// Parts of a million, as a number of parts of a hundred: `0.1`.
+/// Formats parts per million as a percentage, without the sign: `0.1`.
 pub fn percentage(parts_per_million: u64) -> String {
     decimals(parts_per_million, 4, 4)
 }
 
-/// `number` / 10^`places` with at most `shown` decimals, rounded down, without trailing zeros.
+/// Formats `number` / 10^`places` with at most `shown` decimals, rounded down, without trailing zeros.
 pub(super) fn decimals(number: u64, places: u32, shown: u32) -> String {
     let one = 10_u64.pow(places);
     let fraction = number % one / 10_u64.pow(places - shown);
@@ -50,12 +50,12 @@ pub(super) fn decimals(number: u64, places: u32, shown: u32) -> String {
     format!("{}.{}", number / one, digits.trim_end_matches('0'))
 }
 
-/// A number with its thousands set apart, so that long logs are readable: `12 345`.
+/// Formats a number with narrow spaces as thousands separators: `12 345`.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             grouped.push('\u{202f}');
         }
         grouped.push(digit);
@@ -63,9 +63,9 @@ pub fn grouped(number: u64) -> String {
     grouped
 }
 
-/// The first `most` characters of a text, and an ellipsis if it has more.
-pub(super) fn truncated(text: &str, most: usize) -> String {
-    let mut start: String = text.chars().take(most).collect();
+/// Returns the first `max_chars` characters of a text, with an ellipsis if it is longer.
+pub(super) fn truncated(text: &str, max_chars: usize) -> String {
+    let mut start: String = text.chars().take(max_chars).collect();
     if start.len() < text.len() {
         start.push('…');
     }
@@ -92,7 +92,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_short() {
+    fn formats_times_and_numbers() {
         assert_eq!(seconds(1_234_567), "1.234 s");
         assert_eq!(milliseconds(12_345), "12.3 ms");
         assert_eq!(milliseconds(50_000), "50 ms");

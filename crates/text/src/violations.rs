@@ -4,7 +4,7 @@ use super::decisions::Sentence;
 use super::servers::server_list;
 use raftglass_sim::{Invariant, Violation};
 
-/// As in Figure 3, else in the paper's words.
+/// Returns an invariant's display name, from Figure 3 where it has one.
 pub fn invariant_name(invariant: Invariant) -> &'static str {
     match invariant {
         Invariant::ElectionSafety => t!("Election Safety"),
@@ -43,14 +43,14 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
     }
 }
 
-/// What was found, and the section of the paper that rules it out.
+/// Describes a violation, with the section of the paper that rules it out.
 pub fn violation(violation: &Violation) -> Sentence {
     let name = invariant_name(violation.invariant);
-    let Sentence { sentence, section } = finding(violation);
+    let Sentence { sentence, section } = details(violation);
     Sentence::new(section, t!("Violated: {name}. {sentence}", name, sentence))
 }
 
-fn finding(violation: &Violation) -> Sentence {
+fn details(violation: &Violation) -> Sentence {
     let Violation { server, others, term, index, .. } = *violation;
     let others = server_list(others);
     match violation.invariant {

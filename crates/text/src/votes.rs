@@ -1,10 +1,10 @@
-//! Why a server grants or refuses a vote, in the same words for events, lessons, exams, wrong answers and traces.
+//! Explanations of granted and refused votes, shared by events, lessons, exams, wrong answers and traces.
 
 use super::servers::entry_id;
 use raftglass_raft::{EntryId, Index, ServerId, VoteRefusal};
 use std::cmp::Ordering;
 
-/// The vote of a server that has not voted yet, decided by the last entries of both logs.
+/// Explains the vote of a server that has not voted yet, which the last entries of both logs decide.
 pub(super) fn vote((voter, mine): (ServerId, EntryId), (candidate, theirs): (ServerId, EntryId)) -> String {
     if theirs < mine {
         return refusal(voter, candidate, VoteRefusal::NewerLog { mine, theirs });
@@ -18,7 +18,7 @@ pub(super) fn refusal(server: ServerId, candidate: ServerId, because: VoteRefusa
     t!("{server} does not vote for {candidate}: {reason}.", server, candidate, reason)
 }
 
-/// The reason alone, as a clause.
+/// Returns only the reason for a refused vote, as a clause.
 pub(super) fn refusal_reason(server: ServerId, candidate: ServerId, because: VoteRefusal) -> String {
     match because {
         VoteRefusal::AlreadyVoted { voted_for, term } if voted_for == server => {
@@ -36,7 +36,7 @@ pub(super) fn refusal_reason(server: ServerId, candidate: ServerId, because: Vot
     }
 }
 
-/// How the log of a candidate that gets a vote compares with the voter's.
+/// Describes how the log of a candidate that gets a vote compares with the voter's.
 pub(super) fn log_comparison(candidate: ServerId, theirs: EntryId, voter: ServerId, mine: EntryId) -> String {
     let order = theirs.cmp(&mine);
     let (theirs, mine) = (log_end(theirs), log_end(mine));

@@ -1,9 +1,9 @@
-//! *Write Raft*: an editor, and the lab's tests for what is written there.
+//! Texts of *Write Raft*: an editor, and the lab's tests for the program written in it.
 
 use super::Label;
 
 pub const WRITE_RAFT: Label = label!("Write Raft");
-/// Heads *Write Raft* and *Debug your own Raft* in *Learn*.
+/// Heading of *Write Raft* and *Debug your own Raft* in *Learn*.
 pub const OWN_RAFT: Label = label!("Your own Raft");
 pub const IN_SHORT: Label = label!("In JavaScript, here on the page. The 21 tests of the Raft lab check it.");
 pub const ABOUT: Label = label!(
@@ -35,7 +35,7 @@ pub const ELECTIONS: Label = label!("Elections");
 pub const AGREEMENT: Label = label!("Agreement");
 pub const PERSISTENCE: Label = label!("Persistence");
 
-/// After all tests have passed.
+/// Shown after all tests have passed.
 pub const AGAIN: Label = label!("Run them again: each run has other random numbers.");
 pub const NOT_RUN_YET: Label = label!("not run yet");
 pub const RUNNING: Label = label!("running");
@@ -48,11 +48,12 @@ pub const NO_ANSWER: Label = label!(
     "The program printed no answer. It must print one line with console.log for each line that it reads."
 );
 
+/// Prefixes an error in the user's program with its line number.
 pub fn in_line(line: u32, why: &str) -> String {
     t!("Line {line}: {why}", line, why)
 }
 
-/// The words of the editor's own controls, one a line, in the order of `www/write/editor.js`.
+/// Returns the labels of the editor's own controls, one per line, in the order of `www/write/editor.js`.
 pub fn editor_words() -> String {
     let words = [
         t!("Find"),

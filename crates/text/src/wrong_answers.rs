@@ -1,8 +1,9 @@
-//! Why an answer to a question is wrong: the decision that went against it, or what the run shows instead.
+//! Explains why an answer in a lesson is wrong: by the decision that refuted it, or by what the run shows
+//! instead.
 //!
-//! Each condition that an answer can have, and each decision, has its sentence here; one without does not compile.
+//! The matches on conditions and decisions are exhaustive, so a new one does not compile without a sentence.
 
-use super::labels::NOOP;
+use super::page_labels::NOOP;
 use super::servers::server_list;
 use super::units::milliseconds;
 use super::violations::invariant_name;
@@ -14,6 +15,7 @@ use raftglass_script::script::{
 };
 use raftglass_sim::HappeningKind;
 
+/// Explains why an answer in a lesson is wrong.
 pub fn why_wrong(answer: &JudgedAnswer) -> String {
     answer.refuted_by().and_then(reason).unwrap_or_else(|| match answer.observed.first() {
         Some(first) => observation(first, answer),
@@ -21,9 +23,9 @@ pub fn why_wrong(answer: &JudgedAnswer) -> String {
     })
 }
 
-/// The reason of a decision; `None` where its result explains more.
-fn reason(what: &HappeningKind) -> Option<String> {
-    let (server, decision) = match what {
+/// Returns the reason for a decision, or `None` if the resulting state explains more.
+fn reason(event: &HappeningKind) -> Option<String> {
+    let (server, decision) = match event {
         HappeningKind::Decided { server, decision } => (*server, decision),
         HappeningKind::VoteRefused { candidate, votes, majority, .. } => {
             return Some(t!(
@@ -93,7 +95,7 @@ fn reason(what: &HappeningKind) -> Option<String> {
     }
 }
 
-/// What the run shows instead. Servers of which the same is true are named together.
+/// Describes what the run shows instead. Servers with the same state are listed together.
 fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
     if let Some(Obstacle::TooFewCopies { index, stored_on, majority }) = answer.obstacle {
         return t!(
@@ -105,15 +107,15 @@ fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
     }
     match condition {
         Condition::Servers(_, fact) => {
-            let alike = answer.observed.iter().filter_map(|found| match found {
+            let matching = answer.observed.iter().filter_map(|found| match found {
                 Condition::Servers(ServerSelector::One(server), other) if other == fact => Some(*server),
                 _ => None,
             });
-            server_fact(alike.collect(), fact, answer)
+            server_fact(matching.collect(), fact, answer)
         }
         Condition::Leader(true) => t!("A server leads the latest term.").to_owned(),
         Condition::Leader(false) => t!("No server leads the latest term.").to_owned(),
-        Condition::Messages(pattern, count) => messages(pattern, count.number),
+        Condition::Messages(pattern, count) => describe_message_count(pattern, count.number),
         Condition::Asked(_, fate) => client_outcome(fate),
         Condition::InvariantsHold => t!("No safety property is violated.").to_owned(),
         Condition::Violated(invariant, _) => {
@@ -126,8 +128,8 @@ fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
 fn server_fact(set: ServerSet, fact: &Fact, answer: &JudgedAnswer) -> String {
     let servers = server_list(set);
     match fact {
-        Fact::Is(being) => role(set, *being, answer.obstacle),
-        Fact::Number(number, found) => number_of(&servers, *number, found.number),
+        Fact::Is(state) => describe_role(set, *state, answer.obstacle),
+        Fact::Number(number, found) => describe_number(&servers, *number, found.number),
         Fact::Vote(None) => t!("{servers} did not vote in the current term.", servers),
         Fact::Vote(Some(candidate)) if set.len() == 1 && set.contains(*candidate) => {
             t!("{server} voted for itself.", server = candidate)
@@ -136,13 +138,15 @@ fn server_fact(set: ServerSet, fact: &Fact, answer: &JudgedAnswer) -> String {
         Fact::Follows(None) => t!("{servers} did not hear from a leader in the current term.", servers),
         Fact::Follows(Some(leader)) => t!("{servers} heard from the leader {leader}.", servers, leader),
         Fact::Log(found) => match &answer.unmet {
-            Some(Condition::Servers(_, Fact::Log(wanted))) => difference(&servers, wanted, found),
-            Some(Condition::Servers(who, Fact::Has(wanted))) => {
-                has(&servers, wanted, *who == ServerSelector::None)
+            Some(Condition::Servers(_, Fact::Log(wanted))) => {
+                describe_log_difference(&servers, wanted, found)
             }
-            _ => number_of(&servers, Number::Last, found.len() as u64),
+            Some(Condition::Servers(selector, Fact::Has(wanted))) => {
+                describe_presence(&servers, wanted, *selector == ServerSelector::None)
+            }
+            _ => describe_number(&servers, Number::Last, found.len() as u64),
         },
-        Fact::Has(entry) => has(&servers, entry, true),
+        Fact::Has(entry) => describe_presence(&servers, entry, true),
         Fact::Key { key, value: None } => t!(
             "{key} has no value on {servers}. A server executes a command only after it has learned that it is committed.",
             key,
@@ -164,13 +168,13 @@ fn server_fact(set: ServerSet, fact: &Fact, answer: &JudgedAnswer) -> String {
     }
 }
 
-fn role(set: ServerSet, being: ServerStatus, obstacle: Option<Obstacle>) -> String {
+fn describe_role(set: ServerSet, state: ServerStatus, obstacle: Option<Obstacle>) -> String {
     let servers = server_list(set);
     let left = match obstacle {
         Some(Obstacle::TimerLeft(left)) => Some(milliseconds(left.0)),
         Some(Obstacle::TooFewCopies { .. }) | None => None,
     };
-    match (being, left, set.len()) {
+    match (state, left, set.len()) {
         (ServerStatus::Follower, Some(left), 1) => {
             t!("{servers} is a follower: its election timer still has {left} left.", servers, left)
         }
@@ -198,7 +202,7 @@ fn role(set: ServerSet, being: ServerStatus, obstacle: Option<Obstacle>) -> Stri
     }
 }
 
-fn number_of(servers: &str, number: Number, found: u64) -> String {
+fn describe_number(servers: &str, number: Number, found: u64) -> String {
     match (number, found) {
         (Number::Term, _) => t!("The current term of {servers} is {found}.", servers, found),
         (Number::Commit, 0) => {
@@ -222,8 +226,8 @@ fn entry(entry: &LogEntry) -> String {
     t!("{command} from term {term}", command, term = entry.term)
 }
 
-/// Where a log first differs from the one that the answer names.
-fn difference(servers: &str, wanted: &[LogEntry], found: &[LogEntry]) -> String {
+/// Describes the first difference between a log and the one in the answer.
+fn describe_log_difference(servers: &str, wanted: &[LogEntry], found: &[LogEntry]) -> String {
     let same = wanted.iter().zip(found).take_while(|(wanted, found)| wanted == found).count();
     let index = same + 1;
     match (wanted.get(same), found.get(same)) {
@@ -244,20 +248,20 @@ fn difference(servers: &str, wanted: &[LogEntry], found: &[LogEntry]) -> String 
         (None, Some(found)) => {
             t!("The log of {servers} also has entry {index}: {found}.", servers, index, found = entry(found))
         }
-        (Some(_), None) | (None, None) => number_of(servers, Number::Last, same as u64),
+        (Some(_), None) | (None, None) => describe_number(servers, Number::Last, same as u64),
     }
 }
 
-fn has(servers: &str, wanted: &LogEntry, is_there: bool) -> String {
+fn describe_presence(servers: &str, wanted: &LogEntry, is_present: bool) -> String {
     let entry = entry(wanted);
-    if is_there {
+    if is_present {
         t!("The log of {servers} has the entry {entry}.", servers, entry)
     } else {
         t!("The log of {servers} does not have the entry {entry}.", servers, entry)
     }
 }
 
-fn messages(pattern: &Pattern, count: u64) -> String {
+fn describe_message_count(pattern: &Pattern, count: u64) -> String {
     let server = |server: Option<ServerId>| {
         server.map_or_else(|| t!("any server").to_owned(), |server| server.to_string())
     };
@@ -268,7 +272,7 @@ fn messages(pattern: &Pattern, count: u64) -> String {
     }
 }
 
-/// The outcome of the last request, as its client knows it.
+/// Describes the outcome of the last request from its client's point of view.
 fn client_outcome(fate: &ClientOutcome) -> String {
     match fate {
         ClientOutcome::Waits => t!("The client has no reply yet.").to_owned(),

@@ -1,4 +1,4 @@
-//! The integration tests of this crate, in one program, which links faster than many.
+//! This crate's integration tests, in one binary to reduce link time.
 
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -1,4 +1,4 @@
-//! The sentences about violated invariants.
+//! Tests the sentences for violated invariants.
 
 use raftglass_raft::Rules;
 use raftglass_sim::chaos::{self, Chaos};
@@ -6,7 +6,7 @@ use raftglass_sim::{Micros, Setup, World};
 use raftglass_text as text;
 
 #[test]
-fn each_is_told_in_a_sentence_that_names_its_server_and_its_place_in_the_paper() {
+fn violation_names_its_server_and_section() {
     let rules = Rules { reply_false_at_once: false, persist_vote_before_answer: false, ..Rules::default() };
     let run = |seed| {
         let mut world = World::new(Setup { rules, ..chaos::setup(seed) }).unwrap();
@@ -17,9 +17,17 @@ fn each_is_told_in_a_sentence_that_names_its_server_and_its_place_in_the_paper()
     let violations: Vec<_> = worlds.iter().flat_map(|world| world.violations()).collect();
     assert!(violations.len() > 100);
     for violation in violations {
-        let told = text::violation(violation);
-        assert!(told.sentence.contains(text::invariant_name(violation.invariant)), "{}", told.sentence);
-        assert!(told.sentence.contains(&violation.server.to_string()), "{}", told.sentence);
-        assert!(!told.sentence.contains("nobody") && !told.section.is_empty(), "{}", told.sentence);
+        let described = text::violation(violation);
+        assert!(
+            described.sentence.contains(text::invariant_name(violation.invariant)),
+            "{}",
+            described.sentence
+        );
+        assert!(described.sentence.contains(&violation.server.to_string()), "{}", described.sentence);
+        assert!(
+            !described.sentence.contains("nobody") && !described.section.is_empty(),
+            "{}",
+            described.sentence
+        );
     }
 }

@@ -10,7 +10,7 @@ use raftglass_embed::Part;
 use raftglass_practice::{Kind, QuestionFilter};
 use raftglass_text::challenges::{self, ChallengeCard};
 use raftglass_text::lessons::{self, Lesson};
-use raftglass_text::{self as text, finding};
+use raftglass_text::{self as text, hints};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element, HtmlElement, window};
 use yew::{AttrValue, Callback, Classes, Html, KeyboardEvent, classes, html};
@@ -146,7 +146,7 @@ pub fn shows_links() -> bool {
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
-    Button::new(finding::lesson(&lesson.title), LearnMsg::Open(lesson, 0).into())
+    Button::new(hints::lesson(&lesson.title), LearnMsg::Open(lesson, 0).into())
 }
 
 pub fn next_challenge(card: &'static ChallengeCard) -> Button {

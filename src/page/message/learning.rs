@@ -4,8 +4,8 @@ use super::script_start::PosedChallenge;
 use raftglass_practice::QuestionFilter;
 use raftglass_run::RunId;
 use raftglass_text::challenges::ChallengeCard;
+use raftglass_text::faq::Question;
 use raftglass_text::lessons::Lesson;
-use raftglass_text::questions::Question;
 use std::rc::Rc;
 
 /// Messages of the Learn dialog.

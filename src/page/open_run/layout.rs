@@ -17,7 +17,7 @@ use raftglass_embed::{self as embed, Dock, Options, Panel};
 use raftglass_raft::Term;
 use raftglass_sim::{Happening, HappeningKind};
 use raftglass_text as text;
-use raftglass_text::promises::not_raft;
+use raftglass_text::safety::not_raft;
 use raftglass_view::kit::leadership::Leadership;
 use raftglass_view::kit::names::Names;
 use raftglass_view::kit::quorum::Quorum;

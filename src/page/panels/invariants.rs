@@ -12,7 +12,7 @@ use crate::page::widgets::cited::cited;
 use crate::page::widgets::part::{Part, part};
 use raftglass_embed::Panel;
 use raftglass_sim::{Invariant, Setup, Violation, World};
-use raftglass_text::{self as text, promises as words};
+use raftglass_text::{self as text, safety as words};
 use raftglass_view::panels::invariants::promises::{Highlight, SafetyStatus, ViolatedProperty};
 use yew::{AttrValue, Callback, Html, html};
 

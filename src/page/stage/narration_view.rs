@@ -32,7 +32,7 @@ impl Part for Narration {
                 </div>
                 if let Some(shown) = self.reason {
                     <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::Why)}>
-                        { text::finding::ASK_WHY }
+                        { text::hints::ASK_WHY }
                     </button>
                 }
             </section>

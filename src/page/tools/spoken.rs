@@ -3,7 +3,7 @@
 use crate::page::context::RunState;
 use raftglass_raft::ServerSet;
 use raftglass_sim::Journal;
-use raftglass_text::{self as text, spoken};
+use raftglass_text::{self as text, announcements};
 use raftglass_view::shell::spoken::{EventSummary, Speaker, Utterance};
 use yew::{AttrValue, Html, html};
 
@@ -39,13 +39,13 @@ fn summary(news: &EventSummary) -> String {
     let if_any =
         |servers: ServerSet, say: fn(ServerSet) -> String| (!servers.is_empty()).then(|| say(servers));
     let sentences = [
-        news.leader.map(|(leader, term)| spoken::elections(news.elections, leader, term)),
-        (news.candidates > 0).then(|| spoken::candidacies(news.candidates, news.candidacy)),
-        if_any(news.stopped, spoken::stopped),
-        if_any(news.started, spoken::started),
-        if_any(news.cut, spoken::cut),
-        if_any(news.connected, spoken::connected),
-        news.committed.map(spoken::committed),
+        news.leader.map(|(leader, term)| announcements::elections(news.elections, leader, term)),
+        (news.candidates > 0).then(|| announcements::candidacies(news.candidates, news.candidacy)),
+        if_any(news.stopped, announcements::stopped),
+        if_any(news.started, announcements::started),
+        if_any(news.cut, announcements::cut),
+        if_any(news.connected, announcements::connected),
+        news.committed.map(announcements::committed),
         news.done.as_ref().map(|done| text::happening(&done.what).sentence),
     ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")

@@ -6,11 +6,12 @@ use raftglass_sim::Micros;
 
 pub const UNDO_IT: Label = label!("Undo it");
 pub const REDO_IT: Label = label!("Redo it");
-/// The button that leaves a branch that has just begun.
+/// Label of the button that leaves a branch that was just created.
 pub const WITHDRAW: Label = label!("Undo this");
-/// The button that switches to the previous branch.
+/// Label of the button that switches to the previous branch.
 pub const GO_BACK: Label = label!("Go back");
 
+/// Returns a branch's name, or `branch N` if it has none.
 pub fn branch_name(name: &str, number: u32) -> String {
     if name.is_empty() { t!("branch {number}", number) } else { name.to_string() }
 }
@@ -19,7 +20,7 @@ pub fn branches_button(name: &str, count: usize) -> String {
     t!("Branches: {name}, of {count}", name, count)
 }
 
-/// Where a branch forks from its parent, and where it ends.
+/// Describes where a branch forks from its parent, and where it ends.
 pub fn leaves(parent: Option<&str>, at: Micros, end: Micros) -> String {
     match parent {
         Some(parent) => {
@@ -29,21 +30,23 @@ pub fn leaves(parent: Option<&str>, at: Micros, end: Micros) -> String {
     }
 }
 
-/// The accessible name of a button of a branch.
+/// Returns the accessible name of a button that acts on a branch.
 pub fn branch_button(label: Label, branch: &str) -> String {
     format!("{label} {branch}")
 }
 
+/// Returns the confirmation prompt for deleting a branch.
 pub fn delete_branch(branch: &str) -> String {
     t!("Delete {branch}? The actions that only this branch has are lost.", branch)
 }
 
-pub fn branch_begins(branch: &str, at: Micros, left: &str) -> String {
+/// Returns the notice that a new branch starts, and that the branch `previous` is kept.
+pub fn branch_begins(branch: &str, at: Micros, previous: &str) -> String {
     t!(
         "{branch} starts at {at}. The old timeline is kept as {left}.",
         branch = capitalized(branch),
         at = seconds(at.0),
-        left
+        left = previous
     )
 }
 
@@ -51,8 +54,11 @@ pub fn branch_opened(branch: &str, at: Micros) -> String {
     t!("Switched to {branch} at {at}.", branch, at = seconds(at.0))
 }
 
-pub fn undone(action: &str, left: Option<&str>) -> String {
-    let kept = left.map(|left| t!(" The old timeline is kept as {left}.", left)).unwrap_or_default();
+/// Returns the notice after an undo, naming the branch `previous` if it is kept.
+pub fn undone(action: &str, previous: Option<&str>) -> String {
+    let kept = previous
+        .map(|previous| t!(" The old timeline is kept as {left}.", left = previous))
+        .unwrap_or_default();
     t!("Undone: {action}.{kept}", action, kept)
 }
 
@@ -60,7 +66,7 @@ pub fn redone(branch: &str) -> String {
     t!("Redone: back on {branch}.", branch)
 }
 
-/// The undo button's tooltip.
+/// Returns the undo button's tooltip.
 pub fn undo_what(action: &str, at: Micros) -> String {
     t!("Undo: {action}, at {at}", action, at = seconds(at.0))
 }
@@ -75,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_branch_that_begins_says_where_the_old_one_is() {
+    fn new_branch_notice_names_the_old_branch() {
         let notice = branch_begins("branch 2", Micros(1_234_567), "branch 1");
         assert_eq!(notice, "Branch 2 starts at 1.234 s. The old timeline is kept as branch 1.");
     }

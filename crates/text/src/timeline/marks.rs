@@ -5,22 +5,22 @@ use crate::units::{grouped, seconds};
 use raftglass_raft::{Index, ServerId, Term};
 use raftglass_sim::Micros;
 
-/// By priority: where there is room for one mark only, the first kind wins.
+/// The kind of a timeline mark, in order of priority: if only one mark fits, the first kind wins.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Kind {
     Violation,
     Crash,
     Election,
-    /// A branch forks off here, or begins.
+    /// A branch forks off or begins.
     Branch,
     Restart,
-    /// A user, or a script, did something.
+    /// An action of a user or a script.
     Action,
     Commit,
 }
 
 impl Kind {
-    /// By priority.
+    /// All kinds, in order of priority.
     pub const ALL: [Kind; 7] = [
         Kind::Violation,
         Kind::Crash,
@@ -44,7 +44,7 @@ pub fn mark_kind(kind: Kind) -> &'static str {
     }
 }
 
-/// The plural, as a heading.
+/// Returns the plural name of a kind of mark, as a heading.
 pub fn mark_kinds(kind: Kind) -> &'static str {
     match kind {
         Kind::Violation => t!("Violations"),
@@ -60,28 +60,30 @@ pub fn mark_kinds(kind: Kind) -> &'static str {
 pub const MARK_BEFORE: Label = label!("‹");
 pub const MARK_AFTER: Label = label!("›");
 
-pub fn go_to(kind: Kind, onward: bool) -> String {
+/// Returns the label of the button that seeks to the next or previous mark of a kind.
+pub fn go_to(kind: Kind, forward: bool) -> String {
     let kind = mark_kind(kind);
-    if onward { t!("Next {kind}", kind) } else { t!("Previous {kind}", kind) }
+    if forward { t!("Next {kind}", kind) } else { t!("Previous {kind}", kind) }
 }
 
-pub fn no_more(kind: Option<Kind>, onward: bool) -> String {
+/// Returns the notice that there is no further mark in this direction.
+pub fn no_more(kind: Option<Kind>, forward: bool) -> String {
     let kind = kind.map_or(t!("mark"), mark_kind);
-    if onward {
+    if forward {
         t!("There is no {kind} after this point.", kind)
     } else {
         t!("There is no {kind} before this point.", kind)
     }
 }
 
-/// The tooltip of a mark that stands for `count` events, of which `what` is the first.
-pub fn mark(what: &str, at: Micros, count: u32) -> String {
+/// Returns the tooltip of a mark that represents `count` events, the first of which is described by `first`.
+pub fn mark(first: &str, at: Micros, count: u32) -> String {
     let more = if count > 1 {
         t!(", and {others} more here", others = grouped(u64::from(count) - 1))
     } else {
         String::new()
     };
-    format!("{}: {what}{more}", seconds(at.0))
+    format!("{}: {first}{more}", seconds(at.0))
 }
 
 pub fn elected(leader: ServerId, term: Term) -> String {
@@ -100,6 +102,7 @@ pub fn committed_up_to(index: Index) -> String {
     t!("index {index} is committed", index)
 }
 
+/// Describes the mark for a safety violation by `server`.
 pub fn broken(server: ServerId) -> String {
     t!("{server} violates a safety property", server)
 }

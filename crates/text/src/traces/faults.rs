@@ -1,4 +1,4 @@
-//! What is wrong in the trace of another Raft, as a sentence that begins with what was done.
+//! Describes the errors found in the trace of another Raft.
 
 use crate::decisions::{Sentence, decision, reason};
 use crate::servers::server_list;
@@ -6,13 +6,14 @@ use crate::units::truncated;
 use raftglass_raft::{Command, Decision, ServerId, Term};
 use raftglass_trace::{Fault, Reply, Trace};
 
-/// What was done, what Figure 2 says instead, and its section. Servers have their names from the trace.
+/// Describes an error: what the server did, what Figure 2 requires, and the section. Uses the trace's server
+/// names.
 pub fn fault(trace: &Trace, fault: &Fault) -> Sentence {
     let Sentence { sentence, section } = fault_here(fault);
     Sentence::new(section, trace.rename(&sentence))
 }
 
-/// [`fault`] with the page's names of the servers.
+/// Describes an error like [`fault`], with the page's server names.
 pub fn fault_here(fault: &Fault) -> Sentence {
     match fault {
         Fault::Answer { server, asked_by, vote, term, said, right, why } => {
@@ -102,17 +103,17 @@ pub fn fault_here(fault: &Fault) -> Sentence {
             ),
         ),
         Fault::NotCommitted { server, says, known, why } => {
-            let did = t!("{server} tells its followers that entry {says} is committed.", server, says);
+            let behaviour = t!("{server} tells its followers that entry {says} is committed.", server, says);
             match why {
                 Some(why) => {
                     let Sentence { sentence, section } = decision(*server, why);
-                    Sentence::new(section, by_figure_2(&did, &sentence))
+                    Sentence::new(section, by_figure_2(&behaviour, &sentence))
                 }
                 None => Sentence::new(
                     "§5.3",
                     t!(
                         "{did} It cannot know that yet: no majority has confirmed more than entry {known}.",
-                        did,
+                        did = behaviour,
                         known
                     ),
                 ),
@@ -193,35 +194,35 @@ pub fn fault_here(fault: &Fault) -> Sentence {
     }
 }
 
-/// For a [`Fault::Answer`].
+/// Describes a [`Fault::Answer`].
 fn wrong_reply(
     server: ServerId,
     asked_by: ServerId,
     vote: bool,
     term: Term,
-    said: &Reply,
+    actual: &Reply,
     right: &Reply,
     why: Option<&Decision>,
 ) -> Sentence {
-    if said.term != right.term {
-        let said = said.term;
+    if actual.term != right.term {
+        let actual = actual.term;
         return Sentence::new(
             "§5.1",
-            if term > said {
+            if term > actual {
                 t!(
                     "{server} replies to {asked_by}'s request of term {term} with term {said}. It should \
                      move to term {term} first, and reply with that.",
                     server,
                     asked_by,
                     term,
-                    said
+                    said = actual
                 )
             } else {
                 t!(
                     "{server} replies to {asked_by} with term {said}, but it is in term {right}.",
                     server,
                     asked_by,
-                    said,
+                    said = actual,
                     right = right.term
                 )
             },
@@ -240,7 +241,7 @@ fn wrong_reply(
             ),
         );
     }
-    let did = match (vote, said) {
+    let behaviour = match (vote, actual) {
         (true, Reply { agreed: true, .. }) => {
             t!("{server} votes for {asked_by} in term {term}.", server, asked_by, term)
         }
@@ -250,22 +251,22 @@ fn wrong_reply(
         }
         (false, _) => t!("{server} rejects {asked_by}'s AppendEntries.", server, asked_by),
     };
-    let Some(why) = why else { return Sentence::new("", did) };
+    let Some(why) = why else { return Sentence::new("", behaviour) };
     let Sentence { sentence, section } = decision(server, why);
     Sentence::new(
         section,
         match reason(server, why) {
-            Some(reason) if said.agreed => {
-                t!("{did} According to Figure 2, it must not: {reason}.", did, reason)
+            Some(reason) if actual.agreed => {
+                t!("{did} According to Figure 2, it must not: {reason}.", did = behaviour, reason)
             }
-            Some(reason) => t!("{did} According to Figure 2, it should: {reason}.", did, reason),
-            None => by_figure_2(&did, &sentence),
+            Some(reason) => t!("{did} According to Figure 2, it should: {reason}.", did = behaviour, reason),
+            None => by_figure_2(&behaviour, &sentence),
         },
     )
 }
 
-fn by_figure_2(did: &str, rule: &str) -> String {
-    t!("{did} According to Figure 2, {rule}", did, rule)
+fn by_figure_2(behaviour: &str, rule: &str) -> String {
+    t!("{did} According to Figure 2, {rule}", did = behaviour, rule)
 }
 
 pub(super) fn short_command(command: &Command) -> String {

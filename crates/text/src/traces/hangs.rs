@@ -1,8 +1,10 @@
-//! The servers of a trace that hang, and leaders that are slow. Neither is called wrong: it may be the machine.
+//! Describes hung servers and slow leaders in a trace. Neither counts as an error, because the machine may be
+//! the cause.
 
 use crate::units::grouped;
 use raftglass_trace::{Hang, Pace, Trace};
 
+/// Describes where a hung server is blocked, and what holds its lock.
 pub fn hang(trace: &Trace, hang: &Hang) -> String {
     let (server, waits) = (trace.name_of(hang.server), &hang.waits);
     let (at, code) = (&waits.at, &waits.code);
@@ -33,13 +35,13 @@ pub fn hang(trace: &Trace, hang: &Hang) -> String {
         .collect();
     let waits = t!("{server} hangs: {method} waits for the lock at {at}.", server, method, at);
     if holders.is_empty() {
-        let nobody = t!("No goroutine holding the lock was found: look for a return without Unlock.");
-        return format!("{waits} {nobody}");
+        let no_holder = t!("No goroutine holding the lock was found: look for a return without Unlock.");
+        return format!("{waits} {no_holder}");
     }
     format!("{waits} {}", holders.join(". "))
 }
 
-/// A leader that sends commands only with its heartbeats.
+/// Describes a leader that sends commands only with its heartbeats.
 pub fn pace(trace: &Trace, pace: &Pace) -> String {
     t!(
         "{leader} sent {commands} commands in a row only with its heartbeats, one every {each} ms. Lab 4 allows 33 ms per command: \

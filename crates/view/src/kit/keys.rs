@@ -186,7 +186,7 @@ pub const LIST: [(&[&str], text::Label); 28] = [
     (&["Space", "K"], text::KEY_PLAY),
     (&[".", "→"], text::KEY_STEP),
     (&[",", "←"], text::KEY_BACK),
-    (&["Shift →", "Shift ←"], text::finding::KEY_EVENT),
+    (&["Shift →", "Shift ←"], text::hints::KEY_EVENT),
     (&["[", "]", "J", "L"], text::KEY_MARK),
     (&["<", ">"], text::KEY_DECISION),
     (&["+"], text::KEY_FASTER),

@@ -4,7 +4,7 @@ use crate::kit::bookmark::{self, Bookmark};
 use raftglass_practice::{Learner, Series};
 use raftglass_run::share::undo_transport_encoding;
 use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::finding;
+use raftglass_text::hints;
 use raftglass_text::lessons::Lesson;
 use std::fmt;
 
@@ -175,8 +175,8 @@ impl TaskNote {
     #[must_use]
     pub fn title(&self) -> Option<String> {
         match self {
-            TaskNote::Lesson(mark) => Some(finding::lesson(&mark.lesson.title)),
-            TaskNote::Challenge(card) => Some(finding::challenge(&card.title)),
+            TaskNote::Lesson(mark) => Some(hints::lesson(&mark.lesson.title)),
+            TaskNote::Challenge(card) => Some(hints::challenge(&card.title)),
             TaskNote::OwnLesson(..) | TaskNote::Questions(..) => None,
         }
     }

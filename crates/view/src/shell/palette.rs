@@ -7,11 +7,11 @@ mod search;
 
 use raftglass_node::kv;
 use raftglass_script::script::{CompletionContext, Line, Offer, OfferKind, Script, ScriptError, complete};
-use raftglass_text::finding::lesson;
+use raftglass_text::faq::Question;
+use raftglass_text::hints::lesson;
 use raftglass_text::lessons::Lesson;
 use raftglass_text::palette::command_explained;
 use raftglass_text::palette_synonyms;
-use raftglass_text::questions::Question;
 use search::{Index, MIN_PREFIX, QUESTION_WORDS, matches_all_words};
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@ use crate::page::message::arrivals::TraceMsg;
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::cited::cited;
 use crate::page::widgets::why::comparison;
-use raftglass_text::{Sentence, finding, traces as words};
+use raftglass_text::{Sentence, hints, traces as words};
 use raftglass_trace::{Event, Fault, FaultPlace, Judgement, OldVote, Test, Trace, old_vote};
 use raftglass_view::shell::trace::{comparisons, lesson};
 use yew::{Callback, Html, html};
@@ -62,7 +62,7 @@ fn mistake(
                 { cited(section) }
                 if let Some(lesson) = lesson {
                     // Beside the trace, which stays open.
-                    <a href={format!("?lesson={}", lesson.name)} target="_blank">{ finding::lesson(&lesson.title) }</a>
+                    <a href={format!("?lesson={}", lesson.name)} target="_blank">{ hints::lesson(&lesson.title) }</a>
                 }
             </p>
             if !numbers.is_empty() {

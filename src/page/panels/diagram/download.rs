@@ -8,7 +8,7 @@ use crate::page::timeline::Timeline;
 use crate::page::widgets::download;
 use js_sys::{Function, Promise, encode_uri_component};
 use raftglass_sim::ENGINE;
-use raftglass_text::{diagram as text, promises as words};
+use raftglass_text::{diagram as text, safety as words};
 use raftglass_view::panels::diagram::{Origin, export};
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -11,14 +11,14 @@ use raftglass_practice::QuestionFilter;
 use raftglass_sim::Action;
 use raftglass_text::debugging::DEBUG;
 use raftglass_text::embedding::EMBED;
+use raftglass_text::faq::QUESTIONS;
 use raftglass_text::first_minute::AGAIN;
 use raftglass_text::lessons::{LEARN, LESSONS};
 use raftglass_text::palette::page_commands as names;
-use raftglass_text::questions::QUESTIONS;
 use raftglass_text::write_raft::WRITE_RAFT;
 use raftglass_text::{
-    COMMAND_HINT, Label, Language, challenges, events, finding, palette as text,
-    palette_synonyms as synonyms, picture, practising,
+    COMMAND_HINT, Label, Language, challenges, events, hints, palette as text, palette_synonyms as synonyms,
+    picture, practising,
 };
 use raftglass_view::kit::keys::Command;
 use raftglass_view::kit::presenter_keys::Press;
@@ -53,11 +53,11 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
     let onward = TimelineMsg::Jump { kind: None, onward: true };
     let mut all = vec![
         command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
-        command(finding::STEP_ON, ".", Msg::StepToNarration),
+        command(hints::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
         key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
         command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
-        command(finding::SETTINGS, "", Msg::Show(Panel::Network)).synonyms(synonyms::SETTINGS),
+        command(hints::SETTINGS, "", Msg::Show(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
         command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),

@@ -55,7 +55,7 @@ impl Cell {
 /// How many letters the command of an entry has in the logs.
 #[must_use]
 pub fn letters(payload: &Payload) -> usize {
-    text::letters(&text::command_in_short(payload, usize::MAX))
+    text::display_width(&text::command_in_short(payload, usize::MAX))
 }
 
 /// An entry's classes: how durable it is, and whether it conflicts with the leader's log.
@@ -116,7 +116,7 @@ mod tests {
         let drawn = shapes(entry, false, cell);
         let words = drawn.into_iter().filter_map(|shape| match shape {
             Shape::Words { at: (x, y), words, .. } => {
-                let half = text::letters(&words) as f64 * cell.letter / 2.0;
+                let half = text::display_width(&words) as f64 * cell.letter / 2.0;
                 Some((words, f64::from(x) - half, f64::from(x) + half, y))
             }
             _ => None,

@@ -1,8 +1,8 @@
 //! *Write Figure 2*: the line that was chosen for each rule, and which of them break a run.
 
 use raftglass_sim::Setup;
-use raftglass_text::promises::rules_off;
 use raftglass_text::rules::RULES;
+use raftglass_text::safety::rules_off;
 
 /// Figure 2 as the user has filled it in. Rules are indexed as in [`RULES`].
 #[derive(Clone, PartialEq, Eq, Debug)]

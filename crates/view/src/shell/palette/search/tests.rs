@@ -2,16 +2,16 @@
 
 use super::*;
 use raftglass_text::challenges::CHALLENGES;
+use raftglass_text::faq::QUESTIONS;
 use raftglass_text::lessons::LESSONS;
-use raftglass_text::questions::QUESTIONS;
-use raftglass_text::{self as text, Language, finding, palette_synonyms};
+use raftglass_text::{self as text, Language, hints, palette_synonyms};
 
 /// The name of the first hit, among the answers and what could be mistaken for them.
 fn first(asked: &str) -> String {
     let command =
         |name: text::Label, synonyms| CommandName { synonyms, ..CommandName::new(name.to_string()) };
     let commands = [
-        command(finding::SETTINGS, palette_synonyms::SETTINGS.say()),
+        command(hints::SETTINGS, palette_synonyms::SETTINGS.say()),
         command(text::NEW_RUN, palette_synonyms::NEW_RUN.say()),
         command(text::SHARE, palette_synonyms::SHARE.say()),
         command(text::PANEL_LOGS, palette_synonyms::LOGS.say()),
@@ -134,7 +134,7 @@ fn a_question_leads_to_its_answer_whatever_its_small_words_its_endings_and_its_o
 
 #[test]
 fn a_chinese_question_leads_to_its_answer() {
-    text::speak(Language::Chinese.catalogue());
+    text::set_language(Language::Chinese.catalogue());
     each_leads_to_its_answer(&[
         ("奇数", &["为什么服务器是奇数个", "奇数", "为什么要奇数台服务器"]),
         ("两个领导者", &["脑裂", "会出现脑裂吗", "能有两个领导者吗"]),

@@ -1,10 +1,11 @@
-//! Where in a program to look for the cause of a mistake.
+//! Hints on where in a program to look for the cause of an error.
 
 use crate::Label;
 use raftglass_raft::{Body, Message};
 use raftglass_trace::{Event, Fault, FaultPlace, Request};
 
-/// The part of the program that did it, by the names of Figure 2 and the lab.
+/// Returns the part of a Raft implementation that is responsible for a fault, in the terms of Figure 2 and
+/// the lab.
 pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
     let is_vote = event.call().is_some_and(|call| {
         matches!(&call.request, Request::Message(Message { body: Body::RequestVote { .. }, .. }))

@@ -1,4 +1,4 @@
-//! Why a test of a trace is neither right nor wrong.
+//! Explains why the check of a test in a trace is inconclusive.
 
 use super::fault;
 use crate::{Label, Sentence};
@@ -7,7 +7,8 @@ use raftglass_trace::{Judgement, Test, Trace, Unread};
 const NOTHING_JUDGED: Label =
     label!("no reply in this test can be judged: the trace lacks the earlier events");
 
-/// Why a test without an error cannot be called right, if so.
+/// Explains why a test without a definite error cannot be judged correct. Returns `None` if the result is
+/// conclusive.
 pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
     if judgement.first.is_some() {
         return None;
@@ -31,10 +32,10 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
             sentence
         ))
     };
-    test.unread.as_ref().map(|why| unread(why, test)).or(nothing).or_else(doubt)
+    test.unread.as_ref().map(|why| unreadable_reason(why, test)).or(nothing).or_else(doubt)
 }
 
-fn unread(why: &Unread, test: &Test) -> String {
+fn unreadable_reason(why: &Unread, test: &Test) -> String {
     match why {
         Unread::NoAnswer if test.calls().next().is_none() && test.torn == 0 => t!(
             "the servers sent no messages in this test. The first one should be a RequestVote, after an election \

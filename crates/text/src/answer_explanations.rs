@@ -1,8 +1,8 @@
-//! Why the right answer to an exam question is right, with the numbers that decide, and the section of the paper.
+//! Explains the correct answer to an exam question, with the deciding values and the section of the paper.
 
 use super::Sentence;
-use super::log_comparisons::{flaw, why_appended, why_commits, why_vote};
-use super::phrases::{cluster_size, listed, sentences};
+use super::exam_helpers::{cluster_size, join_list, sentences};
+use super::log_comparisons::{explain_append, explain_flaw, explain_follower_commit, explain_vote};
 use super::practice::claim;
 use super::servers::server_list;
 use super::votes::{refusal, vote};
@@ -14,6 +14,7 @@ use raftglass_practice::{
 use raftglass_raft::{Backtracking, Body, EntryId, Index, Message, ServerId, ServerSet, Term, VoteRefusal};
 use raftglass_sim::{Invariant, Violation};
 
+/// Explains the correct answer to an exam question.
 pub fn reason(question: &Question) -> Sentence {
     if let (Prompt::Study, Some(number)) = (&question.asked, question.name.study()) {
         return super::study::reason(number);
@@ -21,73 +22,73 @@ pub fn reason(question: &Question) -> Sentence {
     let mut explanation = why(&question.asked, &question.scene, question.options());
     if let Prompt::Applied(applied) = &question.asked {
         explanation.sentence =
-            sentences([explanation.sentence].into_iter().chain(why_not_applied(applied, question)));
+            sentences([explanation.sentence].into_iter().chain(explain_not_applied(applied, question)));
     }
     explanation
 }
 
-/// [`reason`] for a question of which only the prompt, the servers and the options are known.
+/// Explains the correct answer like [`reason`], given only a question's prompt, servers and options.
 pub fn why(asked: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
     match asked {
         Prompt::Study => Sentence::new("", String::new()),
-        Prompt::Elected(elected) => why_elected(elected, scene),
-        Prompt::Committed(committed) => why_committed(committed, scene),
-        Prompt::Possible(possible) => why_possible(possible),
-        Prompt::Message(arrives) => why_answered(arrives, scene),
-        Prompt::Statements(all) => why_statements(all, scene),
-        Prompt::Timing(timing) => why_timing(timing),
-        Prompt::Refusals(refusals) => why_refused_so_often(refusals),
+        Prompt::Elected(elected) => explain_election(elected, scene),
+        Prompt::Committed(committed) => explain_commit(committed, scene),
+        Prompt::Possible(possible) => explain_logs(possible),
+        Prompt::Message(arrives) => explain_reply(arrives, scene),
+        Prompt::Statements(all) => explain_statements(all, scene),
+        Prompt::Timing(timing) => explain_timing(timing),
+        Prompt::Refusals(refusals) => explain_backtracking(refusals),
         Prompt::Story(AfterStory::Logs) => {
             let lost = options.iter().filter(|option| !option.right);
-            let lost = listed(lost.map(|option| claim(&option.claim)));
+            let lost = join_list(lost.map(|option| claim(&option.claim)));
             let lost = t!(
                 "Lost: {commands}. A later leader did not have these entries. Followers delete what conflicts with their leader's log, and only committed entries are safe.",
                 commands = lost
             );
             Sentence::new("§5.3", lost)
         }
-        Prompt::Story(AfterStory::NextLeader { leader, back, term }) => {
+        Prompt::Story(AfterStory::NextLeader { leader, back: rejoining, term }) => {
             let stepped_down = t!(
                 "All servers adopt term {term}, and {leader} steps down. Most of them refuse {back} their votes, because it lacks entries that they have. So the next leader needs a higher term.",
                 term,
                 leader,
-                back
+                back = rejoining
             );
             Sentence::new("§5.1, §5.4.1", stepped_down)
         }
         Prompt::Changed(change, None) if !change.is_harmless() => {
-            why_nothing_violated(change_section(*change))
+            explain_no_violation(change_section(*change))
         }
-        Prompt::Changed(change, broken) => why_violated(broken.as_ref(), change_section(*change), false),
+        Prompt::Changed(change, broken) => explain_violation(broken.as_ref(), change_section(*change), false),
         Prompt::Forgotten(Forgotten::Vote | Forgotten::LastEntry, None) => {
-            why_nothing_violated(t!("Figure 2"))
+            explain_no_violation(t!("Figure 2"))
         }
-        Prompt::Forgotten(_, broken) => why_violated(broken.as_ref(), t!("Figure 2"), true),
-        Prompt::Applied(applied) => why_applied(applied),
+        Prompt::Forgotten(_, broken) => explain_violation(broken.as_ref(), t!("Figure 2"), true),
+        Prompt::Applied(applied) => explain_apply_count(applied),
     }
 }
 
-fn why_elected(Elected { candidate, votes }: &Elected, scene: &Scene) -> Sentence {
+fn explain_election(Elected { candidate, votes }: &Elected, scene: &Scene) -> Sentence {
     let voters = votes.first().map_or(ServerSet::EMPTY, |(_, voters)| *voters);
     if let Some(candidate) = candidate.and_then(|candidate| scene.server(candidate)) {
         let refusing = scene.running().filter(|server| !voters.contains(server.id));
-        return Sentence::new("§5.4.1", sentences(refusing.map(|voter| why_vote(voter, candidate))));
+        return Sentence::new("§5.4.1", sentences(refusing.map(|voter| explain_vote(voter, candidate))));
     }
     let votes: Vec<String> =
         votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())).collect();
     let sentence = t!(
         "The votes that each can get are {votes}. To win, a server needs {majority} of {all}. Servers vote only for a candidate whose log is at least as up-to-date as their own.",
-        votes = votes.join(super::servers::LISTED.say()),
+        votes = votes.join(super::servers::LIST_SEPARATOR.say()),
         majority = scene.majority(),
         all = scene.servers.len()
     );
     Sentence::new("§5.2, §5.4.1", sentence)
 }
 
-fn why_committed(committed: &Committed, scene: &Scene) -> Sentence {
+fn explain_commit(committed: &Committed, scene: &Scene) -> Sentence {
     let Committed { leader, term, known, entries } = committed;
     let all = scene.servers.len();
-    let Some(known) = known else { return why_lost(committed) };
+    let Some(known) = known else { return explain_entry_loss(committed) };
     let on_majority = entries.iter().rfind(|copies| copies.on.len() >= scene.majority());
     let Some(last) = on_majority else { return Sentence::new("§5.3", String::new()) };
     let (index, servers) = (last.entry.index, server_list(last.on));
@@ -118,8 +119,8 @@ fn why_committed(committed: &Committed, scene: &Scene) -> Sentence {
     Sentence::new("§5.3, §5.4.2", sentences([committed].into_iter().chain(next)))
 }
 
-/// What can be lost is the end of the log, from an entry on.
-fn why_lost(committed: &Committed) -> Sentence {
+/// Explains from which index on the entries of a log can be lost.
+fn explain_entry_loss(committed: &Committed) -> Sentence {
     let lost = committed.entries.iter().find_map(|copies| Some((copies, copies.lost_to?)));
     let Some((copies, winner)) = lost else { return Sentence::new("§5.4.1", String::new()) };
     let index = copies.entry.index;
@@ -133,24 +134,24 @@ fn why_lost(committed: &Committed) -> Sentence {
     Sentence::new("§5.4", sentences([replaced].into_iter().chain(safe)))
 }
 
-fn why_possible(possible: &Possible) -> Sentence {
+fn explain_logs(possible: &Possible) -> Sentence {
     let is = |is: fn(&Flaw) -> bool| possible.flaws.iter().any(|(_, flaw)| is(flaw));
     let rule = is(|flaw| matches!(flaw, Flaw::Falls(_))).then(|| {
         t!("Terms never decrease along a log, but one can be missing: nobody was elected in it, or its leader appended nothing.")
             .to_owned()
     });
     let shared = is(|flaw| matches!(flaw, Flaw::Differs { .. }))
-        .then(|| super::promises::promise(Invariant::LogMatching).0.to_owned());
+        .then(|| super::safety::promise(Invariant::LogMatching).0.to_owned());
     let section = if is(|flaw| matches!(flaw, Flaw::Uncommitted { .. })) { "§5.3, §5.4" } else { "§5.3" };
-    let flaws = possible.flaws.iter().map(|(log, found)| flaw(log, found));
+    let flaws = possible.flaws.iter().map(|(log, found)| explain_flaw(log, found));
     Sentence::new(section, sentences(rule.into_iter().chain(shared).chain(flaws)))
 }
 
-/// The reason of each statement, without duplicates.
-fn why_statements(all: &[EvaluatedStatement], scene: &Scene) -> Sentence {
+/// Explains each statement, omitting duplicate explanations.
+fn explain_statements(all: &[EvaluatedStatement], scene: &Scene) -> Sentence {
     let mut reasons: Vec<String> = Vec::new();
     for stated in all {
-        let why = why_true(stated, scene);
+        let why = explain_statement(stated, scene);
         if !reasons.contains(&why) {
             reasons.push(why);
         }
@@ -162,14 +163,14 @@ pub(super) fn entry_in_sentence(entry: EntryId) -> String {
     t!("entry {index} of term {term}", index = entry.index, term = entry.term)
 }
 
-pub(super) fn why_true(
+pub(super) fn explain_statement(
     EvaluatedStatement { statement, because, .. }: &EvaluatedStatement,
     scene: &Scene,
 ) -> String {
     match (statement, because) {
         (Statement::Votes { voter, candidate }, Evidence::Votes(_)) => {
             let both = scene.server(*voter).zip(scene.server(*candidate));
-            both.map_or_else(String::new, |(voter, candidate)| why_vote(voter, candidate))
+            both.map_or_else(String::new, |(voter, candidate)| explain_vote(voter, candidate))
         }
         (Statement::Wins { server, without: Some(crashed) }, Evidence::Votes(votes)) => t!(
             "Without {crashed}, {server} can get {count} of {all} votes, and needs {majority}.",
@@ -209,9 +210,9 @@ pub(super) fn why_true(
     }
 }
 
-/// Who votes for whom, and when that is enough.
-fn why_timing(timing: &Timing) -> Sentence {
-    let votes = listed(timing.votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())));
+/// Explains how the votes are distributed, and when a candidate reaches a majority.
+fn explain_timing(timing: &Timing) -> Sentence {
+    let votes = join_list(timing.votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())));
     let votes = t!(
         "Candidates vote for themselves, the others for the candidate whose request arrives first. The votes are {votes}.",
         votes
@@ -236,8 +237,8 @@ fn why_timing(timing: &Timing) -> Sentence {
     Sentence::new("§5.2", sentences([votes, end]))
 }
 
-/// The decisive comparison, in the order of the steps of Figure 2.
-fn why_answered(IncomingMessage { message, .. }: &IncomingMessage, scene: &Scene) -> Sentence {
+/// Explains a server's reply by the first check of Figure 2 that decides it.
+fn explain_reply(IncomingMessage { message, .. }: &IncomingMessage, scene: &Scene) -> Sentence {
     let Message { from, to, term, body } = message;
     let Some(server) = scene.server(*to) else { return Sentence::new(t!("Figure 2"), String::new()) };
     if *term < server.term {
@@ -250,7 +251,7 @@ fn why_answered(IncomingMessage { message, .. }: &IncomingMessage, scene: &Scene
         return Sentence::new("§5.1", stale);
     }
     match body {
-        Body::RequestVote { last_log } => why_voted(server, *from, *term, *last_log),
+        Body::RequestVote { last_log } => explain_vote_reply(server, *from, *term, *last_log),
         Body::AppendEntries { prev_log, entries, leader_commit } => {
             let previous = server.log.get(prev_log.index.previous().0 as usize);
             if prev_log.index > Index::ZERO && previous != Some(&prev_log.term) {
@@ -262,15 +263,20 @@ fn why_answered(IncomingMessage { message, .. }: &IncomingMessage, scene: &Scene
                 );
                 return Sentence::new("§5.3", refused);
             }
-            let log = why_appended(server, *prev_log, entries);
-            let commit = why_commits(*leader_commit, prev_log.index.plus(entries.len()));
+            let log = explain_append(server, *prev_log, entries);
+            let commit = explain_follower_commit(*leader_commit, prev_log.index.plus(entries.len()));
             Sentence::new(t!("Figure 2"), sentences([log, commit]))
         }
         _ => Sentence::new(t!("Figure 2"), String::new()),
     }
 }
 
-fn why_voted(server: &ServerInScene, candidate: ServerId, term: Term, last_log: EntryId) -> Sentence {
+fn explain_vote_reply(
+    server: &ServerInScene,
+    candidate: ServerId,
+    term: Term,
+    last_log: EntryId,
+) -> Sentence {
     let (to, mine) = (server.id, server.last());
     let term_first = (term > server.term)
         .then(|| t!("{to} first moves to term {term}, in which it has not voted yet.", to, term));
@@ -282,7 +288,7 @@ fn why_voted(server: &ServerInScene, candidate: ServerId, term: Term, last_log: 
     Sentence::new(section, sentences(term_first.into_iter().chain([vote])))
 }
 
-fn why_refused_so_often(refusals: &Refusals) -> Sentence {
+fn explain_backtracking(refusals: &Refusals) -> Sentence {
     let Refusals { leader, follower, agrees, next_index, backtracking } = refusals;
     let agree = t!(
         "The logs of {leader} and {follower} agree up to index {agrees}, so the first AppendEntries that {follower} accepts has a prevLogIndex of {agrees} at most.",
@@ -316,10 +322,10 @@ fn change_section(change: Change) -> &'static str {
     }
 }
 
-/// What the run violates, and what that property says.
-fn why_violated(broken: Option<&Violation>, section: &'static str, forgets: bool) -> Sentence {
+/// Describes the violation and the violated property, or explains why the change is harmless.
+fn explain_violation(broken: Option<&Violation>, section: &'static str, forgets: bool) -> Sentence {
     if let Some(violation) = broken {
-        let (promise, _) = super::promises::promise(violation.invariant);
+        let (promise, _) = super::safety::promise(violation.invariant);
         let found = super::violation(violation).sentence;
         return Sentence::new(section, sentences([found, promise.to_owned()]));
     }
@@ -333,22 +339,22 @@ fn why_violated(broken: Option<&Violation>, section: &'static str, forgets: bool
     Sentence::new(section, harmless.to_owned())
 }
 
-/// Nothing is violated, though it could be.
-fn why_nothing_violated(section: &'static str) -> Sentence {
-    let spared = t!(
+/// Explains that a change is unsafe, but violates nothing in this story.
+fn explain_no_violation(section: &'static str) -> Sentence {
+    let sentence = t!(
         "This could violate a property, but in this story it does not: no term has two leaders, each new leader has all committed entries, and the logs match."
     );
-    Sentence::new(section, spared.to_owned())
+    Sentence::new(section, sentence.to_owned())
 }
 
-fn why_applied(Applied { command, by }: &Applied) -> Sentence {
+fn explain_apply_count(Applied { command, by }: &Applied) -> Sentence {
     if by.is_empty() {
         let never = t!("Command {command} is never committed, so no server applies it.", command);
         return Sentence::new("§5.3", never);
     }
     let counts = t!(
         "How often each server applies it: {counts}.",
-        counts = listed(by.iter().map(|(server, count)| format!("{server}: {count}")))
+        counts = join_list(by.iter().map(|(server, count)| format!("{server}: {count}")))
     );
     let again = by.iter().any(|(_, count)| *count > 1).then(|| {
         t!("lastApplied is lost in a crash: a server that restarts applies the committed entries again.")
@@ -357,8 +363,8 @@ fn why_applied(Applied { command, by }: &Applied) -> Sentence {
     Sentence::new(t!("Figure 2"), sentences([counts].into_iter().chain(again)))
 }
 
-/// Which servers do not apply a committed command, and why.
-fn why_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Option<String> {
+/// Explains why some servers do not apply a committed command.
+fn explain_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Option<String> {
     let all = ServerSet::up_to(cluster_size(question)?);
     let without: ServerSet =
         all.iter().filter(|server| by.iter().all(|(other, _)| other != server)).collect();
@@ -370,10 +376,10 @@ fn why_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Option<
         StoryEvent::Heals => Some([all, ServerSet::EMPTY]),
         _ => None,
     });
-    // No server that has applied it is on their side.
-    let is_alone = |side: &ServerSet| by.iter().all(|(server, _)| !side.contains(*server));
+    // Whether no server on this side of the partition has applied the command.
+    let is_cut_off = |side: &ServerSet| by.iter().all(|(server, _)| !side.contains(*server));
     let alone =
-        split.into_iter().flatten().find(|side| !side.is_empty() && is_alone(side)).unwrap_or_default();
+        split.into_iter().flatten().find(|side| !side.is_empty() && is_cut_off(side)).unwrap_or_default();
     let servers = server_list(without);
     Some(if without.iter().all(|server| alone.contains(server)) {
         t!("Not applied by {servers}: cut off from the leader that committed it.", servers)

@@ -1,51 +1,58 @@
 //! Notices and error messages about URL parameters, the browser's storage, other tabs and saved runs.
 
 use super::errors::{line_error, replay_error, setup_error};
-use super::servers::{LISTED, server_list};
+use super::servers::{LIST_SEPARATOR, server_list};
 use crate::Label;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_run::{HeaderError, HeaderLine, Unreadable};
 use raftglass_sim::{Micros, SetupError};
 
 pub fn unknown_parameter(name: &str, known: &[&str]) -> String {
-    t!("Unknown URL parameter “{name}”. Known parameters: {known}.", name, known = known.join(LISTED.say()))
+    t!(
+        "Unknown URL parameter “{name}”. Known parameters: {known}.",
+        name,
+        known = known.join(LIST_SEPARATOR.say())
+    )
 }
 
 pub fn repeated_parameter(name: &str) -> String {
     t!("The URL has “{name}” more than once. The first value is used.", name)
 }
 
-pub fn bad_parameter(name: &str, value: &str, fits: &str) -> String {
-    t!("{name}={value} in the URL was ignored: {fits}.", name, value, fits)
+/// Returns the notice for a URL parameter with an invalid value. `expected` describes the valid values.
+pub fn bad_parameter(name: &str, value: &str, expected: &str) -> String {
+    t!("{name}={value} in the URL was ignored: {fits}.", name, value, fits = expected)
 }
 
-/// [`bad_parameter`] for a call of a host page.
-pub fn bad_value(name: &str, value: &str, fits: &str) -> String {
-    t!("{name}={value} was ignored: {fits}.", name, value, fits)
+/// Returns the equivalent of [`bad_parameter`] for a call from a host page.
+pub fn bad_value(name: &str, value: &str, expected: &str) -> String {
+    t!("{name}={value} was ignored: {fits}.", name, value, fits = expected)
 }
 
+/// Returns the notice for a URL parameter that is ignored because `with` overrides it.
 pub fn beside_parameter(name: &str, with: &str) -> String {
     t!("“{name}” in the URL was ignored, because “{with}” already sets it.", name, with)
 }
 
+/// Returns the notice for a `persist` parameter without the required `id`.
 pub fn needs_id(persist: &str) -> String {
     t!("The run is not saved: persist={persist} in the URL also needs an id=….", persist)
 }
 
-/// What `servers` may be.
+/// Describes the valid values of the URL parameter `servers`.
 pub fn fits_servers(max: u8) -> String {
     t!("there can be 1 to {max} servers", max)
 }
 
-/// What `seed` may be.
+/// Describes the valid values of the URL parameter `seed`.
 pub fn fits_seed(max: u64) -> String {
     t!("a seed is a whole number from 0 to {max}", max)
 }
 
-/// What `script` and `script-url` may be.
+/// The valid values of the URL parameters `script` and `script-url`.
 pub const FITS_SCRIPT: Label = label!("it must be a script, or the URL of a script");
 
-/// What `at` may be.
+/// Describes the valid values of the URL parameter `at`.
 pub fn fits_at(max: Micros) -> String {
     t!(
         "a time is in milliseconds from 0 to {max}, such as 1500 or 1500.25, or “end” for the end of a \
@@ -54,54 +61,58 @@ pub fn fits_at(max: Micros) -> String {
     )
 }
 
-/// What `hide` may be.
+/// Describes the valid values of the URL parameter `hide`.
 pub fn fits_hide(known: &[&str]) -> String {
-    t!("it must be a comma-separated list of parts of the page: {known}", known = known.join(LISTED.say()))
+    t!(
+        "it must be a comma-separated list of parts of the page: {known}",
+        known = known.join(LIST_SEPARATOR.say())
+    )
 }
 
-/// What `persist` may be.
+/// The valid values of the URL parameter `persist`.
 pub const FITS_PERSIST: Label = label!("it must be none, session or named");
 
-/// What `id` may be.
+/// The valid values of the URL parameter `id`.
 pub const FITS_ID: Label = label!("a name has 1 to 40 characters: a–z, 0–9 and -");
 
-/// What `speed` may be.
+/// The valid values of the URL parameter `speed`.
 pub const FITS_SPEED: Label = label!("a speed is a number from 0.001 to 10, or a fraction such as 1/50");
 
-/// What `paused` and `embed` may be.
+/// The valid values of the URL parameters `paused` and `embed`.
 pub const FITS_SWITCH: Label = label!("it must be 1, 0 or empty");
 
-/// What `lang` may be.
+/// The valid values of the URL parameter `lang`.
 pub const FITS_LANGUAGE: Label = label!("a language is a tag like en or zh");
 
 pub const LANGUAGE_NOT_FETCHED: Label =
     label!("The language could not be loaded. Check your connection and try again.");
 
-/// What `panels` may be.
+/// Describes the valid values of the URL parameter `panels`.
 pub fn fits_panels(known: &[&str]) -> String {
     t!(
         "it must list the side panels, a semicolon, then the bottom panels, with * after each open one, such \
          as details,events*;logs. The panels are {known}",
-        known = known.join(LISTED.say())
+        known = known.join(LIST_SEPARATOR.say())
     )
 }
 
-// How a run was opened.
+// Notices after opening a run.
 
 pub const OPENING: Label = label!("Replaying the run…");
 
-/// After a reload.
+/// Notice shown after a page reload.
 pub const RESUMED: Label = label!(
     "Welcome back. All running servers restarted from their disks, as saved in this browser. They lost their memory, including commitIndex, and have to learn again what is committed."
 );
 
+/// Returns the notice for a resumed run whose disks were changed in the browser's storage.
 pub fn resumed_changed(cells: &[(ServerId, String)]) -> String {
     let named: Vec<String> = cells.iter().take(4).map(|(server, cell)| format!("{server}/{cell}")).collect();
     let more = if cells.len() > named.len() { t!(" and more") } else { "" };
     t!(
         "The disks in this browser’s storage have changed since your last visit ({named}{more}). Every \
          running server restarted from what is there now.",
-        named = named.join(LISTED.say()),
+        named = named.join(LIST_SEPARATOR.say()),
         more
     )
 }
@@ -124,6 +135,7 @@ pub const STORAGE_FULL: Label =
 
 pub const NOT_DELETED: Label = label!("The run was not deleted: it is open in another tab.");
 
+/// Returns the notice for servers that cannot start because their disks are corrupted.
 pub fn refused_disks(servers: ServerSet) -> String {
     t!(
         "{servers} cannot start: the disk is damaged. Click a stopped server to see why, and to repair or \
@@ -132,8 +144,9 @@ pub fn refused_disks(servers: ServerSet) -> String {
     )
 }
 
-pub fn storage_failed(said: &str) -> String {
-    t!("This browser’s storage failed ({said}). The run continues, but is no longer saved.", said)
+/// Returns the notice that the browser's storage failed with `error`.
+pub fn storage_failed(error: &str) -> String {
+    t!("This browser’s storage failed ({said}). The run continues, but is no longer saved.", said = error)
 }
 
 pub const STILL_FULL: Label = label!("This browser’s storage is still full. Delete old runs to make space.");
@@ -161,7 +174,7 @@ pub const RELOAD: Label = label!("Reload");
 pub const TRY_AGAIN: Label = label!("Try again");
 pub const OPEN_DISKS: Label = label!("Start from its disks");
 
-/// Why a saved run cannot be read.
+/// Explains why a saved run cannot be read.
 pub fn unreadable(why: &Unreadable) -> String {
     match why {
         Unreadable::NoHeader => t!("Its header is missing.").to_string(),
@@ -200,7 +213,7 @@ pub fn unreadable(why: &Unreadable) -> String {
     }
 }
 
-/// What has to stand in a line of a header.
+/// Describes the expected contents of a header line.
 fn header_line(line: &HeaderLine) -> String {
     let example = match line {
         HeaderLine::Exactly(line) => return format!("“{line}”"),
@@ -219,6 +232,7 @@ fn header_line(line: &HeaderLine) -> String {
 
 pub const IMPOSSIBLE_TITLE: Label = label!("Invalid cluster settings");
 
+/// Returns the error for an invalid cluster setup.
 pub fn impossible(error: &SetupError) -> String {
     t!("The settings are not valid: {error}.", error = setup_error(error))
 }

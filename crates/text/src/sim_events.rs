@@ -1,4 +1,4 @@
-//! An event of the simulator as a plain sentence.
+//! Describes the simulator's events in sentences.
 
 use super::actions::done;
 use super::clients::client_step;
@@ -7,8 +7,9 @@ use super::servers::entry_id;
 use raftglass_raft::{DurableId, Kind, Payload, ServerId, Timer};
 use raftglass_sim::{HappeningKind, LossReason, MessageSummary};
 
-pub fn happening(what: &HappeningKind) -> Sentence {
-    match what {
+/// Describes a simulator event in one sentence, with its section of the paper.
+pub fn happening(event: &HappeningKind) -> Sentence {
+    match event {
         HappeningKind::Decided { server, decision: decided } => decision(*server, decided),
         HappeningKind::Sent(trip) => Sentence::new(
             "",
@@ -23,7 +24,7 @@ pub fn happening(what: &HappeningKind) -> Sentence {
             "",
             t!("{to} receives {from}'s {kind}.", to = trip.to, from = trip.from, kind = trip.kind.name()),
         ),
-        HappeningKind::Lost { trip, why } => Sentence::new("", lost(trip, *why)),
+        HappeningKind::Lost { trip, why } => Sentence::new("", loss_sentence(trip, *why)),
         HappeningKind::Withheld { kind, from, to } => Sentence::new(
             t!("Figure 2"),
             t!(
@@ -150,7 +151,7 @@ fn vote_refused(
     Sentence::new("§5.2", sentence)
 }
 
-fn lost(trip: &MessageSummary, why: LossReason) -> String {
+fn loss_sentence(trip: &MessageSummary, why: LossReason) -> String {
     let MessageSummary { kind, from, to, .. } = trip;
     let message = t!("{from}'s {kind} to {to}", from, kind = kind.name(), to);
     match why {
@@ -163,7 +164,7 @@ fn lost(trip: &MessageSummary, why: LossReason) -> String {
     }
 }
 
-/// A disk write, described by what it makes durable.
+/// Describes a disk write by the term, vote and last index that it makes durable.
 pub fn stored(name: &DurableId) -> String {
     let vote = name
         .vote

@@ -2,15 +2,17 @@
 
 use super::Label;
 
+/// An entry of the FAQ.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Question {
+    /// The text of the question.
     pub asked: Label,
     /// Synonyms for the search. They are not shown.
     pub also: Label,
-    /// In two or three sentences.
+    /// The answer, in two or three sentences.
     pub answer: Label,
     pub section: &'static str,
-    /// The name of the lesson that shows it.
+    /// The name of the lesson that demonstrates the answer.
     pub lesson: &'static str,
 }
 
@@ -26,7 +28,7 @@ const fn question(
     Question { asked, also, answer, section, lesson }
 }
 
-/// In the order of the paper.
+/// All FAQ entries, in the order of the paper.
 pub const QUESTIONS: &[Question] = &[
     question(
         "first-election",
@@ -369,7 +371,7 @@ mod tests {
     use crate::lessons::Lesson;
 
     #[test]
-    fn each_answer_leads_to_a_lesson() {
+    fn every_answer_links_to_a_lesson() {
         for question in QUESTIONS {
             assert!(Lesson::named(question.lesson).is_some(), "{}", question.lesson);
         }

@@ -1,6 +1,6 @@
 //! The panel “Safety”: Raft's safety properties (invariants), and the banner of a violation.
 
-use super::servers::LISTED;
+use super::servers::LIST_SEPARATOR;
 use super::units::seconds;
 use crate::Label;
 use raftglass_raft::Rules;
@@ -14,14 +14,14 @@ pub const UNCHECKED: Label = label!("Not checked: this run cannot be replayed ex
 pub const BROKEN: Label = label!("Violated");
 pub const HOLDS: Label = label!("holds");
 
-/// A group of properties under one heading.
+/// A group of safety properties under one heading.
 #[derive(Clone, Copy, Debug)]
 pub struct Family {
     pub title: Label,
     pub promises: &'static [Invariant],
 }
 
-/// All properties, those of Figure 3 first.
+/// All safety properties by group, starting with those of Figure 3.
 pub const FAMILIES: &[Family] = &[
     Family {
         title: label!("Figure 3"),
@@ -93,7 +93,7 @@ pub const FAMILIES: &[Family] = &[
     },
 ];
 
-/// A property as a sentence, and its place in the paper.
+/// Returns the statement of a safety property, and its section of the paper.
 pub fn promise(invariant: Invariant) -> (&'static str, &'static str) {
     match invariant {
         Invariant::ElectionSafety => (t!("At most one leader is elected in a term."), t!("Figure 3, §5.2")),
@@ -193,6 +193,7 @@ pub fn promise(invariant: Invariant) -> (&'static str, &'static str) {
     }
 }
 
+/// Summarizes how many of the safety properties hold.
 pub fn properties_hold(broken: usize, all: usize) -> String {
     match broken {
         0 => t!("All {all} hold.", all),
@@ -201,12 +202,13 @@ pub fn properties_hold(broken: usize, all: usize) -> String {
     }
 }
 
+/// States when a property was first violated, and how often.
 pub fn broken_at(first: &Violation, times: usize) -> String {
     let more = if times > 1 { t!(", {times} times in all", times) } else { String::new() };
     t!("violated at event {event}, {at}{more}", event = first.event, at = seconds(first.at.0), more)
 }
 
-/// The title of the banner.
+/// Returns the title of the banner for a violation.
 pub fn stopped_by(violation: &Violation) -> String {
     t!("Stopped at event {event}, {at}", event = violation.event, at = seconds(violation.at.0))
 }
@@ -218,7 +220,7 @@ pub const GO_ON_ANYWAY: Label = label!("Continue anyway");
 pub const TO_THE_EVENT: Label = label!("Go to the event");
 pub const SHARE_IT: Label = label!("Share it");
 
-/// The rules of the paper that are off, as settings of a script's first line.
+/// Returns the rules of the paper that are off, as settings of a script's first line.
 pub fn rules_off(setup: &Setup) -> Vec<String> {
     let raft = script::print_setup(&Setup { rules: Rules::default(), ..setup.clone() });
     let known: Vec<&str> = raft.split(' ').collect();
@@ -226,8 +228,12 @@ pub fn rules_off(setup: &Setup) -> Vec<String> {
     line.split(' ').filter(|setting| !known.contains(setting)).map(str::to_owned).collect()
 }
 
+/// Returns the notice that lists a cluster's changed rules.
 pub fn not_raft(setup: &Setup) -> String {
-    t!("This cluster is not Raft. Changed rules: {rules}.", rules = rules_off(setup).join(LISTED.say()))
+    t!(
+        "This cluster is not Raft. Changed rules: {rules}.",
+        rules = rules_off(setup).join(LIST_SEPARATOR.say())
+    )
 }
 
 #[cfg(test)]
@@ -237,7 +243,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn every_promise_stands_in_one_family_and_has_a_sentence_of_its_own() {
+    fn every_invariant_has_one_group_and_a_unique_sentence() {
         let listed: Vec<Invariant> = FAMILIES.iter().flat_map(|family| family.promises).copied().collect();
         assert_eq!(listed.len(), Invariant::ALL.len());
         assert_eq!(listed.iter().collect::<BTreeSet<_>>(), Invariant::ALL.iter().collect());
@@ -250,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rules_that_are_off_are_named_as_in_a_script() {
+    fn disabled_rules_use_script_syntax() {
         let mut setup = Setup::new(7, 5);
         assert_eq!(rules_off(&setup), [""; 0]);
         setup.rules.commit_only_current_term = false;

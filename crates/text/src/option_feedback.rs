@@ -1,8 +1,8 @@
-//! Why each option of an exam question is right or wrong, with the numbers that decide.
+//! Explains why each option of an exam question is right or wrong.
 
-use super::log_comparisons::{flaw, why_appended, why_commits, why_vote};
-use super::phrases::{sentences, terms};
-use super::reasons::{entry_in_sentence, reason, why_true};
+use super::answer_explanations::{entry_in_sentence, explain_statement, reason};
+use super::exam_helpers::{sentences, terms};
+use super::log_comparisons::{explain_append, explain_flaw, explain_follower_commit, explain_vote};
 use super::servers::server_list;
 use raftglass_practice::{
     AfterStory, Claim, Committed, Elected, IncomingMessage, Outcome, Possible, Prompt, Question, Scene,
@@ -10,51 +10,56 @@ use raftglass_practice::{
 };
 use raftglass_raft::{Body, EntryId, ServerId, ServerSet, Term};
 
-/// One for each option, in their order; none where a number is asked for.
+/// Returns an explanation for each option of a question, in order. Empty if the answer is a number.
 pub fn reasons(question: &Question) -> Vec<String> {
-    let course = question.story_scenes();
+    let scenes = question.story_scenes();
     let why = |claim: &Claim, right: bool| {
-        let whole = || reason(question).sentence;
+        let general_reason = || reason(question).sentence;
         match (&question.asked, claim) {
-            (Prompt::Elected(elected), Claim::Server(server)) => why_votes(elected, &question.scene, *server),
-            (Prompt::Committed(committed), Claim::Entry(entry)) => {
-                why_lost(committed, &question.scene, *entry)
+            (Prompt::Elected(elected), Claim::Server(server)) => {
+                explain_votes(elected, &question.scene, *server)
             }
-            (Prompt::Possible(possible), Claim::Log(log)) => why_possible(possible, &question.scene, log),
+            (Prompt::Committed(committed), Claim::Entry(entry)) => {
+                explain_entry_loss(committed, &question.scene, *entry)
+            }
+            (Prompt::Possible(possible), Claim::Log(log)) => explain_log(possible, &question.scene, log),
             (Prompt::Message(arrives), Claim::Outcome(outcome)) if !right => {
-                why_other_outcome(arrives, &question.scene, question, outcome).unwrap_or_else(whole)
+                explain_wrong_outcome(arrives, &question.scene, question, outcome)
+                    .unwrap_or_else(general_reason)
             }
             (Prompt::Story(AfterStory::Logs), Claim::Command(command)) => {
-                why_kept(&question.story, &course, command, right).unwrap_or_else(whole)
+                explain_command_outcome(&question.story, &scenes, command, right)
+                    .unwrap_or_else(general_reason)
             }
             (
-                Prompt::Story(AfterStory::NextLeader { back, term, .. }),
+                Prompt::Story(AfterStory::NextLeader { back: rejoining, term, .. }),
                 Claim::Leads { servers, term: claimed },
-            ) if !right => {
-                why_next(&question.scene, (*back, *term), *servers, *claimed).unwrap_or_else(whole)
-            }
+            ) if !right => explain_next_leader(&question.scene, (*rejoining, *term), *servers, *claimed)
+                .unwrap_or_else(general_reason),
             (Prompt::Changed(_, broken) | Prompt::Forgotten(_, broken), Claim::Breaks(Some(property)))
                 if !right =>
             {
-                let promise = super::promises::promise(*property).0;
+                let promise = super::safety::promise(*property).0;
                 match broken {
                     Some(_) => t!("Before that, this is not violated: {promise}", promise),
                     None => t!("This is not violated: {promise}", promise),
                 }
             }
-            (Prompt::Timing(timing), Claim::Server(server)) if !right => why_not_won(timing, *server),
+            (Prompt::Timing(timing), Claim::Server(server)) if !right => {
+                explain_lost_election(timing, *server)
+            }
             (Prompt::Statements(all), Claim::That(statement)) => {
                 let stated = all.iter().find(|stated| stated.statement == *statement);
-                stated.map_or_else(String::new, |stated| why_true(stated, &question.scene))
+                stated.map_or_else(String::new, |stated| explain_statement(stated, &question.scene))
             }
-            _ => whole(),
+            _ => general_reason(),
         }
     };
     question.options().iter().map(|option| why(&option.claim, option.right)).collect()
 }
 
-/// Whether a server votes for the candidate, or can win itself.
-fn why_votes(Elected { candidate, votes }: &Elected, scene: &Scene, server: ServerId) -> String {
+/// Explains whether a server votes for the candidate or, without a candidate, whether it can win.
+fn explain_votes(Elected { candidate, votes }: &Elected, scene: &Scene, server: ServerId) -> String {
     let votes_for =
         |candidate| votes.iter().find(|(server, _)| *server == candidate).map(|(_, votes)| *votes);
     if let Some(candidate) = candidate.and_then(|candidate| scene.server(candidate)) {
@@ -62,7 +67,7 @@ fn why_votes(Elected { candidate, votes }: &Elected, scene: &Scene, server: Serv
         return if voter.id == candidate.id {
             t!("{server} votes for itself.", server)
         } else {
-            why_vote(voter, candidate)
+            explain_vote(voter, candidate)
         };
     }
     let voters = votes_for(server).unwrap_or_default();
@@ -71,7 +76,7 @@ fn why_votes(Elected { candidate, votes }: &Elected, scene: &Scene, server: Serv
     vote_count(server, voters, refusing, scene.servers.len())
 }
 
-/// The votes that a server can get, of how many, and who refuses.
+/// States how many votes a server can get, and which servers refuse.
 fn vote_count(server: ServerId, voters: ServerSet, refusing: ServerSet, all: usize) -> String {
     let (count, majority) = (voters.len(), all / 2 + 1);
     if count >= majority {
@@ -93,8 +98,8 @@ fn vote_count(server: ServerId, voters: ServerSet, refusing: ServerSet, all: usi
     sentences([few].into_iter().chain(refuse))
 }
 
-/// Who can be elected without an entry, or why nobody can.
-fn why_lost(committed: &Committed, scene: &Scene, entry: EntryId) -> String {
+/// Names a server that can be elected without an entry, or explains why none can.
+fn explain_entry_loss(committed: &Committed, scene: &Scene, entry: EntryId) -> String {
     let copies = committed.entries.iter().find(|copies| copies.entry == entry);
     if let Some(winner) = copies.and_then(|copies| copies.lost_to) {
         return t!(
@@ -120,10 +125,10 @@ fn why_lost(committed: &Committed, scene: &Scene, entry: EntryId) -> String {
     )
 }
 
-/// What is wrong with a log, or how it goes with those that are shown.
-fn why_possible(possible: &Possible, scene: &Scene, log: &[Term]) -> String {
+/// Explains why a log is impossible, or how it is consistent with the logs shown.
+fn explain_log(possible: &Possible, scene: &Scene, log: &[Term]) -> String {
     if let Some((log, found)) = possible.flaws.iter().find(|(flawed, _)| flawed == log) {
-        return flaw(log, found);
+        return explain_flaw(log, found);
     }
     let common = |other: &&ServerInScene| {
         log.iter().zip(&other.log).take_while(|(mine, theirs)| mine == theirs).count()
@@ -155,8 +160,9 @@ fn why_possible(possible: &Possible, scene: &Scene, log: &[Term]) -> String {
     }
 }
 
-/// What a server does otherwise than this outcome says, if it is one thing.
-fn why_other_outcome(
+/// Explains why the server's resulting state differs from `outcome`. Returns `None` if the replies differ,
+/// too.
+fn explain_wrong_outcome(
     IncomingMessage { message, .. }: &IncomingMessage,
     scene: &Scene,
     question: &Question,
@@ -191,8 +197,8 @@ fn why_other_outcome(
                 return None;
             }
             Some(match (log == kept, accepts) {
-                (false, true) => why_appended(server, *prev_log, entries),
-                (true, true) => why_commits(*leader_commit, prev_log.index.plus(entries.len())),
+                (false, true) => explain_append(server, *prev_log, entries),
+                (true, true) => explain_follower_commit(*leader_commit, prev_log.index.plus(entries.len())),
                 _ => t!("{to} refuses, and keeps its log as it is: {log}.", to, log = terms(kept)),
             })
         }
@@ -200,23 +206,28 @@ fn why_other_outcome(
     }
 }
 
-/// How many servers had a command, and which leader has it in the end, or not.
-fn why_kept(story: &[StoryEvent], course: &[Scene], command: &str, kept: bool) -> Option<String> {
-    let taken = story
+/// Explains why a command was kept or lost, by how many servers had it.
+fn explain_command_outcome(
+    story: &[StoryEvent],
+    scenes: &[Scene],
+    command: &str,
+    kept: bool,
+) -> Option<String> {
+    let appended_at = story
         .iter()
         .position(|event| matches!(event, StoryEvent::Takes { command: other, .. } if other == command))?;
-    let StoryEvent::Takes { leader, .. } = story.get(taken)? else { return None };
-    let entry = course.get(taken)?.server(*leader)?.last();
-    let have = |scene: &Scene| -> ServerSet {
+    let StoryEvent::Takes { leader, .. } = story.get(appended_at)? else { return None };
+    let entry = scenes.get(appended_at)?.server(*leader)?.last();
+    let holders = |scene: &Scene| -> ServerSet {
         scene.servers.iter().filter(|server| server.has(entry)).map(|server| server.id).collect()
     };
-    let after = course.get(taken..)?;
+    let after = scenes.get(appended_at..)?;
     let all = after.first()?.servers.len();
     if kept {
         let committed = |scene: &&Scene| {
             scene.servers.iter().any(|server| server.has(entry) && server.commit >= Some(entry.index))
         };
-        let on = have(after.iter().find(committed)?);
+        let on = holders(after.iter().find(committed)?);
         return Some(t!(
             "{command} was committed when {servers} had it: {count} of {all}.",
             command,
@@ -225,22 +236,22 @@ fn why_kept(story: &[StoryEvent], course: &[Scene], command: &str, kept: bool) -
             all
         ));
     }
-    let most = after.iter().map(have).max_by_key(|on| on.len())?;
+    let max_holders = after.iter().map(holders).max_by_key(|on| on.len())?;
     let last = after.last()?.servers.iter().filter(|server| server.leads).max_by_key(|server| server.term)?;
     Some(t!(
         "{command} was never committed: at most {count} of {all} servers had it ({servers}). The last leader, {leader}, does not have it.",
         command,
-        count = most.len(),
+        count = max_holders.len(),
         all,
-        servers = server_list(most),
+        servers = server_list(max_holders),
         leader = last.id
     ))
 }
 
-/// Why these servers do not lead next in that term.
-fn why_next(
+/// Explains why `servers` are not the possible next leaders in the term `claimed`.
+fn explain_next_leader(
     scene: &Scene,
-    (back, term): (ServerId, Term),
+    (rejoining, term): (ServerId, Term),
     servers: ServerSet,
     claimed: Term,
 ) -> Option<String> {
@@ -248,11 +259,11 @@ fn why_next(
         return Some(t!("All servers are in term {term} by then. Nobody can win an older one.", term));
     }
     if claimed == term {
-        let votes = scene.votes().into_iter().find(|(server, _)| *server == back)?.1;
+        let votes = scene.votes().into_iter().find(|(server, _)| *server == rejoining)?.1;
         return Some(t!(
             "In term {term}, {back} gets only {count} of {all} votes.",
             term,
-            back,
+            back = rejoining,
             count = votes.len(),
             all = scene.servers.len()
         ));
@@ -265,8 +276,8 @@ fn why_next(
     Some(vote_count(server, voters, refusing, all))
 }
 
-/// The votes that a server gets that does not win.
-fn why_not_won(timing: &Timing, server: ServerId) -> String {
+/// States the votes of a server that loses the election.
+fn explain_lost_election(timing: &Timing, server: ServerId) -> String {
     let voters = timing.votes.iter().find(|(candidate, _)| *candidate == server).map(|(_, voters)| *voters);
     let all = timing.members().len();
     t!(

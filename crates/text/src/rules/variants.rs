@@ -1,26 +1,26 @@
-//! The rules of the paper, each with the lines that people write instead.
+//! The rules of the paper, each with its common incorrect variants.
 
 use super::Label;
 
-/// A rule of the paper, with what people write instead.
+/// A rule of the paper with its common incorrect variants.
 #[derive(Clone, Copy, Debug)]
 pub struct Rule {
-    /// Its setting in a script.
+    /// The name of the rule's setting in a script.
     pub setting: &'static str,
-    /// The setting's value that switches it off.
+    /// The setting's value that turns the rule off.
     pub off: &'static str,
     pub topic: Label,
     pub sentence: Label,
-    /// The lines that people write instead. The last one switches the rule off.
+    /// The incorrect variants. The last one turns the rule off.
     pub wrong: &'static [WrongLine],
-    /// The section of the paper that says it; `None` for Figure 2.
+    /// The section of the paper that states the rule; `None` for Figure 2.
     section: Option<&'static str>,
 }
 
-/// A line that people write in the place of a rule.
+/// A common incorrect variant of a rule.
 #[derive(Clone, Copy, Debug)]
 pub struct WrongLine {
-    /// The setting's value with which servers do so.
+    /// The setting's value that selects this variant.
     pub value: &'static str,
     pub sentence: Label,
 }
@@ -30,7 +30,7 @@ impl Rule {
         self.section.unwrap_or_else(|| t!("Figure 2"))
     }
 
-    /// Choice 0 is the paper's line; the wrong ones follow.
+    /// Returns the text of a choice: 0 is the paper's rule, and the incorrect variants follow.
     pub fn line(&self, choice: usize) -> Label {
         let wrong = choice.checked_sub(1).and_then(|wrong| self.wrong.get(wrong));
         wrong.map_or(self.sentence, |wrong| wrong.sentence)
@@ -47,7 +47,7 @@ const fn rule(
     Rule { setting, off: wrong[wrong.len() - 1].value, topic, sentence, wrong, section }
 }
 
-/// In the order of the paper.
+/// All rules that can be changed, in the order of the paper.
 pub const RULES: [Rule; 13] = [
     rule(
         "adopt-higher-term",

@@ -1,12 +1,15 @@
-//! Signposts: titles of search hits, the header's notes on elections, and the buttons to the next event and its reason.
+//! Navigation hints: titles of search results, the header's election status, and the buttons for the next
+//! event and its reason.
 
 use super::Label;
 use raftglass_raft::{ServerId, Term};
 
+/// Returns the title of a lesson in the search results.
 pub fn lesson(title: &Label) -> String {
     t!("Lesson: {title}", title)
 }
 
+/// Returns the title of a challenge in the search results.
 pub fn challenge(title: &Label) -> String {
     t!("Challenge: {title}", title)
 }

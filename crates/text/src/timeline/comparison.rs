@@ -10,9 +10,9 @@ pub fn same_until(at: Micros) -> String {
     t!("Identical up to {at}.", at = seconds(at.0))
 }
 
-/// A branch's first action after the common part, with its time if that is later.
-pub fn then_in(branch: &str, done: Option<(String, Option<Micros>)>) -> String {
-    match done {
+/// Describes a branch's first action after the common prefix, with its time if that is later.
+pub fn then_in(branch: &str, first_action: Option<(String, Option<Micros>)>) -> String {
+    match first_action {
         Some((action, None)) => t!("Then in {branch}: {action}.", branch, action),
         Some((action, Some(at))) => {
             t!("Then in {branch}: {action}, at {at}.", branch, action, at = seconds(at.0))
@@ -21,7 +21,7 @@ pub fn then_in(branch: &str, done: Option<(String, Option<Micros>)>) -> String {
     }
 }
 
-/// The first difference, and how many more servers differ.
+/// Appends the number of other differing servers to the description of the first difference.
 pub fn differs(first: &str, more: usize) -> String {
     match more {
         0 => first.to_string(),
@@ -30,16 +30,17 @@ pub fn differs(first: &str, more: usize) -> String {
     }
 }
 
-/// A server's value differs.
-pub fn value_differs(server: ServerId, what: &str, one: &str, other: &str) -> String {
-    t!("{server}: {what} is {one} on the left and {other} on the right.", server, what, one, other)
+/// States that a server's `field` differs between two branches.
+pub fn value_differs(server: ServerId, field: &str, one: &str, other: &str) -> String {
+    t!("{server}: {what} is {one} on the left and {other} on the right.", server, what = field, one, other)
 }
 
-/// A server's role differs.
+/// States that a server's role differs between two branches.
 pub fn role_differs(server: ServerId, one: Label, other: Label) -> String {
     t!("{server} is {one} on the left and {other} on the right.", server, one, other)
 }
 
+/// States that a server is running in only one of two branches.
 pub fn runs_on_one_side(server: ServerId, left: bool) -> String {
     if left {
         t!("{server} runs on the left and is stopped on the right.", server)
@@ -60,6 +61,7 @@ pub fn service_differs(server: ServerId) -> String {
     t!("{server}: its key-value states differ.", server)
 }
 
+/// States that a server's state about its peers differs between two branches.
 pub fn standing_differs(server: ServerId) -> String {
     t!("{server}: what it knows about the other servers differs.", server)
 }
@@ -74,10 +76,12 @@ pub fn commit(index: Index) -> String {
     t!("commit {index}", index)
 }
 
+/// Formats a log entry as `index:term`.
 pub fn entry(entry: EntryId) -> String {
     format!("{}:{}", entry.index, entry.term)
 }
 
+/// Formats an offset from the first difference, as an option of `LATER`.
 pub fn later_by(time: Micros) -> String {
     if time == Micros::ZERO { AT_DIFFERENCE.to_string() } else { milliseconds(time.0) }
 }

@@ -1,21 +1,22 @@
-//! The outcome of a client's command, and why an action is not possible.
+//! Status messages for a client's command: its outcome, the reply, or the reason why it was rejected.
 
 use super::errors::refused;
 use super::units::milliseconds;
 use raftglass_node::kv::{Answer, Argument, BadTag, ParseError};
 use raftglass_sim::{ActionError, Request, RequestOutcome, WhyLost, WhyUnknown};
 
+/// The status of a client's command, as the page displays it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CommandState {
     Waiting,
     Done,
-    /// It was not accepted, or will never be applied.
+    /// The command was rejected or will never be applied.
     Failed,
-    /// Its client cannot know the outcome.
+    /// The client cannot know the outcome.
     Unknown,
 }
 
-/// What a client knows about its request.
+/// Returns the state of a client's request and a status message for it.
 pub fn request(request: &Request) -> (CommandState, String) {
     let Request { command, server, entry, at, .. } = request;
     match &request.outcome {
@@ -65,7 +66,7 @@ pub fn request(request: &Request) -> (CommandState, String) {
     }
 }
 
-/// The reply of the key-value store.
+/// Formats a reply of the key-value store.
 pub fn reply(answer: &Answer) -> String {
     match answer {
         Answer::Ok => t!("ok").to_string(),
@@ -79,7 +80,7 @@ pub fn reply(answer: &Answer) -> String {
     }
 }
 
-/// Why a text is not a command.
+/// Describes why a text is not a valid command.
 fn command_error(error: &ParseError) -> String {
     let argument = |argument: &Argument| match argument {
         Argument::Key => t!("a key"),
@@ -112,6 +113,7 @@ fn command_error(error: &ParseError) -> String {
     }
 }
 
+/// Returns the status of a command that was not proposed because there is no leader.
 pub fn no_leader(command: &str) -> (CommandState, String) {
     (
         CommandState::Failed,
@@ -119,6 +121,7 @@ pub fn no_leader(command: &str) -> (CommandState, String) {
     )
 }
 
+/// Returns the status of a command that a server rejected.
 pub fn not_taken(command: &str, error: &ActionError) -> (CommandState, String) {
     let why = match error {
         ActionError::NotLeader { server, leader: Some(leader) } => {
@@ -132,6 +135,7 @@ pub fn not_taken(command: &str, error: &ActionError) -> (CommandState, String) {
     (CommandState::Failed, t!("{command}: not accepted. {why}", command, why))
 }
 
+/// Returns the status of input that is not a valid command.
 pub fn no_command(error: &ParseError) -> (CommandState, String) {
     (
         CommandState::Failed,

@@ -3,11 +3,11 @@
 pub use super::servers::{server_list as why_servers, vote as why_vote};
 use raftglass_raft::{Decision, EntryId, Ignored, Index, Term, VoteRefusal};
 
-/// A rule of the paper.
+/// A rule of the paper, as the card “Why” shows it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Rule {
     pub name: &'static str,
-    /// Such as `§5.4.1`; empty when the paper has nothing on it.
+    /// The section, such as `§5.4.1`; empty if the paper does not cover the case.
     pub section: &'static str,
     /// The rule, paraphrased.
     pub says: &'static str,
@@ -17,6 +17,7 @@ fn rule(name: &'static str, section: &'static str, says: &'static str) -> Rule {
     Rule { name, section, says }
 }
 
+/// Returns the rule of the paper that a decision follows.
 pub fn why_rule(decision: &Decision) -> Rule {
     match decision {
         Decision::Campaign { told_by: None, .. } => rule(
@@ -200,7 +201,7 @@ fn ignored(because: Ignored) -> &'static str {
     }
 }
 
-/// The column headings of a comparison.
+/// Returns the two column headings for the values that a decision compares.
 pub fn why_sides(decision: &Decision) -> (String, String) {
     let pair = |one: &str, other: &str| (one.to_string(), other.to_string());
     match decision {
@@ -221,12 +222,12 @@ pub fn why_sides(decision: &Decision) -> (String, String) {
     }
 }
 
-/// The column headings where votes or servers are counted.
+/// Returns the column headings for a count of votes or servers.
 pub fn why_sides_of_a_count() -> (String, String) {
     (t!("has").to_owned(), t!("needs").to_owned())
 }
 
-/// The rule for a candidate that does not get a vote.
+/// Returns the rule for a candidate that does not get a vote.
 pub fn why_no_vote() -> Rule {
     rule(
         t!("Vote not granted"),
@@ -238,7 +239,7 @@ pub fn why_no_vote() -> Rule {
     )
 }
 
-/// The row headings; numbers that the paper names have its names.
+/// Row headings of the card “Why”, for values that the paper does not name.
 pub mod why_name {
     use crate::Label;
 
@@ -253,24 +254,27 @@ pub mod why_name {
     pub const LAST_NEW: Label = label!("last new entry");
 }
 
+/// Returns the row heading for the term of the entry at `index`.
 pub fn why_term_at(index: Index) -> String {
     t!("term at {index}", index)
 }
 
-/// Marks the majority's position in a descending list: `majority: 3 of 5`.
+/// Returns the marker of the majority's position in a descending list: `majority: 3 of 5`.
 pub fn why_majority(majority: usize, all: usize) -> String {
     t!("majority: {majority} of {all}", majority, all)
 }
 
+/// Formats an optional term.
 pub fn why_term(term: Option<Term>) -> String {
     term.map_or_else(|| t!("none").to_owned(), |term| term.to_string())
 }
 
-/// In place of the term of an entry that a log does not have.
+/// Returns the text shown instead of a term if the log ends before the entry.
 pub fn why_ends(last: EntryId) -> String {
     t!("none: ends at {index}", index = last.index)
 }
 
+/// Formats an inclusive range of indexes.
 pub fn why_indexes(from: Index, to: Index) -> String {
     if from == to { from.to_string() } else { format!("{from}–{to}") }
 }

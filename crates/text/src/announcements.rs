@@ -1,9 +1,9 @@
-//! Announcements for screen readers: what has changed in the run since the last one.
+//! Announcements for screen readers about changes in the run.
 
 use super::servers::server_list;
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 
-/// `count` elections were won.
+/// Announces the current leader after `count` successful elections.
 pub fn elections(count: u32, leader: ServerId, term: Term) -> String {
     if count == 1 {
         t!("{leader} is the leader of term {term}.", leader, term)
@@ -12,7 +12,7 @@ pub fn elections(count: u32, leader: ServerId, term: Term) -> String {
     }
 }
 
-/// `count` elections began, and none was won.
+/// Announces `count` elections that have no winner.
 pub fn candidacies(count: u32, term: Term) -> String {
     if count == 1 {
         t!("An election begins in term {term}.", term)
@@ -21,22 +21,27 @@ pub fn candidacies(count: u32, term: Term) -> String {
     }
 }
 
+/// Announces that servers have stopped.
 pub fn stopped(servers: ServerSet) -> String {
     t!("Stopped: {servers}.", servers = server_list(servers))
 }
 
+/// Announces that servers have restarted.
 pub fn started(servers: ServerSet) -> String {
     t!("Restarted: {servers}.", servers = server_list(servers))
 }
 
+/// Announces that servers were disconnected.
 pub fn cut(servers: ServerSet) -> String {
     t!("Disconnected: {servers}.", servers = server_list(servers))
 }
 
+/// Announces that servers were reconnected.
 pub fn connected(servers: ServerSet) -> String {
     t!("Connected again: {servers}.", servers = server_list(servers))
 }
 
+/// Announces the highest committed index.
 pub fn committed(index: Index) -> String {
     t!("Committed up to index {index}.", index)
 }

@@ -1,16 +1,16 @@
-//! Why a server refuses a corrupted disk.
+//! Error messages for a corrupted disk.
 
 use super::servers::entry_id;
 use raftglass_node::store::{Corruption, Expected, FoundContent};
 
-/// The key, the line, what was found and what was expected.
+/// Describes a disk corruption: the key, the line, what was found and what was expected.
 pub fn corruption(corruption: &Corruption) -> String {
     let Corruption { cell, line, found, expected } = corruption;
-    let place =
+    let location =
         line.map_or_else(|| t!("key “{cell}”", cell), |line| t!("key “{cell}”, line {line}", cell, line));
     t!(
         "{place}: found {found}, expected {expected}",
-        place,
+        place = location,
         found = found_content(found),
         expected = expected_content(expected)
     )

@@ -8,7 +8,7 @@ use raftglass_sim::Micros;
 pub const NAME: Label = label!("Raftglass");
 pub const TAGLINE: Label = label!("see inside Raft");
 
-/// All that is needed to repeat a run: seed, version and engine.
+/// Returns the line that identifies a run for reproduction: servers, seed, version and engine.
 pub fn about(seed: u64, servers: usize, version: &str, engine: u32) -> String {
     t!(
         "{run} · {name} version {version}, engine {engine}",
@@ -19,6 +19,7 @@ pub fn about(seed: u64, servers: usize, version: &str, engine: u32) -> String {
     )
 }
 
+/// Returns a run's display name, such as `5 servers, seed 7`.
 pub fn run_name(seed: u64, servers: usize) -> String {
     let servers = if servers == 1 { t!("1 server").to_string() } else { t!("{servers} servers", servers) };
     t!("{servers}, seed {seed}", servers, seed)
@@ -32,9 +33,9 @@ pub const LOGS: Label = label!("Logs");
 /// The accessible name of the logs' scroll area.
 pub const LOGS_SCROLL: Label =
     label!("Entries of all logs by index: move with the arrow keys, select with Enter");
-/// Scrolls back to the newest entries.
+/// Label of the button that scrolls back to the newest entries.
 pub const FOLLOW: Label = label!("Newest entries");
-/// Heads the key-value state beside the logs.
+/// Heading of the key-value state beside the logs.
 pub const DATA: Label = label!("Data");
 pub const STATE: Label = label!("State");
 pub const INSPECTOR: Label = label!("Inspector");
@@ -52,19 +53,20 @@ pub const NONE: Label = label!("none");
 
 // The header.
 
-/// Marks a cluster with a rule that is off.
+/// Badge for a cluster in which a rule of the paper is off.
 pub const NOT_RAFT: Label = label!("Not Raft");
 
+/// Returns the header's status for a term with a leader.
 pub fn leads(leader: ServerId, term: Term) -> String {
     t!("{leader} leads term {term}", leader, term)
 }
 
-/// There is a candidate; the leader of an earlier term may not know yet.
+/// Returns the header's status during an election.
 pub fn election(term: Term) -> String {
     t!("Election in term {term}", term)
 }
 
-/// The latest term has no leader, but an earlier one still has.
+/// Returns the header's status if the latest term has no leader, but an earlier one still has.
 pub fn no_leader_in(term: Term) -> String {
     t!("No leader in term {term}", term)
 }
@@ -82,20 +84,22 @@ pub const IS_OPEN: Label = label!("open");
 pub const SELECT_ALL: Label = label!("Select all");
 pub const DELETE_SELECTED: Label = label!("Delete selected");
 
-/// A saved run's virtual time and size.
+/// Formats a saved run's virtual time and size.
 pub fn stored_run(at: Micros, characters: usize) -> String {
     t!("{at}, {characters} kB", at = seconds(at.0), characters = characters.div_ceil(1000))
 }
 
+/// Formats the size of a saved run that cannot be read.
 pub fn unreadable_run(characters: usize) -> String {
     t!("cannot be read, {characters} kB", characters = characters.div_ceil(1000))
 }
 
+/// Appends the time of last use to a saved run's description.
 pub fn run_used(about: &str, when: &str) -> String {
     t!("{about}, last used {when}", about, when)
 }
 
-/// The accessible name of a button of a saved run.
+/// Returns the accessible name of a button that acts on a saved run.
 pub fn run_button(label: Label, run: &str) -> String {
     t!("{label} the run: {run}", label, run)
 }
@@ -105,7 +109,7 @@ pub const KEYS_TITLE: Label = label!("Keyboard shortcuts");
 pub const KEYS_ON: Label = label!("Use these shortcuts");
 pub const OPEN_FULL: Label = label!("Open full page");
 
-/// The theme button's label. `dark` is the current theme.
+/// Returns the theme button's label. `dark` is whether the current theme is dark.
 pub fn theme(dark: bool) -> Label {
     if dark { label!("Switch to light colours") } else { label!("Switch to dark colours") }
 }
@@ -125,14 +129,14 @@ pub const COMMAND_TARGET: Label = label!("Send to");
 pub const THE_LEADER: Label = label!("the leader");
 pub const PROPOSE: Label = label!("Send");
 
-/// The accessible name of the button that sends the command.
+/// Returns the accessible name of the button that sends the command.
 pub fn propose_to(server: Option<ServerId>) -> String {
     server.map_or_else(|| t!("Send to the leader").to_string(), |server| t!("Send to {server}", server))
 }
 
 // The logs.
 
-/// A server's log, for screen readers.
+/// Summarizes a server's log for screen readers.
 pub fn log_summary(server: ServerId, last: Index, commit: Index, newest: &str) -> String {
     if last == Index::ZERO {
         return t!("{server}: no entries", server);
@@ -142,7 +146,7 @@ pub fn log_summary(server: ServerId, last: Index, commit: Index, newest: &str) -
     t!("{server}: {entries}, commitIndex {commit}, newest {newest}", server, entries, commit, newest)
 }
 
-/// The tooltip of a log entry. `state` is one of the next four.
+/// Returns the tooltip of a log entry. `state` is `COMMITTED`, `ON_DISK`, `IN_MEMORY` or `IN_LOG`.
 pub fn entry_title(index: Index, term: Term, command: &str, state: Label) -> String {
     t!("index {index}, term {term}: {command} ({state})", index, term, command, state)
 }
@@ -163,7 +167,7 @@ pub const ANOTHER_SEED: Label = label!("Another seed");
 pub const BEGIN: Label = label!("Start");
 pub const CANCEL: Label = label!("Cancel");
 
-/// The accessible name of the button that selects a server.
+/// Returns the accessible name of the button that selects a server.
 pub fn inspect(server: ServerId) -> String {
     t!("Look into {server}", server)
 }

@@ -1,9 +1,10 @@
-//! Helpers that the texts of exam questions share.
+//! Helpers shared by the texts of exam questions.
 
 use raftglass_practice::Question;
 use raftglass_raft::Term;
 use raftglass_script::script::Line;
 
+/// Returns the number of servers in a question's setup line, if it has one.
 pub fn cluster_size(question: &Question) -> Option<u8> {
     question.before.iter().find_map(|line| match line {
         Line::Setup(header) => Some(header.setup.servers),
@@ -17,11 +18,11 @@ pub fn sentences(sentences: impl IntoIterator<Item = String>) -> String {
     sentences.into_iter().collect::<Vec<_>>().join(space)
 }
 
-/// A log as the terms of its entries: `1 1 2`.
+/// Formats a log as the terms of its entries: `1 1 2`.
 pub fn terms(log: &[Term]) -> String {
     log.iter().map(Term::to_string).collect::<Vec<_>>().join(" ")
 }
 
-pub(super) fn listed<T: ToString>(all: impl Iterator<Item = T>) -> String {
-    all.map(|one| one.to_string()).collect::<Vec<_>>().join(super::servers::LISTED.say())
+pub(super) fn join_list<T: ToString>(all: impl Iterator<Item = T>) -> String {
+    all.map(|one| one.to_string()).collect::<Vec<_>>().join(super::servers::LIST_SEPARATOR.say())
 }
