@@ -58,8 +58,8 @@ impl Order {
                 options.push(*word);
             }
             match *word {
-                "--questions" => questions = Some(number(word, words.next(), Exam::MOST_QUESTIONS)?),
-                "--versions" => order.exam.versions = number(word, words.next(), Exam::MOST_VERSIONS)?,
+                "--questions" => questions = Some(number(word, words.next(), Exam::MAX_QUESTIONS)?),
+                "--versions" => order.exam.versions = number(word, words.next(), Exam::MAX_VERSIONS)?,
                 "--level" => {
                     let level = number(word, words.next(), Level::ALL.len())?;
                     order.exam.level = Level::ALL.get(level - 1).copied();

@@ -1,42 +1,46 @@
-//! Questions as GIFT, the plain text that Moodle and others read: <https://docs.moodle.org/en/GIFT_format>.
+//! Exports questions in GIFT, a plain-text format that Moodle and other platforms import:
+//! <https://docs.moodle.org/en/GIFT_format>.
 
 use super::Exam;
 use super::moodle::{feedback, fraction, html};
 use raftglass_practice::{Answers, Question};
 use raftglass_text::practice as words;
 
-/// All questions of all versions, with an empty line after each.
+/// Exports all questions of all versions in Moodle's GIFT format, each followed by an empty line.
 #[must_use]
 pub fn gift(exam: &Exam) -> String {
     let questions = exam.letters().flat_map(|(version, _)| exam.version(version));
-    questions.map(|question| self::question(&question)).collect()
+    questions.map(|question| self::format_question(&question)).collect()
 }
 
-fn question(question: &Question) -> String {
-    let told = words::reason(question);
-    let answers: String = match &question.answers {
-        // Moodle takes a 0 right after the # for no answer, and then imports nothing.
+fn format_question(format_question: &Question) -> String {
+    let explanation = words::reason(format_question);
+    let answers: String = match &format_question.answers {
+        // The `=` is required: Moodle treats a 0 directly after `#` as a missing answer and then imports
+        // nothing.
         Answers::Number { right, .. } => format!("#={right}"),
         Answers::One(options) | Answers::All(options) => {
-            let one = matches!(question.answers, Answers::One(_));
-            let option = options.iter().zip(feedback(question)).map(|(option, why)| {
-                let sign = match option.right {
-                    _ if !one => format!("~%{}%", fraction(options, option, false)),
+            let single = matches!(format_question.answers, Answers::One(_));
+            let option = options.iter().zip(feedback(format_question)).map(|(option, option_feedback)| {
+                let prefix = match option.right {
+                    _ if !single => format!("~%{}%", fraction(options, option, false)),
                     true => "=".to_owned(),
                     false => "~".to_owned(),
                 };
-                format!("\n{sign}{} #{}", plain(&words::claim(&option.claim)), plain(&why))
+                format!("\n{prefix}{} #{}", escape(&words::claim(&option.claim)), escape(&option_feedback))
             });
             option.collect()
         }
     };
-    let reason = plain(&format!("{} ({})", told.sentence, told.section));
-    format!("::{}::[html]{}{{{answers}\n####{reason}\n}}\n\n", question.name, plain(&html(question)))
+    let reason = escape(&format!("{} ({})", explanation.sentence, explanation.section));
+    format!(
+        "::{}::[html]{}{{{answers}\n####{reason}\n}}\n\n",
+        format_question.name,
+        escape(&html(format_question))
+    )
 }
 
-/// A text without signs that mean something in GIFT.
-fn plain(text: &str) -> String {
-    text.chars()
-        .flat_map(|sign| "\\~=#{}:".contains(sign).then_some('\\').into_iter().chain([sign]))
-        .collect()
+/// Escapes the characters that are special in GIFT.
+fn escape(text: &str) -> String {
+    text.chars().flat_map(|c| "\\~=#{}:".contains(c).then_some('\\').into_iter().chain([c])).collect()
 }

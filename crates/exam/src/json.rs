@@ -6,11 +6,11 @@ use raftglass_raft::{Backtracking, Body, EntryId, Message, ServerId, Term};
 use raftglass_text::practice as words;
 use raftglass_trace::quoted;
 
-/// The question with its answers, without a line's end.
+/// Serializes a question and its answers as a single-line JSON object, without a trailing newline.
 #[must_use]
 pub fn json(question: &Question) -> String {
     let name = question.name;
-    let told = words::reason(question);
+    let explanation = words::reason(question);
     let mut fields = vec![
         ("kind", quoted(name.kind.name())),
         ("seed", name.seed.number().to_string()),
@@ -21,7 +21,7 @@ pub fn json(question: &Question) -> String {
     if !question.story.is_empty() {
         fields.push(("story", list(words::story(question).iter().map(|event| quoted(event)))));
     }
-    fields.extend(given(&question.asked));
+    fields.extend(prompt_fields(&question.asked));
     fields.push(("assumptions", quoted(&words::assumed(question))));
     fields.push(("question", quoted(&words::asked(question))));
     match &question.answers {
@@ -34,23 +34,27 @@ pub fn json(question: &Question) -> String {
             fields.push(("several", matches!(question.answers, Answers::All(_)).to_string()));
         }
     }
-    fields.extend([("reason", quoted(&told.sentence)), ("section", quoted(told.section))]);
+    fields.extend([("reason", quoted(&explanation.sentence)), ("section", quoted(explanation.section))]);
     object(&fields)
 }
 
-/// What the question says in words, for programs.
-fn given(asked: &Prompt) -> Vec<(&'static str, String)> {
+/// Returns JSON fields for the parameters that otherwise appear only in the question's text.
+fn prompt_fields(prompt: &Prompt) -> Vec<(&'static str, String)> {
     let server = |server: &ServerId| quoted(&server.to_string());
-    match asked {
+    match prompt {
         Prompt::Elected(Elected { candidate: Some(candidate), .. }) => vec![("candidate", server(candidate))],
         Prompt::Committed(Committed { known: Some(known), .. }) => {
             vec![("asks", quoted("commitIndex")), ("commitIndexBefore", known.to_string())]
         }
         Prompt::Committed(_) => vec![("asks", quoted("lost"))],
-        Prompt::Message(arrives) => vec![("message", message(&arrives.message))],
+        Prompt::Message(incoming) => vec![("message", message(&incoming.message))],
         Prompt::Refusals(Refusals { leader, follower, backtracking, .. }) => {
-            let way = if *backtracking == Backtracking::ByTerm { "term" } else { "entry" };
-            vec![("leader", server(leader)), ("follower", server(follower)), ("backtracking", quoted(way))]
+            let strategy = if *backtracking == Backtracking::ByTerm { "term" } else { "entry" };
+            vec![
+                ("leader", server(leader)),
+                ("follower", server(follower)),
+                ("backtracking", quoted(strategy)),
+            ]
         }
         Prompt::Timing(timing) => {
             let timer = |(id, after): &(ServerId, u64)| format!("{}:{after}", server(id));
@@ -88,7 +92,7 @@ fn message(message: &Message) -> String {
             fields.extend([("prevLogIndex", index), ("prevLogTerm", term), ("entries", entries)]);
             fields.push(("leaderCommit", leader_commit.to_string()));
         }
-        // No question is about others.
+        // Questions are only about these two requests.
         _ => {}
     }
     object(&fields)

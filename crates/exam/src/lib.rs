@@ -1,4 +1,5 @@
-//! Exams from one seed: a sheet and a key to print, and the same questions as files for learning platforms and programs.
+//! Generates exams from a seed: printable question sheets and answer keys, and exports for learning platforms
+//! and other programs. Also solves questions written by others.
 //!
 //! This crate must never read or write files, or put the seed or an answer on a student's sheet. It is public API,
 //! re-exported as `raftglass::exam`.
@@ -17,15 +18,15 @@
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-mod form;
 mod gift;
 mod json;
 mod moodle;
 mod print;
+mod question_form;
 mod solve;
-mod study;
 mod table;
-mod traced;
+mod trace_sheet;
+mod user_study;
 
 pub use gift::gift;
 pub use json::json;
@@ -33,45 +34,46 @@ pub use moodle::moodle;
 pub use print::{key, sheet, sheets};
 pub use raftglass_text::markup::escaped;
 pub use solve::{Solved, solve};
-pub use study::{study_key, study_sheet};
 pub use table::{Table, state};
-pub use traced::{traced_key, traced_sheet};
+pub use trace_sheet::{traced_key, traced_sheet};
+pub use user_study::{study_key, study_sheet};
 
-use form::Form;
+use question_form::Form;
 use raftglass_practice::{Kind, Level, Name, Question, Seed, Study};
 
-/// What an exam is made from.
+/// Parameters from which an exam is generated.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Exam {
-    /// Where all chance comes from. Who knows it can print the key.
+    /// Seed for all questions. Keep it secret: it is enough to generate the answer key.
     pub seed: Seed,
-    /// How many questions each version has.
+    /// Number of questions in each version.
     pub questions: usize,
-    /// How many versions there are, of the same difficulty.
+    /// Number of versions, all of equal difficulty.
     pub versions: usize,
-    /// What it asks about, in turn.
+    /// Kinds of questions, which the exam cycles through.
     pub kinds: Vec<Kind>,
-    /// How hard all questions are; `None` for easy ones first and hard ones last.
+    /// Difficulty of all questions, or `None` to progress from easy to hard.
     pub level: Option<Level>,
 }
 
 impl Exam {
-    /// The largest number of questions.
-    pub const MOST_QUESTIONS: usize = 100;
-    /// The largest number of versions: one for each letter.
-    pub const MOST_VERSIONS: usize = 26;
+    /// Maximum number of questions in a version.
+    pub const MAX_QUESTIONS: usize = 100;
+    /// Maximum number of versions, one for each letter from A to Z.
+    pub const MAX_VERSIONS: usize = 26;
 
-    /// Ten questions of all kinds, in one version.
+    /// Creates an exam with one version and ten questions that cover all kinds.
     #[must_use]
     pub fn new(seed: Seed) -> Exam {
         Exam { seed, questions: 10, versions: 1, kinds: Kind::ALL.to_vec(), level: None }
     }
 
-    /// Among so many questions one is looked for that asks in the same way as that of the first version.
-    const TRIES: usize = 200;
+    /// Maximum number of attempts to find a question of the same form as its counterpart in the first
+    /// version.
+    const MAX_ATTEMPTS: usize = 200;
 
-    /// The questions of a version, counted from 0. Those with the same number are of the same kind and level in each, and ask in
-    /// the same way.
+    /// Generates the questions of a version, counted from 0. Questions at the same position have the same
+    /// kind and level in all versions and, if one is found, the same form.
     pub fn version(&self, version: usize) -> impl Iterator<Item = Question> {
         let kinds = self.kinds.iter().copied().cycle().take(self.questions);
         kinds.enumerate().map(move |(number, kind)| self.question(version, number, kind))
@@ -82,26 +84,27 @@ impl Exam {
             let third = 3 * number / self.questions.max(1);
             Level::ALL.get(third).copied().unwrap_or(Level::Hard)
         });
-        let draw = |version: usize| {
-            let seed = self.seed.derive((version * Exam::MOST_QUESTIONS + number) as u64);
+        let generate = |version: usize| {
+            let seed = self.seed.derive((version * Exam::MAX_QUESTIONS + number) as u64);
             Name { kind, level, seed }.question()
         };
         if version == 0 {
-            return draw(version);
+            return generate(version);
         }
-        let form = Form::of(&draw(0));
-        // Each version has numbers of its own.
-        let mut drawn = (0..Exam::TRIES).map(|attempt| draw(version + attempt * Exam::MOST_VERSIONS));
-        drawn.find(|question| Form::of(question) == form).unwrap_or_else(|| draw(version))
+        let form = Form::of(&generate(0));
+        // The stride keeps the seeds of different versions distinct.
+        let mut candidates =
+            (0..Exam::MAX_ATTEMPTS).map(|attempt| generate(version + attempt * Exam::MAX_VERSIONS));
+        candidates.find(|question| Form::of(question) == form).unwrap_or_else(|| generate(version))
     }
 
-    /// All versions with their letters.
+    /// Returns the index and letter of each version.
     fn letters(&self) -> impl Iterator<Item = (usize, char)> {
         (0..self.versions).zip('A'..='Z')
     }
 }
 
-/// What a right answer is worth: a minute a point.
+/// Returns the points for a correct answer, at about one point per minute of work.
 #[must_use]
 pub fn points(question: &Question) -> u32 {
     let study = question.name.study().and_then(|number| Study::ALL.get(number - 1));
@@ -111,7 +114,16 @@ pub fn points(question: &Question) -> u32 {
     u32::from(question.name.level.number())
 }
 
-/// The letters of the options.
-fn letter(place: usize) -> char {
-    ('A'..='Z').nth(place).unwrap_or('?')
+/// Returns the letter that labels the option at a zero-based position.
+fn letter(position: usize) -> char {
+    ('A'..='Z').nth(position).unwrap_or('?')
+}
+
+// Names from earlier releases.
+impl Exam {
+    #[doc(hidden)]
+    pub const MOST_QUESTIONS: usize = Self::MAX_QUESTIONS;
+
+    #[doc(hidden)]
+    pub const MOST_VERSIONS: usize = Self::MAX_VERSIONS;
 }

@@ -1,4 +1,4 @@
-//! Questions as Moodle XML: <https://docs.moodle.org/en/Moodle_XML_format>.
+//! Exports questions as Moodle XML: <https://docs.moodle.org/en/Moodle_XML_format>.
 
 use super::table::state;
 use super::{Exam, points};
@@ -6,12 +6,13 @@ use raftglass_practice::{Answer, Answers, Choice, Question};
 use raftglass_text::markup::escaped;
 use raftglass_text::{exams, practice as words};
 
-/// All questions of all versions, each version in a category of its own.
+/// Exports all questions as Moodle XML, with one category for each version.
 #[must_use]
 pub fn moodle(exam: &Exam) -> String {
     let versions = exam.letters().map(|(version, letter)| {
         let category = format!("$course$/{}/{letter}", exams::TITLE);
-        let questions: String = exam.version(version).map(|question| self::question(&question)).collect();
+        let questions: String =
+            exam.version(version).map(|question| self::format_question(&question)).collect();
         format!(
             "  <question type=\"category\"><category><text>{}</text></category></question>\n{questions}",
             escaped(&category)
@@ -20,13 +21,13 @@ pub fn moodle(exam: &Exam) -> String {
     format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<quiz>\n{}</quiz>\n", versions.collect::<String>())
 }
 
-fn question(question: &Question) -> String {
-    let (kind, answers) = match &question.answers {
-        Answers::Number { right, .. } => ("numerical", number(*right)),
-        Answers::One(options) => ("multichoice", choices(question, options, true)),
-        Answers::All(options) => ("multichoice", choices(question, options, false)),
+fn format_question(format_question: &Question) -> String {
+    let (kind, answers) = match &format_question.answers {
+        Answers::Number { right, .. } => ("numerical", numeric_answer(*right)),
+        Answers::One(options) => ("multichoice", choices(format_question, options, true)),
+        Answers::All(options) => ("multichoice", choices(format_question, options, false)),
     };
-    let told = words::reason(question);
+    let explanation = words::reason(format_question);
     format!(
         "  <question type=\"{kind}\">
     <name><text>{name}</text></name>
@@ -38,34 +39,34 @@ fn question(question: &Question) -> String {
     <idnumber>{id}</idnumber>
 {answers}  </question>
 ",
-        // In the question bank, those of a kind are told apart by it.
-        name = escaped(&format!("{} ({})", words::kind(question.name.kind), question.name)),
-        text = escaped(&html(question)),
-        reason = escaped(&escaped(&format!("{} ({})", told.sentence, told.section))),
-        points = points(question),
-        id = question.name,
+        // The question's name distinguishes questions of the same kind in the question bank.
+        name = escaped(&format!("{} ({})", words::kind(format_question.name.kind), format_question.name)),
+        text = escaped(&html(format_question)),
+        reason = escaped(&escaped(&format!("{} ({})", explanation.sentence, explanation.section))),
+        points = points(format_question),
+        id = format_question.name,
     )
 }
 
-/// The whole question as HTML.
+/// Renders a question's assumptions, state and prompt as HTML.
 pub(super) fn html(question: &Question) -> String {
     let [assumed, asked] = [words::assumed(question), words::asked(question)].map(|text| escaped(&text));
-    // Moodle's own style has no lines in tables.
+    // Moodle's default style has no table borders.
     let state = state(question).replace("<table>", "<table border=\"1\" cellpadding=\"6\">");
     format!("<p>{assumed}</p>{state}<p><b>{asked}</b></p>")
 }
 
-fn number(right: u64) -> String {
+fn numeric_answer(right: u64) -> String {
     format!("    <answer fraction=\"100\"><text>{right}</text></answer>\n")
 }
 
 fn choices(question: &Question, options: &[Choice], single: bool) -> String {
-    let answers = options.iter().zip(feedback(question)).map(|(option, why)| {
+    let answers = options.iter().zip(feedback(question)).map(|(option, option_feedback)| {
         format!(
             "    <answer fraction=\"{}\" format=\"html\"><text>{}</text><feedback format=\"html\"><text>{}</text></feedback></answer>\n",
             fraction(options, option, single),
             escaped(&escaped(&words::claim(&option.claim))),
-            escaped(&escaped(&why))
+            escaped(&escaped(&option_feedback))
         )
     });
     format!(
@@ -74,22 +75,26 @@ fn choices(question: &Question, options: &[Choice], single: bool) -> String {
     )
 }
 
-/// What somebody reads who has chosen an option: what was overlooked, if that is known, and why the option is right or wrong.
+/// Returns the feedback for each option: the misconception behind it, if known, and why it is correct or
+/// wrong.
 pub(super) fn feedback(question: &Question) -> impl Iterator<Item = String> {
     let single = matches!(question.answers, Answers::One(_));
-    let why = move |(place, reason): (usize, String)| {
-        let mistaken = question.misconception(&Answer::Chosen(vec![place])).filter(|_| single);
+    let feedback_for = move |(position, reason): (usize, String)| {
+        let misconception = question.misconception(&Answer::Chosen(vec![position])).filter(|_| single);
         words::sentences(
-            mistaken.map(|why| words::misconception(why).to_string()).into_iter().chain([reason]),
+            misconception
+                .map(|misconception| words::misconception(misconception).to_string())
+                .into_iter()
+                .chain([reason]),
         )
     };
-    words::reasons(question).into_iter().enumerate().map(why)
+    words::reasons(question).into_iter().enumerate().map(feedback_for)
 }
 
-/// What an option is worth, in hundredths. Wrong ones cost as much as right ones bring together, so that who ticks all of
-/// them gets nothing.
+/// Returns an option's share of the grade, in percent. In multiple-choice questions, the wrong options
+/// together cancel out the correct ones, so selecting all options scores zero.
 pub(super) fn fraction(options: &[Choice], option: &Choice, single: bool) -> String {
-    /// 100 divided by their number: Moodle knows these and no others.
+    /// 100 divided by 1 to 9, written exactly as Moodle accepts them.
     const SHARES: [&str; 9] =
         ["100", "50", "33.33333", "25", "20", "16.66667", "14.28571", "12.5", "11.11111"];
     if single && !option.right {

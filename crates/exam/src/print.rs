@@ -1,4 +1,4 @@
-//! A sheet for students and a key for teachers, as pages to print on A4 or Letter, in black and white.
+//! Renders question sheets and answer keys as HTML pages for black-and-white printing on A4 or Letter.
 
 use super::table::state;
 use super::{Exam, letter, points};
@@ -6,7 +6,7 @@ use raftglass_practice::{Answer, Answers, Choice, Question};
 use raftglass_text::markup::escaped;
 use raftglass_text::{self as text, exams as labels, practice as words};
 
-/// No size of paper is named: the printer's is taken.
+/// Style sheet for printed pages. It sets no paper size, so the printer's default applies.
 const STYLE: &str = "
 @page { margin: 15mm 16mm }
 body { font: 11pt/1.4 Georgia, 'Noto Serif CJK SC', serif; color: #000; max-width: 178mm; margin: 0 auto }
@@ -33,28 +33,34 @@ td:empty:first-child { border: 0 }
 .room { height: 40mm }
 ";
 
-/// The sheets of all versions in one document, each on pages of its own. They do not have the seed.
+/// Renders the question sheets of all versions as one HTML document, each starting on a new page. The seed is
+/// omitted.
 #[must_use]
 pub fn sheet(exam: &Exam) -> String {
-    let versions = exam.letters().map(|(version, letter)| section(exam, version, letter));
+    let versions = exam.letters().map(|(version, letter)| version_section(exam, version, letter));
     page(&labels::TITLE, &versions.collect::<String>())
 }
 
-/// The sheet of each version with its letter. No browser leaves the back of a sheet empty, so who prints on both sides needs a
-/// document for each.
+/// Returns each version's letter and its question sheet as a separate HTML document. Use this for
+/// double-sided printing, because browsers do not insert blank pages between versions.
 pub fn sheets(exam: &Exam) -> impl Iterator<Item = (char, String)> {
-    exam.letters()
-        .map(|(version, letter)| (letter, page(&labels::version(letter), &section(exam, version, letter))))
+    exam.letters().map(|(version, letter)| {
+        (letter, page(&labels::version(letter), &version_section(exam, version, letter)))
+    })
 }
 
-fn section(exam: &Exam, version: usize, letter: char) -> String {
+fn version_section(exam: &Exam, version: usize, letter: char) -> String {
     let questions: Vec<Question> = exam.version(version).collect();
-    let all: u32 = questions.iter().map(points).sum();
-    section_of(&labels::version(letter), all, &numbered(Some(letter), questions.iter().map(asked)))
+    let total_points: u32 = questions.iter().map(points).sum();
+    sheet_section(
+        &labels::version(letter),
+        total_points,
+        &numbered(Some(letter), questions.iter().map(question_html)),
+    )
 }
 
-/// Questions with room for a name.
-pub(super) fn section_of(title: &str, points: u32, questions: &str) -> String {
+/// Renders a sheet's title, name field, total points and instructions, followed by `questions`.
+pub(super) fn sheet_section(title: &str, points: u32, questions: &str) -> String {
     format!(
         "<section><h1>{title}</h1>\n<p class=\"name\"><span>{name}</span><span>{points}</span></p>\n<p>{rules} {marking}</p>\n{questions}</section>\n",
         title = escaped(title),
@@ -65,28 +71,30 @@ pub(super) fn section_of(title: &str, points: u32, questions: &str) -> String {
     )
 }
 
-/// Questions or their answers. Few browsers print anything in the margins, so the numbers tell the version, if there is one.
+/// Renders questions or answers as a numbered list. Each number includes the version's letter, if any,
+/// because few browsers can print it in the page margins.
 pub(super) fn numbered(letter: Option<char>, questions: impl Iterator<Item = String>) -> String {
-    let one = |(question, number): (String, usize)| {
+    let item = |(question, number): (String, usize)| {
         let number = letter.map_or_else(|| number.to_string(), |letter| labels::number(letter, number));
         format!("<li><span class=\"number\">{number}</span>{question}</li>\n")
     };
-    format!("<ol class=\"questions\">\n{}</ol>", questions.zip(1..).map(one).collect::<String>())
+    format!("<ol class=\"questions\">\n{}</ol>", questions.zip(1..).map(item).collect::<String>())
 }
 
-pub(super) fn asked(question: &Question) -> String {
+/// Renders a question with its options or its answer field.
+pub(super) fn question_html(question: &Question) -> String {
     let [assumed, asked] = [words::assumed(question), words::asked(question)].map(|text| escaped(&text));
     let (hint, answers) = match &question.answers {
         Answers::Number { .. } => {
             (format!("{} <span class=\"field\"></span>", escaped(&labels::NUMBER)), String::new())
         }
         Answers::One(options) | Answers::All(options) => {
-            let one = matches!(question.answers, Answers::One(_));
-            let hint = escaped(if one { labels::ONE.say() } else { labels::ALL.say() });
-            let option = options.iter().enumerate().map(|(place, option)| {
-                format!("<li>{}. {}</li>", letter(place), escaped(&words::claim(&option.claim)))
+            let single = matches!(question.answers, Answers::One(_));
+            let hint = escaped(if single { labels::ONE.say() } else { labels::ALL.say() });
+            let option = options.iter().enumerate().map(|(position, option)| {
+                format!("<li>{}. {}</li>", letter(position), escaped(&words::claim(&option.claim)))
             });
-            // Several of them fit into a line.
+            // Short options are laid out side by side.
             let is_short = |option: &Choice| words::claim(&option.claim).chars().count() <= 22;
             let class = if options.iter().all(is_short) { "options short" } else { "options" };
             (hint, format!("<ul class=\"{class}\">{}</ul>", option.collect::<String>()))
@@ -100,13 +108,14 @@ pub(super) fn asked(question: &Question) -> String {
     )
 }
 
-/// The right answers with their reasons, and the seeds.
+/// Renders the answer key of all versions as an HTML document, with explanations, question names and the
+/// exam's seed.
 #[must_use]
 pub fn key(exam: &Exam) -> String {
     let versions = exam.letters().map(|(version, letter)| {
         let answers = numbered(
             Some(letter),
-            exam.version(version).map(|question| answer(&question, &question.name.to_string())),
+            exam.version(version).map(|question| answer_html(&question, &question.name.to_string())),
         );
         format!("<section><h1>{}</h1>\n{answers}</section>\n", escaped(&labels::key_of(letter)))
     });
@@ -115,29 +124,30 @@ pub fn key(exam: &Exam) -> String {
     page(&labels::KEY, &format!("<p>{seed}</p>\n<p>{marking}</p>\n{}", versions.collect::<String>()))
 }
 
-/// The right answer with its reason, and where the question comes from.
-pub(super) fn answer(question: &Question, from: &str) -> String {
+/// Renders a question's correct answer and explanation, with `source` as a footnote.
+pub(super) fn answer_html(question: &Question, source: &str) -> String {
     let right = match question.right() {
         Answer::Number(number) => number.to_string(),
-        Answer::Chosen(places) => {
-            let option = |place: &usize| {
-                let claim = question.options().get(*place).map(|option| words::claim(&option.claim));
-                format!("{}. {}", letter(*place), claim.unwrap_or_default())
+        Answer::Chosen(positions) => {
+            let option = |position: &usize| {
+                let claim = question.options().get(*position).map(|option| words::claim(&option.claim));
+                format!("{}. {}", letter(*position), claim.unwrap_or_default())
             };
-            places.iter().map(option).collect::<Vec<_>>().join("; ").replace(".;", ".")
+            positions.iter().map(option).collect::<Vec<_>>().join("; ").replace(".;", ".")
         }
     };
-    let told = words::reason(question);
+    let explanation = words::reason(question);
     format!(
         "<span class=\"points\">{}</span><b>{}</b><br>{} ({})<br><small>{}</small>",
         escaped(&labels::points(points(question))),
         escaped(&right),
-        escaped(&told.sentence),
-        escaped(told.section),
-        escaped(from)
+        escaped(&explanation.sentence),
+        escaped(explanation.section),
+        escaped(source)
     )
 }
 
+/// Wraps `body` in a complete HTML document.
 pub(super) fn page(title: &str, body: &str) -> String {
     format!(
         "<!doctype html>\n<html lang=\"{}\">\n<meta charset=\"utf-8\">\n<title>{}</title>\n<style>{STYLE}</style>\n{body}</html>\n",

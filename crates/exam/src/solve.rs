@@ -1,37 +1,38 @@
-//! Answers to questions that somebody else has written, as JSON in the form of [`json`](super::json): the servers are made from
-//! what the question shows, and say it.
+//! Solves questions written by others, given as JSON in the format of [`json`](super::json), by running Raft
+//! servers from the state in the question.
 
 mod answer;
-mod asks;
-mod read;
-mod words;
+mod parse;
+mod query;
+mod text_parser;
 
 use super::{json, letter};
 use answer::{Answer, RightAnswer};
+use parse::{ParsedQuestion, field};
 use raftglass_practice::{self as practice, Existence, Kind, Level, Name, Possible, Prompt, Scene, Seed};
 use raftglass_raft::EntryId;
 use raftglass_text::practice as practice_text;
 use raftglass_text::{Sentence, solving as messages};
 use raftglass_trace::{Json, quoted};
-use read::{Task, field};
 
-/// A question with its answer.
+/// A question with its computed answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Solved {
-    /// What is asked.
+    /// Text of the question.
     pub question: String,
-    /// The right answer: the texts of the right options, or what a student would write.
+    /// Correct answer as text: the correct options with their letters, or a free-form answer if there are no
+    /// options.
     pub answer: String,
-    /// Why it is right.
+    /// Explanation of the answer, with the section of the paper.
     pub reason: Sentence,
-    /// What the file calls right, where that is something else.
+    /// Answer stated in the file, if it differs from the computed one.
     pub wrong: Option<String>,
-    /// The question as it was, with the right answer and its reason.
+    /// The question's JSON object, updated with the computed answer and explanation.
     pub json: String,
 }
 
-/// Answers all questions of a file: one object, an array of them, or one a line. For each that is not answered it is said what is
-/// missing.
+/// Solves all questions in a JSON file that contains one object, an array of objects, or one object per line.
+/// Returns for each question its solution or a message that explains why it cannot be solved.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_exam as exam; }
@@ -43,80 +44,85 @@ pub struct Solved {
 /// ```
 ///
 /// # Errors
-/// The file is no text, no JSON, or has no question.
+/// Returns a message if the file is not text, is not JSON, or contains no questions or more than 1,000.
 pub fn solve(bytes: &[u8]) -> Result<Vec<Result<Solved, String>>, String> {
-    /// A file with more is refused.
-    const MOST: usize = 1_000;
-    let text = read::text(bytes)?;
-    let objects = read::objects(&text).map_err(messages::not_json)?;
+    /// Maximum number of questions in a file.
+    const MAX_QUESTIONS: usize = 1_000;
+    let text = parse::decode(bytes)?;
+    let objects = parse::parse_objects(&text).map_err(messages::not_json)?;
     match objects.len() {
         0 => Err(messages::NO_QUESTION.to_string()),
-        1..=MOST => Ok(objects.iter().map(one).collect()),
-        _ => Err(messages::too_many_questions(MOST)),
+        1..=MAX_QUESTIONS => Ok(objects.iter().map(solve_question).collect()),
+        _ => Err(messages::too_many_questions(MAX_QUESTIONS)),
     }
 }
 
-fn one(object: &Json<'_>) -> Result<Solved, String> {
-    let task = Task::read(object)?;
-    let answer = match remade(object) {
+/// Solves one question, and compares the result with the answer stated in the file.
+fn solve_question(object: &Json<'_>) -> Result<Solved, String> {
+    let parsed = ParsedQuestion::parse(object)?;
+    let answer = match solve_by_regenerating(object) {
         Some(answer) => answer,
         None => {
-            let kind = asks::kind(&task)?;
-            let mut answer = answer::answer(&task, asks::asks(&task, kind)?)?;
-            // Its author should know, whatever follows from it.
-            if let Some(state) = contradiction(&task.scene, kind) {
-                answer.told.sentence = practice_text::sentences([state, answer.told.sentence]);
+            let kind = query::detect_kind(&parsed)?;
+            let mut answer = answer::answer(&parsed, query::parse_query(&parsed, kind)?)?;
+            // Report an impossible state to the author, regardless of the answer.
+            if let Some(state) = contradiction(&parsed.scene, kind) {
+                answer.explanation.sentence = practice_text::sentences([state, answer.explanation.sentence]);
             }
             answer
         }
     };
-    let told = Sentence { sentence: task.names.tell(&answer.told.sentence), ..answer.told };
-    let marks = answer::marked(&task, &answer.right)?;
+    let explanation =
+        Sentence { sentence: parsed.names.substitute(&answer.explanation.sentence), ..answer.explanation };
+    let marks = answer::mark_options(&parsed, &answer.right)?;
     let right = if marks.is_empty() {
-        written(&task, &answer.right)
+        format_answer(&parsed, &answer.right)
     } else {
-        chosen(&task, |place| marks.get(place) == Some(&true))
+        format_options(&parsed, |position| marks.get(position) == Some(&true))
     };
-    // A file may mark the right options alone, or none at all.
-    let is_marked = task.options.iter().any(|option| option.right.is_some());
-    let differs = |place: usize| {
-        task.options.get(place).is_some_and(|option| option.right == Some(true))
-            != (marks.get(place) == Some(&true))
+    // A file may mark only the correct options, or none at all.
+    let is_marked = parsed.options.iter().any(|option| option.right.is_some());
+    let differs = |position: usize| {
+        parsed.options.get(position).is_some_and(|option| option.right == Some(true))
+            != (marks.get(position) == Some(&true))
     };
-    let wrong = if task.options.is_empty() {
+    let wrong = if parsed.options.is_empty() {
         let stated = field(object, &["answer"]);
-        let truth = task.stated_truth();
-        // Where a list was found and the file has a yes or a number, it is another question that was answered.
-        let is_other = match answer.right {
-            // “No” is no server.
+        let truth = parsed.stated_truth();
+        // If the stated answer has a different type than the computed one, the question was misinterpreted.
+        let is_other_type = match answer.right {
+            // “No” can mean “no server”.
             RightAnswer::Servers(_) => truth == Some(true),
             RightAnswer::Entries(_) => truth.is_some() || stated.and_then(Json::as_u64).is_some(),
             RightAnswer::Number(_) => truth.is_some(),
             _ => false,
         };
-        if is_other {
+        if is_other_type {
             return Err(messages::other_answer(
                 &right,
                 &stated.map(|stated| one_line(stated_text(stated).as_str())).unwrap_or_default(),
             ));
         }
-        match stated.map(|stated| stated_otherwise(&task, &answer.right, stated)) {
+        match stated.map(|stated| differing_answer(&parsed, &answer.right, stated)) {
             None | Some(Ok(None)) => None,
             Some(Ok(Some(other))) => Some(other),
-            // Nobody can say whether it is the same.
+            // The two answers cannot be compared.
             Some(Err(stated)) => return Err(messages::other_answer(&right, &stated)),
         }
     } else {
         let stated = || {
-            chosen(&task, |place| task.options.get(place).is_some_and(|option| option.right == Some(true)))
+            format_options(&parsed, |position| {
+                parsed.options.get(position).is_some_and(|option| option.right == Some(true))
+            })
         };
         (is_marked && (0..marks.len()).any(differs)).then(stated)
     };
-    let json = as_json(object, &task, &marks, &right, &told);
-    Ok(Solved { question: task.question, answer: right, reason: told, wrong, json })
+    let json = as_json(object, &parsed, &marks, &right, &explanation);
+    Ok(Solved { question: parsed.question, answer: right, reason: explanation, wrong, json })
 }
 
-/// What is impossible about a state, and why. Whether a log is possible is a question of its own.
+/// Returns an explanation if the scene is impossible. Skips `Kind::Possible`, where that is the question
+/// itself.
 fn contradiction(scene: &Scene, kind: Kind) -> Option<String> {
     if kind == Kind::Possible {
         return None;
@@ -125,8 +131,8 @@ fn contradiction(scene: &Scene, kind: Kind) -> Option<String> {
         let state = messages::impossible_state(&practice_text::terms(log)) + ".";
         let others = scene.servers.iter().filter(|server| server.log != log).cloned().collect();
         let Existence::Impossible(flaw) = Scene { servers: others }.allows(log) else { return Some(state) };
-        let asked = Prompt::Possible(Possible { leader: None, flaws: vec![(log.to_vec(), flaw)] });
-        return Some(practice_text::sentences([state, practice_text::why(&asked, scene, &[]).sentence]));
+        let prompt = Prompt::Possible(Possible { leader: None, flaws: vec![(log.to_vec(), flaw)] });
+        return Some(practice_text::sentences([state, practice_text::why(&prompt, scene, &[]).sentence]));
     }
     // Questions about a message or two logs do not show all servers.
     let shows_all = matches!(kind, Kind::Elected | Kind::Committed | Kind::Statements);
@@ -134,27 +140,28 @@ fn contradiction(scene: &Scene, kind: Kind) -> Option<String> {
     Some(messages::uncommitted(server, commit))
 }
 
-/// The options at these places, with their letters.
-fn chosen(task: &Task<'_>, is: impl Fn(usize) -> bool) -> String {
-    let places = (0..task.options.len()).filter(|place| is(*place));
-    let option =
-        |place: usize| task.options.get(place).map(|option| format!("{}. {}", letter(place), option.text));
-    let all: Vec<String> = places.filter_map(option).collect();
+/// Formats the options selected by `is_selected`, with their letters.
+fn format_options(parsed: &ParsedQuestion<'_>, is_selected: impl Fn(usize) -> bool) -> String {
+    let positions = (0..parsed.options.len()).filter(|position| is_selected(*position));
+    let option = |position: usize| {
+        parsed.options.get(position).map(|option| format!("{}. {}", letter(position), option.text))
+    };
+    let all: Vec<String> = positions.filter_map(option).collect();
     if all.is_empty() { messages::NONE.to_string() } else { all.join("; ") }
 }
 
-/// What a student would write.
-fn written(task: &Task<'_>, right: &RightAnswer) -> String {
+/// Formats the answer to a question without options.
+fn format_answer(parsed: &ParsedQuestion<'_>, right: &RightAnswer) -> String {
     let listed = |all: Vec<String>| if all.is_empty() { messages::NONE.to_string() } else { all.join("; ") };
     match right {
         RightAnswer::Servers(servers) => {
-            listed(servers.iter().map(|server| task.names.of(server).to_owned()).collect())
+            listed(servers.iter().map(|server| parsed.names.name_of(server).to_owned()).collect())
         }
         RightAnswer::Entries(entries) => {
             listed(entries.iter().map(|entry| practice_text::entry(*entry)).collect())
         }
         RightAnswer::Number(number) => number.to_string(),
-        RightAnswer::Outcome(outcome) => task.names.tell(&practice_text::outcome(outcome)),
+        RightAnswer::Outcome(outcome) => parsed.names.substitute(&practice_text::outcome(outcome)),
         RightAnswer::Truth(true) => messages::YES.to_string(),
         RightAnswer::Truth(false) => messages::NO.to_string(),
         RightAnswer::Each(_) => String::new(),
@@ -172,9 +179,10 @@ fn stated_text(stated: &Json<'_>) -> String {
     }
 }
 
-/// What the file gives as the answer, if it is another one. The error is one that cannot be compared.
-fn stated_otherwise(
-    task: &Task<'_>,
+/// Returns the answer stated in the file if it differs from `right`, or as an error if the two cannot be
+/// compared.
+fn differing_answer(
+    parsed: &ParsedQuestion<'_>,
     right: &RightAnswer,
     stated: &Json<'_>,
 ) -> Result<Option<String>, String> {
@@ -186,14 +194,15 @@ fn stated_otherwise(
     if text.trim().is_empty() {
         return Ok(None);
     }
-    // The reason may stand behind it.
-    let because = ["because", "since", "因为"].iter().filter_map(|word| text.to_lowercase().find(word)).min();
-    let short = because.and_then(|at| text.get(..at)).unwrap_or(&text);
+    // An explanation may follow the answer.
+    let reason_start =
+        ["because", "since", "因为"].iter().filter_map(|word| text.to_lowercase().find(word)).min();
+    let short = reason_start.and_then(|at| text.get(..at)).unwrap_or(&text);
     let agrees = match right {
-        RightAnswer::Servers(servers) => task.names.only(short).map(|stated| stated == *servers),
-        RightAnswer::Number(number) => words::number(&text).map(|stated| stated == *number),
-        RightAnswer::Truth(truth) => words::yes_or_no(&text).map(|stated| stated == *truth),
-        RightAnswer::Outcome(outcome) => answer::agrees(&text, outcome, task),
+        RightAnswer::Servers(servers) => parsed.names.parse_set(short).map(|stated| stated == *servers),
+        RightAnswer::Number(number) => text_parser::single_number(&text).map(|stated| stated == *number),
+        RightAnswer::Truth(truth) => text_parser::yes_or_no(&text).map(|stated| stated == *truth),
+        RightAnswer::Outcome(outcome) => answer::matches_outcome(&text, outcome, parsed),
         RightAnswer::Entries(entries) => entries_agree(short, entries),
         RightAnswer::Each(_) => None,
     };
@@ -203,35 +212,38 @@ fn stated_otherwise(
     }
 }
 
-/// Whether a text names just these entries: by their indexes, or each with its term.
+/// Returns whether `text` lists exactly `entries`, as indexes, as a range, or as pairs of index and term.
+/// Returns `None` if it cannot be interpreted.
 fn entries_agree(text: &str, entries: &[EntryId]) -> Option<bool> {
-    let stated = words::all_numbers(text);
+    let stated = text_parser::all_numbers(text);
     if stated.is_empty() {
-        return words::yes_or_no(text)
+        return text_parser::yes_or_no(text)
             .or(text.trim().eq_ignore_ascii_case("none").then_some(false))
             .map(|_| entries.is_empty());
     }
     let all = |last: u64| entries.iter().map(|entry| entry.index.0).eq(1..=last);
     match stated[..] {
         // “1 to 7”, “1-7”, “up to 7”.
-        [1, last] if words::says(text, &["to", "through", "-", "–", "..", "…", "到", "至"]) => {
+        [1, last] if text_parser::contains_any(text, &["to", "through", "-", "–", "..", "…", "到", "至"]) =>
+        {
             return Some(all(last));
         }
-        [last] if words::says(text, &["up to", "first", "前"]) => return Some(all(last)),
+        [last] if text_parser::contains_any(text, &["up to", "first", "前"]) => return Some(all(last)),
         _ => {}
     }
-    let is =
+    let matches_as =
         |numbers: &dyn Fn(&EntryId) -> Vec<u64>| entries.iter().flat_map(numbers).eq(stated.iter().copied());
     let (index, term) = (|entry: &EntryId| entry.index.0, |entry: &EntryId| entry.term.0);
     Some(
-        is(&|entry| vec![index(entry)])
-            || is(&|entry| vec![index(entry), term(entry)])
-            || is(&|entry| vec![term(entry), index(entry)]),
+        matches_as(&|entry| vec![index(entry)])
+            || matches_as(&|entry| vec![index(entry), term(entry)])
+            || matches_as(&|entry| vec![term(entry), index(entry)]),
     )
 }
 
-/// One of this program's own questions, whose story can be told again from its name. `None` if it was changed.
-fn remade(object: &Json<'_>) -> Option<Answer> {
+/// Solves an exported story question by regenerating it from its name. Returns `None` for other kinds, or if
+/// its text was edited.
+fn solve_by_regenerating(object: &Json<'_>) -> Option<Answer> {
     let text = |name: &str| object.get(name).and_then(Json::as_str);
     let kind = Kind::named(text("kind")?)?;
     if !matches!(kind, Kind::Story | Kind::Rule | Kind::Lost | Kind::Applied) {
@@ -239,8 +251,8 @@ fn remade(object: &Json<'_>) -> Option<Answer> {
     }
     let level = Level::numbered(u8::try_from(object.get("level")?.as_u64()?).ok()?)?;
     let question = Name { kind, level, seed: Seed::new(object.get("seed")?.as_u64()?)? }.question();
-    let written = json(&question);
-    let (made, _) = Json::read(&written)?;
+    let exported = json(&question);
+    let (regenerated, _) = Json::read(&exported)?;
     let story = |question: &Json<'_>| -> Vec<String> {
         let all = question.get("story").map(Json::items).unwrap_or_default();
         all.iter().filter_map(|event| event.as_str().map(str::to_owned)).collect()
@@ -249,20 +261,26 @@ fn remade(object: &Json<'_>) -> Option<Answer> {
         let all = question.get("options").map(Json::items).unwrap_or_default();
         all.iter().filter_map(|option| option.get("text")?.as_str().map(str::to_owned)).collect()
     };
-    let is_same = made.get("question") == object.get("question")
-        && story(&made) == story(object)
-        && options(&made) == options(object);
+    let is_same = regenerated.get("question") == object.get("question")
+        && story(&regenerated) == story(object)
+        && options(&regenerated) == options(object);
     let right = match question.right() {
         practice::Answer::Number(number) => RightAnswer::Number(number),
         practice::Answer::Chosen(_) => {
             RightAnswer::Each(question.options().iter().map(|option| option.right).collect())
         }
     };
-    is_same.then(|| Answer { right, told: practice_text::reason(&question) })
+    is_same.then(|| Answer { right, explanation: practice_text::reason(&question) })
 }
 
-/// The object with the right answer and its reason in place of those that it had.
-fn as_json(object: &Json<'_>, task: &Task<'_>, marks: &[bool], right: &str, told: &Sentence) -> String {
+/// Serializes `object` with its answer and explanation replaced by the computed ones.
+fn as_json(
+    object: &Json<'_>,
+    parsed: &ParsedQuestion<'_>,
+    marks: &[bool],
+    right: &str,
+    explanation: &Sentence,
+) -> String {
     const REPLACED: [&str; 7] = ["options", "choices", "answers", "answer", "reason", "section", "right"];
     let kept = object.fields().iter().filter(|field| !REPLACED.contains(&&*field.name));
     let mut fields: Vec<String> =
@@ -271,18 +289,18 @@ fn as_json(object: &Json<'_>, task: &Task<'_>, marks: &[bool], right: &str, told
         let number = right.parse::<u64>().map_or_else(|_| quoted(right), |number| number.to_string());
         fields.push(format!("\"answer\":{number}"));
     } else {
-        let option = |(option, right): (&read::AnswerOption, &bool)| {
+        let option = |(option, right): (&parse::AnswerOption, &bool)| {
             format!("{{\"text\":{},\"right\":{right}}}", quoted(&option.text))
         };
-        let options: Vec<String> = task.options.iter().zip(marks).map(option).collect();
+        let options: Vec<String> = parsed.options.iter().zip(marks).map(option).collect();
         fields.push(format!("\"options\":[{}]", options.join(",")));
     }
-    fields.push(format!("\"reason\":{}", quoted(&told.sentence)));
-    fields.push(format!("\"section\":{}", quoted(told.section)));
+    fields.push(format!("\"reason\":{}", quoted(&explanation.sentence)));
+    fields.push(format!("\"section\":{}", quoted(explanation.section)));
     format!("{{{}}}", fields.join(","))
 }
 
-/// A value without line ends, which JSON has only between its parts.
+/// Joins raw JSON into one line. This is safe because JSON allows line breaks only between tokens.
 fn one_line(raw: &str) -> String {
     raw.split(['\n', '\r']).map(str::trim).collect::<Vec<_>>().join(" ")
 }

@@ -1,11 +1,12 @@
-//! The state that a question is about, as a table that black-and-white printing keeps: terms as numbers.
+//! Renders a question's state as a table. Terms are shown as numbers, so that the table prints in black and
+//! white.
 
 use raftglass_practice::{Kind, Prompt, Question, ServerInScene, Timing};
 use raftglass_raft::{Body, ServerId};
 use raftglass_text::markup::escaped;
 use raftglass_text::{self as text, practice as words};
 
-/// What is told beside the question, as HTML: the story, and the servers.
+/// Renders a question's story and its table of servers as HTML.
 #[must_use]
 pub fn state(question: &Question) -> String {
     let story: String =
@@ -22,18 +23,18 @@ pub fn state(question: &Question) -> String {
     format!("{story}<table><tr><td></td>{}</tr>{rows}</table>", cells("th", &heads))
 }
 
-/// A row for each server, a column for each index.
+/// A question's state as text cells: a row for each server, and a column for each log index or, in a timing
+/// question, for each peer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Table {
-    /// What stands above the columns after the first one. Where there is little room, long words may be broken at a space that
-    /// is not seen.
+    /// Headers of all columns but the first. Long headers contain a zero-width space at which they may wrap.
     pub heads: Vec<String>,
-    /// The servers' names, and what stands beside them.
+    /// Each server's label and its cells.
     pub rows: Vec<(String, Vec<String>)>,
 }
 
 impl Table {
-    /// The servers of a question; `None` where it is about none.
+    /// Builds the table for a question. Returns `None` if it has no servers or differing delays to show.
     #[must_use]
     pub fn of(question: &Question) -> Option<Table> {
         if let Prompt::Timing(timing) = &question.asked {
@@ -41,8 +42,8 @@ impl Table {
         }
         let servers = &question.scene.servers;
         let longest = servers.iter().map(|server| server.log.len()).max()?;
-        let votes = matches!(&question.asked, Prompt::Message(arrives) if matches!(arrives.message.body, Body::RequestVote { .. }));
-        // The quiz of the user study shows logs alone.
+        let votes = matches!(&question.asked, Prompt::Message(incoming) if matches!(incoming.message.body, Body::RequestVote { .. }));
+        // The quiz of the user study shows only the logs.
         let terms = question.name.kind != Kind::Study;
         let commits = servers.iter().any(|server| server.commit.is_some());
         let columns = columns(servers, longest);
@@ -51,9 +52,10 @@ impl Table {
             cells.extend(votes.then(|| text::vote(server.vote).to_string()));
             cells
                 .extend(commits.then(|| server.commit.map_or_else(String::new, |commit| commit.to_string())));
-            let term = |place: usize| server.log.get(place).map_or_else(String::new, ToString::to_string);
+            let term =
+                |position: usize| server.log.get(position).map_or_else(String::new, ToString::to_string);
             cells.extend(columns.iter().map(|(first, _)| term(*first)));
-            (name(server), cells)
+            (row_label(server), cells)
         };
         let optional =
             [(terms, "current\u{200b}Term"), (votes, "voted\u{200b}For"), (commits, "commit\u{200b}Index")];
@@ -66,7 +68,8 @@ impl Table {
         Some(Table { heads, rows: servers.iter().map(row).collect() })
     }
 
-    /// How long messages take between each two servers, if that differs.
+    /// Builds the table of message delays between the running servers. Returns `None` if all delays are
+    /// equal.
     fn of_delays(timing: &Timing) -> Option<Table> {
         if timing.delay().is_some() {
             return None;
@@ -82,22 +85,23 @@ impl Table {
     }
 }
 
-/// The first and the last place of each column. In long logs, entries of the same terms on the same servers share one.
+/// Returns the first and last zero-based log position of each column. In long logs, adjacent positions with
+/// the same terms on all servers share a column.
 fn columns(servers: &[ServerInScene], longest: usize) -> Vec<(usize, usize)> {
-    const MOST: usize = 9;
+    const MAX_UNMERGED_COLUMNS: usize = 9;
     let mut columns: Vec<(usize, usize)> = Vec::new();
-    for place in 0..longest {
+    for position in 0..longest {
         let is_same =
-            |other: usize| servers.iter().all(|server| server.log.get(place) == server.log.get(other));
+            |other: usize| servers.iter().all(|server| server.log.get(position) == server.log.get(other));
         match columns.last_mut() {
-            Some((first, last)) if longest > MOST && is_same(*first) => *last = place,
-            _ => columns.push((place, place)),
+            Some((first, last)) if longest > MAX_UNMERGED_COLUMNS && is_same(*first) => *last = position,
+            _ => columns.push((position, position)),
         }
     }
     columns
 }
 
-fn name(server: &ServerInScene) -> String {
+fn row_label(server: &ServerInScene) -> String {
     let state = match server {
         ServerInScene { up: false, .. } => Some(text::STOPPED),
         ServerInScene { leads: true, .. } => Some(text::LEADER),

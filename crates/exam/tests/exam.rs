@@ -1,4 +1,5 @@
-//! Exams: versions that are equally hard, questions that nobody answers without reading them, and what Moodle makes of the files.
+//! Tests that an exam's versions are equally hard, that answers cannot be guessed without reading, and that
+//! Moodle can import the exports.
 
 use raftglass_exam::{Exam, gift, key, sheets};
 use raftglass_practice::{
@@ -11,15 +12,15 @@ fn exam(number: u64) -> Exam {
     Exam { versions: 3, ..Exam::new(Seed::new(number).expect("a seed")) }
 }
 
-/// Questions as new exams have them.
+/// Returns `count` questions from the newest generator version.
 fn questions(kind: Kind, level: Level, count: u64) -> impl Iterator<Item = Question> {
     (0..count).map(move |number| Name { kind, level, seed: Seed::default().derive(number) }.question())
 }
 
-/// What makes a question harder than another one of its kind and level.
-fn hardness(question: &Question) -> String {
+/// Describes the features that determine a question's difficulty.
+fn difficulty(question: &Question) -> String {
     let violated = match &question.asked {
-        Prompt::Changed(_, broken) | Prompt::Forgotten(_, broken) => Some(broken.is_some()),
+        Prompt::Changed(_, violation) | Prompt::Forgotten(_, violation) => Some(violation.is_some()),
         _ => None,
     };
     let applied = match &question.asked {
@@ -35,8 +36,8 @@ fn the_versions_of_an_exam_are_equally_hard_and_ask_about_other_states() {
         let exam = exam(number);
         let [first, second, third] = [0, 1, 2].map(|version| exam.version(version).collect::<Vec<_>>());
         for ((first, second), third) in first.iter().zip(&second).zip(&third) {
-            assert_eq!(hardness(first), hardness(second), "{} and {}", first.name, second.name);
-            assert_eq!(hardness(first), hardness(third), "{} and {}", first.name, third.name);
+            assert_eq!(difficulty(first), difficulty(second), "{} and {}", first.name, second.name);
+            assert_eq!(difficulty(first), difficulty(third), "{} and {}", first.name, third.name);
             let state = |question: &Question| {
                 (question.asked.clone(), question.scene.clone(), question.story.clone())
             };
@@ -45,20 +46,21 @@ fn the_versions_of_an_exam_are_equally_hard_and_ask_about_other_states() {
     }
 }
 
-/// From the second level on, a rule or a loss alone does not tell whether something is violated.
+/// From the second level on, the changed rule or lost state alone must not determine whether a property is
+/// violated.
 #[test]
-fn a_story_has_to_be_read() {
+fn answer_depends_on_the_story() {
     for (kind, level) in
         [Kind::Rule, Kind::Lost].into_iter().flat_map(|kind| [(kind, Level::Medium), (kind, Level::Hard)])
     {
         let mut violated: BTreeMap<String, [u32; 2]> = BTreeMap::new();
         for question in questions(kind, level, 60) {
-            let (what, broken) = match &question.asked {
-                Prompt::Changed(change, broken) => (format!("{change:?}"), broken),
-                Prompt::Forgotten(what, broken) => (format!("{what:?}"), broken),
+            let (cause, violation) = match &question.asked {
+                Prompt::Changed(change, violation) => (format!("{change:?}"), violation),
+                Prompt::Forgotten(cause, violation) => (format!("{cause:?}"), violation),
                 asked => panic!("{asked:?}"),
             };
-            violated.entry(what).or_default()[usize::from(broken.is_some())] += 1;
+            violated.entry(cause).or_default()[usize::from(violation.is_some())] += 1;
         }
         assert!(violated.len() > 1 && violated.values().flatten().all(|count| *count > 2), "{violated:?}");
     }
@@ -92,17 +94,17 @@ fn no_statement_is_always_true() {
     }
 }
 
-/// Who is behind the leader was cut off, and the text says so.
+/// The text must name exactly the servers that are behind the leader as having been unreachable.
 #[test]
-fn what_is_assumed_agrees_with_the_picture() {
-    let mut told = 0;
+fn assumptions_agree_with_the_scene() {
+    let mut named_count = 0;
     for level in Level::ALL {
         for question in questions(Kind::Statements, level, 20).chain(questions(Kind::Committed, level, 20)) {
             if matches!(&question.asked, Prompt::Committed(asked) if asked.known.is_none()) {
                 continue;
             }
             let servers = &question.scene.servers;
-            let leader = servers.iter().find(|server| server.leads).expect("one leads");
+            let leader = servers.iter().find(|server| server.leads).expect("the scene has a leader");
             let assumed = words::assumed(&question);
             let cut_off =
                 assumed.split_once("could not reach ").and_then(|(_, rest)| rest.split_once(" for a while"));
@@ -110,16 +112,16 @@ fn what_is_assumed_agrees_with_the_picture() {
                 let is_behind = (server.term, &server.log) != (leader.term, &leader.log);
                 let is_named = cut_off.is_some_and(|(names, _)| names.contains(&server.id.to_string()));
                 assert_eq!(is_behind, is_named, "{}: {assumed}", question.name);
-                told += u32::from(is_named);
+                named_count += u32::from(is_named);
             }
         }
     }
-    assert!(told > 50);
+    assert!(named_count > 50);
 }
 
-/// The answers to a number as Moodle reads them: `question/format/gift/format.php` splits them at `=`, and leaves the first part
-/// out if PHP calls it empty, which "0" is.
-fn imported(answers: &str) -> Vec<String> {
+/// Parses numeric answers as Moodle does: `question/format/gift/format.php` splits them at `=` and drops the
+/// first part if it is empty in PHP's sense, which includes "0".
+fn parse_like_moodle(answers: &str) -> Vec<String> {
     let mut parts: Vec<&str> = answers.split('=').map(str::trim).collect();
     if ["", "0"].contains(&parts[0]) {
         parts.remove(0);
@@ -128,7 +130,7 @@ fn imported(answers: &str) -> Vec<String> {
 }
 
 #[test]
-fn moodle_finds_the_right_number_in_gift_also_if_it_is_0() {
+fn moodle_imports_numeric_gift_answers_including_zero() {
     let exam = Exam { questions: 12, kinds: vec![Kind::Applied], level: Some(Level::Easy), ..exam(1) };
     let text = gift(&exam);
     let numbers =
@@ -137,7 +139,8 @@ fn moodle_finds_the_right_number_in_gift_also_if_it_is_0() {
             answers => panic!("{answers:?}"),
         });
     let numbers: Vec<String> = numbers.collect();
-    let read = text.split("{#").skip(1).filter_map(|rest| rest.split("####").next()).flat_map(imported);
+    let read =
+        text.split("{#").skip(1).filter_map(|rest| rest.split("####").next()).flat_map(parse_like_moodle);
     assert_eq!(read.collect::<Vec<_>>(), numbers);
     assert!(numbers.contains(&"0".to_owned()));
 }
@@ -157,13 +160,13 @@ fn each_question_on_paper_names_its_version() {
     }
 }
 
-/// The sheet says that ticking all or no options brings no points: neither is ever right.
+/// The sheet states that selecting all or no options scores no points, so neither may ever be correct.
 #[test]
 fn some_options_are_right_and_some_are_wrong() {
     for number in 1..=10 {
         for question in exam(number).version(0) {
-            if let Answer::Chosen(places) = question.right() {
-                assert!((1..question.options().len()).contains(&places.len()), "{}", question.name);
+            if let Answer::Chosen(positions) = question.right() {
+                assert!((1..question.options().len()).contains(&positions.len()), "{}", question.name);
             }
         }
     }

@@ -34,8 +34,8 @@ impl PrintableExam {
             }
         };
         match msg {
-            PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MOST_QUESTIONS),
-            PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MOST_VERSIONS),
+            PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MAX_QUESTIONS),
+            PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MAX_VERSIONS),
             PrintMsg::Sheet if self.exam.versions == 1 => save("exam.html", sheet(&self.exam)),
             PrintMsg::Sheet => {
                 sheets(&self.exam).for_each(|(letter, sheet)| save(&format!("exam-{letter}.html"), sheet));
@@ -61,8 +61,8 @@ impl PrintableExam {
                 <summary>{ words::PRINT }</summary>
                 <p>{ words::PRINT_ABOUT }</p>
                 <p>
-                    { number(words::QUESTIONS, self.exam.questions, Exam::MOST_QUESTIONS, PrintMsg::Questions) }
-                    { number(words::VERSIONS, self.exam.versions, Exam::MOST_VERSIONS, PrintMsg::Versions) }
+                    { number(words::QUESTIONS, self.exam.questions, Exam::MAX_QUESTIONS, PrintMsg::Questions) }
+                    { number(words::VERSIONS, self.exam.versions, Exam::MAX_VERSIONS, PrintMsg::Versions) }
                     { Button::new(words::SAVE_SHEET, LearnMsg::Print(PrintMsg::Sheet).into()).view(on) }
                     { Button::new(words::SAVE_KEY, LearnMsg::Print(PrintMsg::Key).into()).view(on) }
                 </p>

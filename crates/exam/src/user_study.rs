@@ -1,13 +1,14 @@
-//! The quiz of the Raft user study, to be answered in writing as it was then, and its key with the authors' marking rules.
+//! Renders the quiz of the Raft user study for written answers, as in the study, and its answer key with the
+//! authors' marking rules.
 
-use super::print::{answer, numbered, page};
+use super::print::{answer_html, numbered, page};
 use super::table::state;
 use super::{letter, points};
 use raftglass_practice::{Choice, Prompt, Question, Study};
 use raftglass_text::markup::escaped;
 use raftglass_text::{exams as labels, practice as words, study};
 
-/// The sheet.
+/// Renders the question sheet of the Raft user study's quiz as an HTML document.
 #[must_use]
 pub fn study_sheet() -> String {
     let questions: Vec<Question> = Study::questions().collect();
@@ -18,39 +19,40 @@ pub fn study_sheet() -> String {
         escaped(&labels::points_of(questions.iter().map(points).sum())),
         escaped(&labels::RULES),
         escaped(&study::EXPLAIN),
-        numbered(None, questions.iter().map(asked)),
+        numbered(None, questions.iter().map(question_html)),
     );
     page(&study::TITLE, &format!("{body}\n<p><small>{}</small></p>", escaped(&study::PRINTED_CREDIT)))
 }
 
-/// The answers, how to mark them, and how the students of the study did.
+/// Renders the answer key of the Raft user study's quiz as an HTML document, with marking rules and the
+/// participants' results.
 #[must_use]
 pub fn study_key() -> String {
-    let one = |(question, of): (Question, &Study)| {
+    let answer_item = |(question, stats): (Question, &Study)| {
         let number = question.name.study().unwrap_or_default();
-        let [marking, results] = [study::marking(number), &study::results(of)].map(escaped);
-        format!("{}<p>{marking}</p><p><small>{results}</small></p>", answer(&question, ""))
+        let [marking, results] = [study::marking(number), &study::results(stats)].map(escaped);
+        format!("{}<p>{marking}</p><p><small>{results}</small></p>", answer_html(&question, ""))
     };
-    let answers = numbered(None, Study::questions().zip(&Study::ALL).map(one));
+    let answers = numbered(None, Study::questions().zip(&Study::ALL).map(answer_item));
     let body =
         format!("<h1>{}</h1>\n<p>{}</p>\n{answers}", escaped(&labels::KEY), escaped(&study::study_results()));
     page(&labels::KEY, &format!("{body}\n<p><small>{}</small></p>", escaped(&study::PRINTED_CREDIT)))
 }
 
-/// A question with room to write. Only logs are given to choose from.
-fn asked(question: &Question) -> String {
-    let logs = matches!(question.asked, Prompt::Possible(_));
-    let option = |(place, option): (usize, &Choice)| {
-        format!("<li>{}. {}</li>", letter(place), escaped(&words::claim(&option.claim)))
+/// Renders a question with space for a written answer. Only questions about possible logs list their options.
+fn question_html(question: &Question) -> String {
+    let lists_options = matches!(question.asked, Prompt::Possible(_));
+    let option = |(position, option): (usize, &Choice)| {
+        format!("<li>{}. {}</li>", letter(position), escaped(&words::claim(&option.claim)))
     };
-    let room = if logs {
+    let answer_space = if lists_options {
         let options: String = question.options().iter().enumerate().map(option).collect();
         format!("<ul class=\"written\">{options}</ul>")
     } else {
         "<div class=\"room\"></div>".to_owned()
     };
     format!(
-        "<span class=\"points\">{}</span><p><b>{}</b></p>{}{room}",
+        "<span class=\"points\">{}</span><p><b>{}</b></p>{}{answer_space}",
         escaped(&labels::points(points(question))),
         escaped(&words::asked(question)),
         state(question)

@@ -1,78 +1,78 @@
-//! Parses a JSON file of questions: one object, an array of them, or one a line; and each object a cluster, a text and its options.
+//! Parses a JSON file of questions (one object, an array, or one object per line) into each question's
+//! servers, text and options.
 
-use super::words::{self, Names};
+use super::text_parser::{self, ServerNames};
 use raftglass_input as typed;
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use raftglass_text::solving as messages;
 use raftglass_trace::Json;
 
-/// No cluster of a question is larger.
-const MOST_SERVERS: usize = 15;
-/// No log is longer.
-const LONGEST_LOG: usize = 50;
+/// Maximum number of servers in a question.
+const MAX_SERVERS: usize = 15;
+/// Maximum number of entries in a log.
+const MAX_LOG_LEN: usize = 50;
 
-/// A question as somebody has written it down.
+/// A question parsed from a JSON object.
 #[derive(Clone, Debug)]
-pub(super) struct Task<'a> {
+pub(super) struct ParsedQuestion<'a> {
     pub(super) object: &'a Json<'a>,
-    pub(super) names: Names,
+    pub(super) names: ServerNames,
     pub(super) scene: Scene,
     pub(super) question: String,
     pub(super) options: Vec<AnswerOption>,
 }
 
-/// An option with what the file says of it.
+/// An answer option, and whether the file marks it as correct.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct AnswerOption {
     pub(super) text: String,
     pub(super) right: Option<bool>,
 }
 
-/// The text of a file as JSON has it, whatever editors and people have made of it.
-pub(super) fn text(bytes: &[u8]) -> Result<String, String> {
+/// Decodes a file to text and, if that is not valid JSON, repairs common deviations.
+pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = typed::decode(bytes).map_err(|_| messages::NOT_TEXT.to_string())?;
-    Ok(if objects(&text).is_ok() { text.into_owned() } else { strict_json(&text) })
+    Ok(if parse_objects(&text).is_ok() { text.into_owned() } else { strict_json(&text) })
 }
 
-/// The text without comments and without commas before a closing bracket, and with plain quotes. All lines stay.
+/// Removes `//` comments and trailing commas, and normalizes quotes and spaces. Line numbers are preserved.
 fn strict_json(text: &str) -> String {
-    let mut tidy = String::new();
-    let mut letters = text.chars().peekable();
-    let mut quoted = false;
-    while let Some(letter) = letters.next() {
-        match letter {
+    let mut repaired = String::new();
+    let mut chars = text.chars().peekable();
+    let mut in_string = false;
+    while let Some(c) = chars.next() {
+        match c {
             '“' | '”' | '„' | '"' => {
-                quoted = !quoted;
-                tidy.push('"');
+                in_string = !in_string;
+                repaired.push('"');
             }
-            '\\' if quoted => tidy.extend([letter].into_iter().chain(letters.next())),
-            '/' if !quoted && letters.peek() == Some(&'/') => {
-                while letters.next_if(|letter| *letter != '\n').is_some() {}
+            '\\' if in_string => repaired.extend([c].into_iter().chain(chars.next())),
+            '/' if !in_string && chars.peek() == Some(&'/') => {
+                while chars.next_if(|c| *c != '\n').is_some() {}
             }
-            ']' | '}' if !quoted => {
-                let before = tidy.trim_end();
+            ']' | '}' if !in_string => {
+                let before = repaired.trim_end();
                 if before.ends_with(',') {
                     let comma = before.len() - 1;
-                    tidy.replace_range(comma..=comma, " ");
+                    repaired.replace_range(comma..=comma, " ");
                 }
-                tidy.push(letter);
+                repaired.push(c);
             }
-            _ if !quoted && (typed::is_space(letter) || typed::is_invisible(letter)) => tidy.push(' '),
-            _ => tidy.push(letter),
+            _ if !in_string && (typed::is_space(c) || typed::is_invisible(c)) => repaired.push(' '),
+            _ => repaired.push(c),
         }
     }
-    tidy
+    repaired
 }
 
-/// The objects in a text, or the line in which it is no JSON.
-pub(super) fn objects(text: &str) -> Result<Vec<Json<'_>>, usize> {
+/// Parses all question objects in `text`. The error is the one-based number of the first invalid line.
+pub(super) fn parse_objects(text: &str) -> Result<Vec<Json<'_>>, usize> {
     let mut found = Vec::new();
     let mut at = 0;
     loop {
         let rest = text.get(at..).unwrap_or_default();
-        let gap = rest.len()
-            - rest.trim_start_matches(|letter: char| letter.is_whitespace() || letter == ',').len();
+        let gap = rest.len() - rest.trim_start_matches(|c: char| c.is_whitespace() || c == ',').len();
         at += gap;
         let rest = text.get(at..).unwrap_or_default();
         let line = |at: usize| text.bytes().take(at).filter(|byte| *byte == b'\n').count() + 1;
@@ -92,26 +92,26 @@ pub(super) fn objects(text: &str) -> Result<Vec<Json<'_>>, usize> {
     }
 }
 
-/// The first of these fields that an object has.
+/// Returns the first of the named fields that `object` has, unless its value is `null`.
 pub(super) fn field<'a>(object: &'a Json<'a>, names: &[&str]) -> Option<&'a Json<'a>> {
     names.iter().find_map(|name| object.get(name)).filter(|value| **value != Json::Null)
 }
 
-/// A text, or a number as text.
+/// Converts a JSON string or number to a string.
 fn as_text(value: &Json<'_>) -> Option<String> {
     value.as_str().map(str::to_owned).or_else(|| value.as_u64().map(|number| number.to_string()))
 }
 
-impl Task<'_> {
-    pub(super) fn read<'a>(object: &'a Json<'a>) -> Result<Task<'a>, String> {
+impl ParsedQuestion<'_> {
+    pub(super) fn parse<'a>(object: &'a Json<'a>) -> Result<ParsedQuestion<'a>, String> {
         let question =
             field(object, &["question", "text", "prompt"]).and_then(Json::as_str).unwrap_or_default();
-        let mut task = Task {
+        let mut parsed = ParsedQuestion {
             object,
-            names: Names::default(),
+            names: ServerNames::default(),
             scene: Scene { servers: Vec::new() },
             question: question.to_owned(),
-            options: options(object),
+            options: parse_options(object),
         };
         let servers: Vec<(Option<String>, &Json<'_>)> = match field(object, &["servers", "nodes", "logs"]) {
             Some(Json::Object(fields)) => {
@@ -124,46 +124,49 @@ impl Task<'_> {
                 .collect(),
             None => Vec::new(),
         };
-        if servers.len() > MOST_SERVERS {
-            return Err(messages::too_many_servers(MOST_SERVERS));
+        if servers.len() > MAX_SERVERS {
+            return Err(messages::too_many_servers(MAX_SERVERS));
         }
-        for (place, (name, _)) in servers.iter().enumerate() {
-            let name = name.clone().unwrap_or_else(|| format!("S{}", place + 1));
-            if !task.names.add(&name) {
+        for (position, (name, _)) in servers.iter().enumerate() {
+            let name = name.clone().unwrap_or_else(|| format!("S{}", position + 1));
+            if !parsed.names.add(&name) {
                 return Err(messages::same_name(&name));
             }
         }
         let message = object.get("message");
-        let spoken = ["from", "to"]
+        let message_texts = ["from", "to"]
             .iter()
             .filter_map(|name| message?.get(name)?.as_str())
             .chain(message.and_then(Json::as_str));
-        // In a question about time, servers have timers and no logs.
+        // In a timing question, servers have timers but no logs.
         let timers = field(object, &["timers"]).map(Json::fields).unwrap_or_default();
         let crashed = field(object, &["crashed"]).and_then(Json::as_str);
-        let timed = crashed.into_iter().chain(timers.iter().map(|field| &*field.name)).chain(delayed(object));
+        let timed = crashed
+            .into_iter()
+            .chain(timers.iter().map(|field| &*field.name))
+            .chain(servers_in_delays(object));
         let votes = servers.iter().filter_map(|(_, server)| field(server, &["vote", "votedFor"])?.as_str());
-        timed.for_each(|name| task.names.know(name));
-        spoken.chain(votes).chain([question]).for_each(|text| task.names.meet(text));
+        timed.for_each(|name| parsed.names.add_if_unknown(name));
+        message_texts.chain(votes).chain([question]).for_each(|text| parsed.names.add_mentioned(text));
         for ((_, server), number) in servers.iter().zip(1..) {
-            let id = ServerId::new(number).ok_or_else(|| messages::too_many_servers(MOST_SERVERS))?;
-            let seen = task.server(id, server)?;
-            task.scene.servers.push(seen);
+            let id = ServerId::new(number).ok_or_else(|| messages::too_many_servers(MAX_SERVERS))?;
+            let state = parsed.parse_server(id, server)?;
+            parsed.scene.servers.push(state);
         }
-        task.name_crashed();
-        task.name_leader();
-        Ok(task)
+        parsed.mark_crashed();
+        parsed.mark_leader();
+        Ok(parsed)
     }
 
-    fn server(&self, id: ServerId, value: &Json<'_>) -> Result<ServerInScene, String> {
-        let name = self.names.of(id);
-        // A log alone, or an object with one.
+    fn parse_server(&self, id: ServerId, value: &Json<'_>) -> Result<ServerInScene, String> {
+        let name = self.names.name_of(id);
+        // The value is either a log or an object that contains one.
         let log =
             if value.fields().is_empty() { Some(value) } else { field(value, &["log", "entries", "terms"]) };
         let log = log.ok_or_else(|| messages::no_log(name))?;
-        let log = read_log(log).ok_or_else(|| messages::unread_log(name))?;
-        if log.len() > LONGEST_LOG {
-            return Err(messages::long_log(name, LONGEST_LOG));
+        let log = parse_log(log).ok_or_else(|| messages::unread_log(name))?;
+        if log.len() > MAX_LOG_LEN {
+            return Err(messages::long_log(name, MAX_LOG_LEN));
         }
         let length = log.len() as u64;
         let yes = |names: &[&str]| field(value, names).and_then(Json::as_bool);
@@ -180,42 +183,47 @@ impl Task<'_> {
             leads: yes(&["leader", "leads"]) == Some(true),
             term: count(&["term", "currentTerm"])
                 .map_or_else(|| log.iter().copied().max().unwrap_or_default(), Term),
-            vote: vote.and_then(|vote| self.names.only(&vote)).and_then(|vote| vote.iter().next()),
+            vote: vote.and_then(|vote| self.names.parse_set(&vote)).and_then(|vote| vote.iter().next()),
             log,
             commit: commit.map(Index),
         })
     }
 
-    /// The leader may be named beside the servers, or in the text: “S2 leads term 4”.
-    fn name_leader(&mut self) {
+    /// Marks the leader named by the `leader` field or by the text, as in “S2 leads term 4”.
+    fn mark_leader(&mut self) {
         let named = field(self.object, &["leader"]).and_then(as_text);
         let mut named = named.map(|name| self.names.find(&name)).unwrap_or_default();
-        // A server that is called “leader”, as in Figure 7.
-        let is_called_so =
-            |server: &&ServerInScene| server.up && self.names.of(server.id).eq_ignore_ascii_case("leader");
-        named.extend(self.scene.servers.iter().find(is_called_so).map(|server| server.id));
-        let told = words::says(&self.question, &["leads term", "is the leader", "is leader", "的领导者"]);
-        let told = if told { self.names.find(&self.question) } else { Vec::new() };
-        let nobody = self.scene.servers.iter().all(|server| !server.leads);
-        if let Some(leader) = named.iter().chain(&told).next().filter(|_| nobody) {
+        // A server may be named “leader”, as in Figure 7.
+        let is_named_leader = |server: &&ServerInScene| {
+            server.up && self.names.name_of(server.id).eq_ignore_ascii_case("leader")
+        };
+        named.extend(self.scene.servers.iter().find(is_named_leader).map(|server| server.id));
+        let mentions_leader = text_parser::contains_any(
+            &self.question,
+            &["leads term", "is the leader", "is leader", "的领导者"],
+        );
+        let named_in_text = if mentions_leader { self.names.find(&self.question) } else { Vec::new() };
+        let has_no_leader = self.scene.servers.iter().all(|server| !server.leads);
+        if let Some(leader) = named.iter().chain(&named_in_text).next().filter(|_| has_no_leader) {
             self.scene
                 .servers
                 .iter_mut()
                 .filter(|server| server.id == *leader)
                 .for_each(|server| server.leads = true);
         }
-        let told = words::says(
+        let mentions_term = text_parser::contains_any(
             &self.question,
             &["leads term", "leader of term", "leader for term", "elected for term", "的领导者"],
         );
-        let term = words::after(&self.question, &["term", "任期"]).filter(|_| told).map(Term);
+        let term =
+            text_parser::number_after(&self.question, &["term", "任期"]).filter(|_| mentions_term).map(Term);
         for server in self.scene.servers.iter_mut().filter(|server| server.leads) {
             server.term = server.term.max(term.unwrap_or_default());
         }
     }
 
-    /// Servers may be said to be down: “S1 has crashed”.
-    fn name_crashed(&mut self) {
+    /// Marks the servers that the text describes as down, as in “S1 has crashed”.
+    fn mark_crashed(&mut self) {
         const DOWN: [&str; 12] = [
             "crash",
             "is down",
@@ -231,12 +239,12 @@ impl Task<'_> {
             "停止",
         ];
         const UP: [&str; 4] = ["restart", "recover", "重启", "恢复"];
-        let told = self
+        let clauses = self
             .question
             .split(['.', ',', '。', '，'])
-            .filter(|text| words::says(text, &DOWN) && !words::says(text, &UP));
-        let down: Vec<ServerId> = told.flat_map(|text| self.names.find(text)).collect();
-        // “Who leads if S1 and S2 crash”: those between the two words.
+            .filter(|text| text_parser::contains_any(text, &DOWN) && !text_parser::contains_any(text, &UP));
+        let down: Vec<ServerId> = clauses.flat_map(|text| self.names.find(text)).collect();
+        // In “Who leads if S1 and S2 crash”, only the servers between “if” and “crash” are down.
         let lower = self.question.to_lowercase();
         let after_if = lower.find("if ").and_then(|at| lower.get(at..));
         let before = |text: &&str| DOWN.iter().filter_map(|word| text.find(word)).min();
@@ -251,49 +259,52 @@ impl Task<'_> {
             .for_each(|server| server.up = false);
     }
 
-    /// The first other server that a text names.
-    pub(super) fn named_in(&self, text: &str, other: ServerId) -> Option<ServerId> {
+    /// Returns the first server named in `text` that is not `other`.
+    pub(super) fn other_server_in(&self, text: &str, other: ServerId) -> Option<ServerId> {
         self.names.find(text).into_iter().find(|server| *server != other)
     }
 
-    /// What the file answers, if that is yes or no.
+    /// Returns the answer stated in the file, if it is yes or no.
     pub(super) fn stated_truth(&self) -> Option<bool> {
         match field(self.object, &["answer"])? {
             Json::Bool(yes) => Some(*yes),
-            Json::Text(text) => words::yes_or_no(text),
+            Json::Text(text) => text_parser::yes_or_no(text),
             _ => None,
         }
     }
 
-    /// “Which of S1, S2 and S3 …”: these; none if it is asked about all servers. Those that are down are named for that.
-    pub(super) fn among(&self) -> ServerSet {
-        let asked = words::asked(&self.question).to_lowercase();
+    /// Returns the running servers that the question is restricted to, as in “Which of S1, S2 and S3 …”, or
+    /// an empty set if it is about all servers. Crashed servers are excluded, because the text names them for
+    /// their crash.
+    pub(super) fn restricted_to(&self) -> ServerSet {
+        let asked = text_parser::question_sentence(&self.question).to_lowercase();
         let of = asked.find("which of").or_else(|| asked.find("which one of")).and_then(|at| asked.get(at..));
         let named = self.names.find(of.unwrap_or_default());
         let runs = |id: &ServerId| self.scene.server(*id).is_some_and(|server| server.up);
         let named: ServerSet = named.into_iter().filter(runs).collect();
-        // “(a) to (f)” are all between them, too.
-        let is_range = of.is_some_and(|of| words::says(of, &[" to ", " through ", "–"]));
+        // A range such as “(a) to (f)” includes the servers in between.
+        let is_range = of.is_some_and(|of| text_parser::contains_any(of, &[" to ", " through ", "–"]));
         if named.len() > 1 && !is_range { named } else { ServerSet::EMPTY }
     }
 
-    /// A field of the question that names a server.
-    pub(super) fn named(&self, names: &[&str]) -> Option<ServerId> {
+    /// Returns the server named by the first of the given fields that exists.
+    pub(super) fn server_field(&self, names: &[&str]) -> Option<ServerId> {
         let name = as_text(field(self.object, names)?)?;
-        self.names.only(&name)?.iter().next()
+        self.names.parse_set(&name)?.iter().next()
     }
 }
 
-/// The servers between which messages take their time.
-fn delayed<'a>(object: &'a Json<'a>) -> impl Iterator<Item = &'a str> {
+/// Returns the server names in the `delays` field.
+fn servers_in_delays<'a>(object: &'a Json<'a>) -> impl Iterator<Item = &'a str> {
     let delays = field(object, &["delays"]).map(Json::items).unwrap_or_default();
     delays.iter().flat_map(Json::items).filter_map(Json::as_str)
 }
 
-/// Terms as numbers, as a text, or as entries that have one each. A gap is term 0.
-pub(super) fn read_log(value: &Json<'_>) -> Option<Vec<Term>> {
+/// Parses a log given as a list of terms, as text, or as a list of objects with a `term`. A missing entry
+/// becomes term 0.
+pub(super) fn parse_log(value: &Json<'_>) -> Option<Vec<Term>> {
     if let Json::Text(text) = value {
-        return if text.trim().is_empty() { Some(Vec::new()) } else { words::log(text) };
+        return if text.trim().is_empty() { Some(Vec::new()) } else { text_parser::parse_log_text(text) };
     }
     let Json::List(entries) = value else { return None };
     let term = |entry: &Json<'_>| match entry {
@@ -304,34 +315,35 @@ pub(super) fn read_log(value: &Json<'_>) -> Option<Vec<Term>> {
     entries.iter().map(term).collect()
 }
 
-fn options(object: &Json<'_>) -> Vec<AnswerOption> {
+fn parse_options(object: &Json<'_>) -> Vec<AnswerOption> {
     let Some(options) = field(object, &["options", "choices", "answers"]) else { return Vec::new() };
-    let offered = |option: &Json<'_>| match option {
+    let parse_option = |option: &Json<'_>| match option {
         Json::Object(_) => AnswerOption {
             text: field(option, &["text", "option", "answer"]).and_then(as_text).unwrap_or_default(),
             right: field(option, &["right", "correct"]).and_then(Json::as_bool),
         },
         Json::List(_) => {
-            let log = read_log(option).unwrap_or_default();
+            let log = parse_log(option).unwrap_or_default();
             AnswerOption { text: log.iter().map(Term::to_string).collect::<Vec<_>>().join(" "), right: None }
         }
         _ => AnswerOption { text: as_text(option).unwrap_or_default(), right: None },
     };
     let mut options: Vec<AnswerOption> = match options {
-        Json::Object(fields) => fields.iter().map(|field| offered(&field.value)).collect(),
-        list => list.items().iter().map(offered).collect(),
+        Json::Object(fields) => fields.iter().map(|field| parse_option(&field.value)).collect(),
+        list => list.items().iter().map(parse_option).collect(),
     };
-    // Which ones are right may stand beside them: by their texts or letters.
+    // A separate field may list the correct options by text or by letter.
     if let Some(answer) = field(object, &["answer", "right", "correct"]) {
         let alone = std::slice::from_ref(answer);
         let answers = if answer.items().is_empty() { alone } else { answer.items() };
         let answers: Vec<String> = answers.iter().filter_map(as_text).collect();
-        let letter = |place: usize| crate::letter(place).to_string();
-        let is = |text: &str| answers.iter().any(|answer| answer.trim().eq_ignore_ascii_case(text.trim()));
+        let letter = |position: usize| crate::letter(position).to_string();
+        let is_listed =
+            |text: &str| answers.iter().any(|answer| answer.trim().eq_ignore_ascii_case(text.trim()));
         let marked: Vec<bool> = options
             .iter()
             .enumerate()
-            .map(|(place, option)| is(&option.text) || is(&letter(place)))
+            .map(|(position, option)| is_listed(&option.text) || is_listed(&letter(position)))
             .collect();
         if marked.contains(&true) {
             options.iter_mut().zip(marked).for_each(|(option, marked)| option.right = Some(marked));

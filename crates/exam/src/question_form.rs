@@ -1,0 +1,48 @@
+//! Classifies questions by form (the variant within their kind), so that all versions of an exam are equally
+//! hard.
+
+use raftglass_practice::{AfterStory, Prompt, Question};
+use raftglass_raft::{Backtracking, Kind};
+use raftglass_text::practice::cluster_size;
+
+/// Variant of a question within its kind. Questions of the same kind, level and form are equally hard.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Form {
+    /// Handling of a message of this kind, and whether the message is a delayed duplicate.
+    Message(Kind, bool),
+    /// Number of rejections under this backtracking strategy.
+    Refusals(Backtracking),
+    /// Whether a property is violated. The rule is not part of the form: with the same rule in all versions,
+    /// neighbors would have the same answer.
+    Violation(bool),
+    /// Whether the command is applied at all, whether any server applies it again, and the cluster size.
+    ApplyCount { ever: bool, again: bool, servers: u8 },
+    /// Variant of any other kind (first or second), and the cluster size.
+    Variant(bool, u8),
+}
+
+impl Form {
+    pub(super) fn of(question: &Question) -> Form {
+        let servers = cluster_size(question).unwrap_or_default();
+        let variant = |second| Form::Variant(second, servers);
+        match &question.asked {
+            Prompt::Elected(elected) => variant(elected.candidate.is_some()),
+            Prompt::Committed(committed) => variant(committed.known.is_some()),
+            // The cluster is of any size.
+            Prompt::Possible(possible) => Form::Variant(possible.leader.is_some(), 0),
+            Prompt::Message(incoming) => Form::Message(incoming.message.kind(), incoming.late),
+            Prompt::Refusals(refusals) => Form::Refusals(refusals.backtracking),
+            Prompt::Story(after) => variant(matches!(after, AfterStory::NextLeader { .. })),
+            Prompt::Timing(timing) => variant(timing.asks_when),
+            Prompt::Changed(_, violation) | Prompt::Forgotten(_, violation) => {
+                Form::Violation(violation.is_some())
+            }
+            Prompt::Applied(applied) => Form::ApplyCount {
+                ever: !applied.by.is_empty(),
+                again: applied.by.iter().any(|(_, count)| *count > 1),
+                servers,
+            },
+            Prompt::Statements(_) | Prompt::Study => variant(false),
+        }
+    }
+}
