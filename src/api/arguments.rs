@@ -196,7 +196,7 @@ fn option(name: &str, given: &JsValue) -> Result<OptionValue, JsValue> {
 /// Which entries a view shows: `{ from, count }`, or nothing.
 pub(super) fn window(value: &JsValue) -> Result<Window, JsValue> {
     if value.is_undefined() {
-        return Ok(Window::USUAL);
+        return Ok(Window::DEFAULT);
     }
     let wanted = "window must be an object { from, count }";
     let names = names(value, wanted)?;
@@ -218,5 +218,8 @@ pub(super) fn window(value: &JsValue) -> Result<Window, JsValue> {
     {
         return Err(out_of_range(&format!("{wanted}; unknown key {other}")));
     }
-    Ok(Window { from: from.map(u64::from), count: count.map_or(Window::USUAL.count, |count| count as usize) })
+    Ok(Window {
+        from: from.map(u64::from),
+        count: count.map_or(Window::DEFAULT.count, |count| count as usize),
+    })
 }

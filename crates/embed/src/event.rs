@@ -1,59 +1,62 @@
-//! Typed events: what happens in a world, one after the other, for host pages and the JavaScript API.
+//! Serializable events of a simulated cluster, for host pages and the JavaScript API.
 //!
-//! A [`Watch`] follows a world and tells each happening once, in order. What is worth a name of its own has one
-//! (`election`, `leader`, `commit`, `crash`, …); any other decision is a `decision` with its name. Words that the script
-//! language has for an event are the same here (`sent`, `delivered`, `lost`, `timeout`, `durable`, `applied`).
+//! A [`Watch`] returns each event once, in order. Important events have their own kind (`election`, `leader`,
+//! `commit`, `crash`, …); all other server decisions have the kind `decision` and a name. Events that the
+//! script language can wait for have the same names here (`sent`, `delivered`, `lost`, `timeout`, `durable`,
+//! `applied`).
 
-mod facts;
+mod decision_facts;
 mod kind;
 
-pub use facts::{Fact, Facts};
-pub use kind::{EventKind, Passing};
+pub use decision_facts::{Fact, Facts};
+pub use kind::{EventKind, EventMessage};
 
 use super::view::{ViolationView, millis};
 use raftglass_sim::{Happening, Micros, World};
 use raftglass_text as text;
 use serde::Serialize;
 
-/// Something that happened.
+/// An event in a run, as reported to host pages.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Event {
-    /// 1 for the first of a run, without gaps.
+    /// Sequence number within the run, starting at 1.
     pub number: u64,
-    /// When, in virtual milliseconds.
+    /// Virtual time of the event, in milliseconds.
     pub at: f64,
-    /// How many events of the simulation had been processed, its own included; several of these may come of one.
+    /// Number of simulation events processed so far, including the one that caused this event. Several events
+    /// can share a step.
     pub step: u64,
-    /// What it is.
+    /// The kind of event and its fields.
     #[serde(flatten)]
     pub what: EventKind,
-    /// The same as a sentence, in the language of the page.
+    /// A one-sentence description in the page's language.
     pub text: String,
-    /// The section of the paper that it follows, such as `§5.4.1`; empty where there is none.
+    /// The relevant section of the paper, such as `§5.4.1`, or an empty string.
     pub section: &'static str,
 }
 
-/// Follows a world, and tells what has happened since it was last asked.
+/// A cursor over the events of a simulated cluster, which returns the new events on each poll.
 ///
-/// A world remembers all that its last event or action has brought, and about 256 happenings before that. Who asks after
-/// each of them misses none; who asks less often is told how many are missing, as [`EventKind::Missed`].
+/// A cluster retains everything caused by its last simulation event or action, and about 256 earlier events.
+/// Polling after every simulation event and action misses nothing. Otherwise, the number of discarded events
+/// is reported as [`EventKind::Missed`].
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// The number of the newest happening that was told.
-    seen: u64,
-    /// How many violations were told.
+    /// Number of the last `Happening` that was returned or skipped.
+    last_seen: u64,
+    /// Number of violations that were returned or skipped.
     violations: u64,
 }
 
 impl Watch {
-    /// Follows a world from its beginning.
+    /// Creates a watch that starts at the beginning of a run.
     #[must_use]
     pub fn new() -> Watch {
         Watch::default()
     }
 
-    /// Follows a world from now on.
+    /// Creates a watch that returns only the events after the current state of `world`.
     #[must_use]
     pub fn from_now(world: &World) -> Watch {
         let mut watch = Watch::new();
@@ -61,70 +64,74 @@ impl Watch {
         watch
     }
 
-    /// What has happened until now is not told.
+    /// Skips all events up to the current state of `world`.
     pub fn skip(&mut self, world: &World) {
-        self.seen = newest(world).max(self.seen);
+        self.last_seen = newest_number(world).max(self.last_seen);
         self.violations = world.violations().len() as u64;
     }
 
-    /// What has happened since, in order: the happenings, then the invariants that they have broken.
+    /// Returns the events since the last call in order, followed by any new invariant violations.
     pub fn take(&mut self, world: &World) -> Vec<Event> {
         let before = self.violations;
         let mut events = Vec::new();
-        let missed = first(world).saturating_sub(self.seen + 1);
+        let missed = oldest_number(world).saturating_sub(self.last_seen + 1);
         if missed > 0 {
-            self.seen += missed;
-            events.push(self.missed(missed, world.now()));
+            self.last_seen += missed;
+            events.push(self.missed_event(missed, world.now()));
         }
-        events.extend(world.since(self.seen).map(|happening| Event::of(happening, before)));
-        self.seen = newest(world).max(self.seen);
-        // At most 64 are kept.
+        events.extend(world.since(self.last_seen).map(|happening| Event::of(happening, before)));
+        self.last_seen = newest_number(world).max(self.last_seen);
+        // A cluster keeps at most 64 violations.
         for violation in world.violations().iter().skip(usize::try_from(before).unwrap_or(usize::MAX)) {
             self.violations += 1;
-            let told = text::violation(violation);
+            let description = text::violation(violation);
             events.push(Event {
-                number: self.seen + self.violations,
+                number: self.last_seen + self.violations,
                 at: millis(violation.at),
                 step: violation.event,
                 what: EventKind::Violation(ViolationView::from(violation)),
-                text: told.sentence,
-                section: told.section,
+                text: description.sentence,
+                section: description.section,
             });
         }
         events
     }
 
-    fn missed(&self, count: u64, now: Micros) -> Event {
-        let (number, at) = (self.seen + self.violations, millis(now));
+    fn missed_event(&self, count: u64, now: Micros) -> Event {
+        let (number, at) = (self.last_seen + self.violations, millis(now));
         Event { number, at, step: 0, what: EventKind::Missed { count }, text: String::new(), section: "" }
     }
 }
 
 impl Event {
-    /// A happening of a world in which so many violations were told before.
+    /// Converts a `Happening`. Its sequence number is offset by the number of `violations` reported earlier.
     fn of(happening: &Happening, violations: u64) -> Event {
-        let told = text::happening(&happening.what);
+        let description = text::happening(&happening.what);
         Event {
             number: happening.number + violations,
             at: millis(happening.at),
             step: happening.event,
             what: EventKind::of(&happening.what),
-            text: told.sentence,
-            section: told.section,
+            text: description.sentence,
+            section: description.section,
         }
     }
 }
 
-/// The number of the newest happening; 0 if there is none.
-fn newest(world: &World) -> u64 {
+/// Returns the number of the newest `Happening`, or 0 if there is none.
+fn newest_number(world: &World) -> u64 {
     world.recent().back().map_or(0, |happening| happening.number)
 }
 
-/// The number of the oldest happening that is kept; 0 if there is none.
-fn first(world: &World) -> u64 {
+/// Returns the number of the oldest retained `Happening`, or 0 if there is none.
+fn oldest_number(world: &World) -> u64 {
     world.recent().front().map_or(0, |happening| happening.number)
 }
 
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::EventMessage as Passing;

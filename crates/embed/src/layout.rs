@@ -1,4 +1,4 @@
-//! Which parts of the page are shown, and where: panels in two docks, each with one of its panels in front.
+//! The panel layout: two docks of tabbed panels, each with one panel in front.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_embed as embed; }
@@ -15,7 +15,7 @@ use super::panel::Panel;
 use std::fmt;
 use std::str::FromStr;
 
-/// Where panels stand.
+/// An area of the page that holds panels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dock {
     /// Beside the cluster.
@@ -25,10 +25,10 @@ pub enum Dock {
 }
 
 impl Dock {
-    /// Both docks.
+    /// All docks: side, then bottom.
     pub const ALL: [Dock; 2] = [Dock::Side, Dock::Bottom];
 
-    /// The smallest width of the one beside the cluster, and height of the one below it, in CSS pixels.
+    /// Returns the minimum size in CSS pixels: the width of the side dock, or the height of the bottom dock.
     #[must_use]
     pub const fn smallest(self) -> u16 {
         match self {
@@ -37,14 +37,16 @@ impl Dock {
         }
     }
 
-    /// The largest that is remembered; a page makes it smaller where the cluster would have no room.
+    /// Returns the maximum stored size in CSS pixels. The page may shrink the dock further to leave space for
+    /// the cluster.
     #[must_use]
     pub const fn largest(self) -> u16 {
         2_000
     }
 }
 
-/// Where each panel stands, and which are in front. A dock with panels has one of them in front.
+/// The arrangement of panels: the dock of each panel, and the front panel and size of each dock. A non-empty
+/// dock always has a front panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Layout {
     places: [Option<Dock>; Panel::EVERY.len()],
@@ -53,7 +55,7 @@ pub struct Layout {
 }
 
 impl Default for Layout {
-    /// Each panel at home, details and logs in front; the rules are hidden until somebody asks for them.
+    /// Returns a layout with each panel in its default dock, Details and Logs in front, and Rules hidden.
     fn default() -> Layout {
         Layout {
             places: Panel::EVERY.map(|panel| (panel != Panel::Rules).then(|| panel.home())),
@@ -64,44 +66,44 @@ impl Default for Layout {
 }
 
 impl Layout {
-    /// Where a panel stands; `None` if it is hidden.
+    /// Returns the dock that contains `panel`, or `None` if the panel is hidden.
     #[must_use]
     pub fn place(&self, panel: Panel) -> Option<Dock> {
         self.places[panel as usize]
     }
 
-    /// The panel of a dock that is in sight; `None` if the dock is empty.
+    /// Returns the front panel of `dock`, or `None` if the dock is empty.
     #[must_use]
     pub fn front(&self, dock: Dock) -> Option<Panel> {
         self.fronts[dock as usize]
     }
 
-    /// Whether a panel is in sight.
+    /// Returns whether `panel` is visible, that is, in front in its dock.
     #[must_use]
     pub fn in_sight(&self, panel: Panel) -> bool {
         self.place(panel).is_some_and(|dock| self.front(dock) == Some(panel))
     }
 
-    /// The width of the dock beside the cluster, or the height of the one below it, in CSS pixels; `None` for what is
-    /// usual.
+    /// Returns the width of the side dock or the height of the bottom dock in CSS pixels, or `None` for the
+    /// default size.
     #[must_use]
     pub fn size(&self, dock: Dock) -> Option<u16> {
         self.sizes[dock as usize]
     }
 
-    /// The same, with a dock of this size or the nearest that it can have.
+    /// Returns the layout with `dock` set to `size`, clamped to its limits. `None` restores the default size.
     #[must_use]
     pub fn sized(mut self, dock: Dock, size: Option<u16>) -> Layout {
         self.sizes[dock as usize] = size.map(|size| size.clamp(dock.smallest(), dock.largest()));
         self
     }
 
-    /// The panels of a dock in their order.
+    /// Returns the panels in `dock`, in tab order.
     pub fn panels(&self, dock: Dock) -> impl Iterator<Item = Panel> {
         Panel::EVERY.into_iter().filter(move |panel| self.place(*panel) == Some(dock))
     }
 
-    /// The same, with a panel in sight: one that was hidden comes home.
+    /// Returns the layout with `panel` in front. A hidden panel is added to its default dock.
     #[must_use]
     pub fn with(mut self, panel: Panel) -> Layout {
         let dock = self.place(panel).unwrap_or(panel.home());
@@ -110,13 +112,14 @@ impl Layout {
         self
     }
 
-    /// The same, with a panel in sight unless it is hidden.
+    /// Returns the layout with `panel` in front, or unchanged if the panel is hidden.
     #[must_use]
     pub fn raising(self, panel: Panel) -> Layout {
         if self.place(panel).is_some() { self.with(panel) } else { self }
     }
 
-    /// The same, with a panel moved to a dock and in front there, or hidden.
+    /// Returns the layout with `panel` moved to the front of the dock `to`, or hidden if `to` is `None`. Has
+    /// no effect if the panel is already in that dock.
     #[must_use]
     pub fn moving(mut self, panel: Panel, to: Option<Dock>) -> Layout {
         let from = self.place(panel);
@@ -136,8 +139,8 @@ impl Layout {
 }
 
 impl fmt::Display for Layout {
-    /// The panels of the side, a semicolon, those of the bottom; a star after the one in front unless it is the first;
-    /// after a dock's panels a colon and its size, unless it is the usual one.
+    /// Formats the layout as `SIDE;BOTTOM`. Each dock is a comma-separated list of panels, with `*` after the
+    /// front panel unless it is the first, followed by `:SIZE` unless the size is the default.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (dock, before) in [(Dock::Side, ""), (Dock::Bottom, ";")] {
             f.write_str(before)?;
@@ -154,18 +157,18 @@ impl fmt::Display for Layout {
     }
 }
 
-/// Why a text is no layout.
+/// The error returned when parsing an invalid [`Layout`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NotALayout {
-    /// There is no panel of this name.
+    /// The panel name is unknown.
     Unknown(String),
-    /// A panel stands there twice.
+    /// A panel is listed twice.
     Repeated(Panel),
     /// A dock has two panels in front.
     TwoInFront(Dock),
-    /// A dock cannot have this size.
+    /// A dock's size is not an integer from 0 to 65535.
     Size(String),
-    /// There are more than two docks.
+    /// The text lists more than two docks.
     ThirdDock,
 }
 
@@ -186,22 +189,22 @@ impl std::error::Error for NotALayout {}
 impl FromStr for Layout {
     type Err = NotALayout;
 
-    /// What is not named is hidden.
+    /// Parses the `Display` format. Unlisted panels are hidden.
     fn from_str(text: &str) -> Result<Layout, NotALayout> {
-        let nothing = [None; Dock::ALL.len()];
+        let no_fronts = [None; Dock::ALL.len()];
         let mut layout =
-            Layout { places: [None; Panel::EVERY.len()], fronts: nothing, sizes: [None; Dock::ALL.len()] };
+            Layout { places: [None; Panel::EVERY.len()], fronts: no_fronts, sizes: [None; Dock::ALL.len()] };
         let mut docks = Dock::ALL.into_iter();
         for part in text.split(';') {
             let dock = docks.next().ok_or(NotALayout::ThirdDock)?;
-            layout.fill(dock, part)?;
+            layout.parse_dock(dock, part)?;
         }
         Ok(layout)
     }
 }
 
 impl Layout {
-    fn fill(&mut self, dock: Dock, text: &str) -> Result<(), NotALayout> {
+    fn parse_dock(&mut self, dock: Dock, text: &str) -> Result<(), NotALayout> {
         let (text, size) = text.split_once(':').map_or((text, None), |(panels, size)| (panels, Some(size)));
         if let Some(size) = size {
             let pixels = size.parse().map_err(|_| NotALayout::Size(size.to_owned()))?;
@@ -228,7 +231,7 @@ impl Layout {
 mod tests {
     use super::*;
 
-    fn consistent(layout: &Layout) -> bool {
+    fn is_consistent(layout: &Layout) -> bool {
         Dock::ALL.into_iter().all(|dock| match layout.front(dock) {
             Some(front) => layout.place(front) == Some(dock),
             None => layout.panels(dock).next().is_none(),
@@ -236,20 +239,20 @@ mod tests {
     }
 
     #[test]
-    fn whatever_is_moved_each_dock_with_panels_has_one_in_front() {
+    fn non_empty_dock_always_has_front_panel() {
         let places = [None, Some(Dock::Side), Some(Dock::Bottom)];
         let mut layout = Layout::default();
-        // Every panel to every place, from wherever the one before has left it.
-        for turn in 0..200 {
-            let panel = Panel::EVERY[turn * 3 % Panel::EVERY.len()];
-            layout = layout.moving(panel, places[turn * 7 % 3]);
-            assert!(consistent(&layout), "{layout}");
+        // Move the panels between all locations, each time starting from the previous layout.
+        for round in 0..200 {
+            let panel = Panel::EVERY[round * 3 % Panel::EVERY.len()];
+            layout = layout.moving(panel, places[round * 7 % 3]);
+            assert!(is_consistent(&layout), "{layout}");
             assert_eq!(layout.to_string().parse(), Ok(layout));
         }
     }
 
     #[test]
-    fn hidden_panels_come_home_when_they_are_asked_for() {
+    fn showing_hidden_panel_uses_default_dock() {
         let layout = Layout::default().moving(Panel::Script, None);
         assert_eq!(layout.raising(Panel::Script), layout);
         let shown = layout.with(Panel::Script);
@@ -257,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn the_next_one_comes_to_the_front() {
+    fn moving_front_panel_raises_next() {
         let layout = Layout::default().moving(Panel::Details, Some(Dock::Bottom));
         assert_eq!(layout.front(Dock::Side), Some(Panel::Events));
         assert_eq!(layout.front(Dock::Bottom), Some(Panel::Details));
@@ -271,7 +274,7 @@ mod tests {
         let layout = parse("details,network*:420;logs:300").expect("a layout");
         assert_eq!((layout.size(Dock::Side), layout.size(Dock::Bottom)), (Some(420), Some(300)));
         assert_eq!(layout.to_string(), "details,network*:420;logs:300");
-        // Whatever is moved, they stay; a link from before has none.
+        // Moving panels keeps the sizes. Links from earlier releases have no sizes.
         assert_eq!(layout.moving(Panel::Network, None).with(Panel::Diagram).size(Dock::Side), Some(420));
         assert_eq!(parse("details;logs").map(|layout| layout.size(Dock::Side)), Ok(None));
         assert_eq!(
@@ -286,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_named() {
+    fn reports_parse_errors() {
         let parse = |text: &str| text.parse::<Layout>();
         assert_eq!(parse("details,loggs"), Err(NotALayout::Unknown("loggs".to_owned())));
         assert_eq!(parse("details;details"), Err(NotALayout::Repeated(Panel::Details)));

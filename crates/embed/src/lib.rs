@@ -1,5 +1,5 @@
-//! What a host page sees of Raftglass: the URL's parameters, the messages between it and the frame, and a cluster as typed
-//! views and events.
+//! The interface between Raftglass and a host page: URL parameters, messages to and from the embedded frame,
+//! and typed views and events of a cluster.
 //!
 //! This crate must never use a browser API, or change the meaning of a released parameter or message. It is public API,
 //! re-exported as `raftglass::embed`.
@@ -20,14 +20,14 @@
 
 #[cfg(any(feature = "serde", test))]
 pub mod event;
-mod hidden;
+mod hidden_parts;
 mod layout;
 mod messages;
-mod named;
+mod named_enum;
 mod panel;
 mod parameters;
 mod persist;
-mod print;
+mod print_query;
 mod problem;
 mod query;
 mod speed;
@@ -35,12 +35,21 @@ mod theme;
 #[cfg(any(feature = "serde", test))]
 pub mod view;
 
-pub use hidden::{Hidden, NotParts, Part};
+pub use hidden_parts::{Hidden, NotParts, Part};
 pub use layout::{Dock, Layout, NotALayout};
-pub use messages::{Call, LATEST, LONGEST_TEXT, Method, Mistake, VERSION, Value, WhyNot, read_call};
+pub use messages::{
+    Call, CallError, InvalidCall, MAX_SEEK_TIME, MAX_TEXT_BYTES, Method, VERSION, Value, read_call,
+};
 pub use panel::Panel;
 pub use parameters::{MAX_AT, MAX_SEED, MAX_SERVERS, Options, PRACTICE, SCRIPT_END, ScriptSource, parse};
 pub use persist::Persist;
-pub use problem::{Because, Parameter, Problem};
+pub use problem::{Parameter, Problem, ValueError};
 pub use speed::Speed;
 pub use theme::Theme;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    CallError as WhyNot, InvalidCall as Mistake, MAX_SEEK_TIME as LATEST, MAX_TEXT_BYTES as LONGEST_TEXT,
+    ValueError as Because,
+};

@@ -1,8 +1,8 @@
-//! What a host page and the frame in it say to each other: calls one way, answers and events the other.
+//! Validation of the calls that a host page sends to the embedded frame.
 //!
-//! Here is what a call may look like. A host page is a stranger: what it sends is looked at field by field, each as a
-//! plain [`Value`], and becomes a [`Call`], or a [`Mistake`] that it is told of, or nothing at all. `docs/embedding.md`
-//! has the whole protocol.
+//! The host page is untrusted. Each field of a message is read as a plain [`Value`], and the message becomes
+//! a [`Call`], becomes an [`InvalidCall`] that is reported to the host, or is ignored. `docs/embedding.md`
+//! describes the whole protocol, including replies and events.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_embed as embed; }
@@ -24,199 +24,204 @@ use super::parameters::MAX_SEED;
 use raftglass_sim::Micros;
 use std::fmt;
 
-/// The version of the messages. Fields that are added do not raise it; others ignore what they do not know.
+/// The version of the message protocol. Adding a field does not change it, because receivers ignore unknown
+/// fields.
 pub const VERSION: u32 = 1;
 
-/// The longest text that a call may carry, in bytes.
-pub const LONGEST_TEXT: usize = 100_000;
+/// Maximum length of a string field in a call, in bytes.
+pub const MAX_TEXT_BYTES: usize = 100_000;
 
-/// The latest moment that a call can go to, in virtual time: an hour.
-pub const LATEST: Micros = Micros::from_millis(3_600_000);
+/// Maximum virtual time that a call can seek to: one hour.
+pub const MAX_SEEK_TIME: Micros = Micros::from_millis(3_600_000);
 
-/// A field of a message, as far as anybody looks at it.
+/// The JavaScript value of one message field, reduced to the types that the protocol uses.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Value {
-    /// It is not there, or `undefined`.
+    /// The field is absent or `undefined`.
     Missing,
     /// A number.
     Number(f64),
-    /// A text.
+    /// A string.
     Text(String),
-    /// Anything else.
+    /// A value of any other type.
     Other,
 }
 
-/// What a host page wants.
+/// A validated call from a host page.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Call {
-    /// The number under which it is answered; the host's own.
+    /// The call ID, chosen by the host and echoed in the reply.
     pub number: u64,
-    /// What.
+    /// The method and its arguments.
     pub method: Method,
 }
 
-/// What can be called.
+/// A method that a host page can call, with its arguments.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Method {
-    /// `hello`: whether anybody is there, and what for.
+    /// `hello`: requests the details of the `ready` event, for hosts that start listening late.
     Hello,
-    /// `play`: time passes.
+    /// `play`: starts playback.
     Play,
-    /// `pause`: time stands still.
+    /// `pause`: pauses playback.
     Pause,
-    /// `step`: on to the next event.
+    /// `step`: advances to the next event.
     Step,
-    /// `seek`: to this moment of the run, in the past or further on.
+    /// `seek`: moves to an earlier or later time in the run.
     Seek {
-        /// When.
+        /// The target virtual time.
         at: Micros,
     },
-    /// `run`: these lines of the script language, done here and now.
+    /// `run`: executes script lines at the current position in the run.
     Run {
-        /// The lines.
+        /// The script text.
         lines: String,
     },
-    /// `cancel`: a call that nobody waits for any more comes to nothing.
+    /// `cancel`: cancels a pending call.
     Cancel {
-        /// Its number.
+        /// The ID of the call to cancel.
         which: u64,
     },
-    /// `state`: what is there to see.
+    /// `state`: requests a snapshot of the cluster.
     State,
-    /// `reset`: the run from its beginning, or another one.
+    /// `reset`: restarts the run, or replaces it with a new one.
     Reset {
-        /// The script of the other one.
+        /// The script of the new run, or `None` to restart the current run.
         script: Option<String>,
     },
-    /// `set`: a parameter of the address gets another value while the run goes on.
+    /// `set`: changes a URL parameter during the run.
     Set {
-        /// The name.
+        /// The parameter's name.
         name: String,
-        /// The value, as it would stand in the address.
+        /// The new value, in the same syntax as in the URL.
         value: String,
     },
 }
 
-/// A call that cannot be understood.
+/// A malformed call from a host page, with the ID needed for the error reply.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Mistake {
-    /// Its number.
+pub struct InvalidCall {
+    /// The call ID.
     pub number: u64,
-    /// What is wrong with it.
-    pub why: WhyNot,
+    /// The reason why the call is invalid.
+    pub why: CallError,
 }
 
-/// What is wrong with a call. It is told to those who write host pages, in English as their browsers' console is.
+/// The reason why a call is invalid. The messages are for developers of host pages, so they are always in
+/// English.
 #[derive(Clone, PartialEq, Debug)]
-pub enum WhyNot {
-    /// It is of another version.
+pub enum CallError {
+    /// The call uses an unsupported protocol version.
     Version,
-    /// There is no such method.
+    /// The method name is unknown.
     Method(String),
-    /// It has no method.
+    /// The `method` field is missing or is not a string.
     NoMethod,
-    /// A field is not what it has to be.
+    /// A field is missing, or has the wrong type or an invalid value.
     Field {
-        /// Its name.
+        /// The field's name.
         name: &'static str,
-        /// What it has to be.
+        /// A description of the valid values.
         wanted: &'static str,
     },
-    /// A text is too long.
+    /// The named string field is longer than [`MAX_TEXT_BYTES`].
     TooLong(&'static str),
 }
 
 /// The names of the methods.
 const METHODS: &str = "hello, play, pause, step, seek, run, cancel, state, reset, set";
 
-/// The most characters of a method's name that are quoted.
-const QUOTED: usize = 40;
+/// Maximum number of characters of an unknown method name that an error quotes.
+const MAX_QUOTED_CHARS: usize = 40;
 
-impl fmt::Display for WhyNot {
+impl fmt::Display for CallError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            WhyNot::Version => write!(f, "unsupported protocol version, expected {VERSION}"),
-            WhyNot::Method(name) => {
-                let quoted: String = name.chars().take(QUOTED).collect();
+            CallError::Version => write!(f, "unsupported protocol version, expected {VERSION}"),
+            CallError::Method(name) => {
+                let quoted: String = name.chars().take(MAX_QUOTED_CHARS).collect();
                 write!(f, "unknown method {quoted:?}, expected one of {METHODS}")
             }
-            WhyNot::NoMethod => write!(f, "method must be one of {METHODS}"),
-            WhyNot::Field { name, wanted } => write!(f, "{name} must be {wanted}"),
-            WhyNot::TooLong(name) => write!(f, "{name} is longer than {LONGEST_TEXT} bytes"),
+            CallError::NoMethod => write!(f, "method must be one of {METHODS}"),
+            CallError::Field { name, wanted } => write!(f, "{name} must be {wanted}"),
+            CallError::TooLong(name) => write!(f, "{name} is longer than {MAX_TEXT_BYTES} bytes"),
         }
     }
 }
 
-/// Reads a message of which `field` says what stands under a name. `None` for what is not meant for this frame: it is not
-/// answered. What has more fields than a call needs is in order.
+/// Parses a message from a host page, using `field` to look up its fields by name. Unknown fields are
+/// ignored.
+///
+/// Returns `None` if the message has no numeric `raftglass` field or no valid call ID. Such a message gets no
+/// reply.
 ///
 /// # Errors
-/// [`Mistake`] for a call that has a number, and is wrong in something else.
-pub fn read_call(field: impl Fn(&str) -> Value) -> Option<Result<Call, Mistake>> {
+/// Returns an [`InvalidCall`] if the message has a call ID but is otherwise invalid.
+pub fn read_call(field: impl Fn(&str) -> Value) -> Option<Result<Call, InvalidCall>> {
     let version = match field("raftglass") {
         Value::Number(version) => version,
         _ => return None,
     };
     let number = match field("call") {
-        Value::Number(number) => whole(number)?,
+        Value::Number(number) => to_safe_integer(number)?,
         _ => return None,
     };
-    let method = if version == f64::from(VERSION) { method(&field) } else { Err(WhyNot::Version) };
+    let method = if version == f64::from(VERSION) { read_method(&field) } else { Err(CallError::Version) };
     Some(match method {
         Ok(method) => Ok(Call { number, method }),
-        Err(why) => Err(Mistake { number, why }),
+        Err(why) => Err(InvalidCall { number, why }),
     })
 }
 
-fn method(field: &impl Fn(&str) -> Value) -> Result<Method, WhyNot> {
-    let Value::Text(name) = field("method") else { return Err(WhyNot::NoMethod) };
+fn read_method(field: &impl Fn(&str) -> Value) -> Result<Method, CallError> {
+    let Value::Text(name) = field("method") else { return Err(CallError::NoMethod) };
     Ok(match name.as_str() {
         "hello" => Method::Hello,
         "play" => Method::Play,
         "pause" => Method::Pause,
         "step" => Method::Step,
-        "seek" => Method::Seek { at: moment(field, "at")? },
-        "run" => Method::Run { lines: text(field, "lines")? },
+        "seek" => Method::Seek { at: read_time(field, "at")? },
+        "run" => Method::Run { lines: read_text(field, "lines")? },
         "cancel" => {
-            let wanted = WhyNot::Field { name: "which", wanted: "the ID of a call" };
-            let Value::Number(which) = field("which") else { return Err(wanted) };
-            Method::Cancel { which: whole(which).ok_or(wanted)? }
+            let error = CallError::Field { name: "which", wanted: "the ID of a call" };
+            let Value::Number(which) = field("which") else { return Err(error) };
+            Method::Cancel { which: to_safe_integer(which).ok_or(error)? }
         }
         "state" => Method::State,
         "reset" => Method::Reset {
             script: match field("script") {
                 Value::Missing => None,
-                _ => Some(text(field, "script")?),
+                _ => Some(read_text(field, "script")?),
             },
         },
-        "set" => Method::Set { name: text(field, "name")?, value: text(field, "value")? },
-        _ => return Err(WhyNot::Method(name)),
+        "set" => Method::Set { name: read_text(field, "name")?, value: read_text(field, "value")? },
+        _ => return Err(CallError::Method(name)),
     })
 }
 
-/// A whole number that a double holds exactly.
-fn whole(number: f64) -> Option<u64> {
-    // Below 2^53 nothing is lost, in either direction.
+/// Converts `number` to an integer if it is a whole number from 0 to 2^53 − 1.
+fn to_safe_integer(number: f64) -> Option<u64> {
+    // Conversions between `f64` and `u64` are exact below 2^53.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_precision_loss)]
     let fits = number.fract() == 0.0 && (0.0..=MAX_SEED as f64).contains(&number);
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     fits.then_some(number as u64)
 }
 
-/// A field with a number of milliseconds.
-fn moment(field: &impl Fn(&str) -> Value, name: &'static str) -> Result<Micros, WhyNot> {
-    let wanted =
-        WhyNot::Field { name, wanted: "a number of milliseconds of virtual time, from 0 to 3600000" };
-    let Value::Number(millis) = field(name) else { return Err(wanted) };
-    // It is rounded to microseconds, of which an hour has less than 2^53.
-    whole((millis * 1e3).round()).map(Micros).filter(|at| *at <= LATEST).ok_or(wanted)
+/// Reads a field that holds a virtual time in milliseconds.
+fn read_time(field: &impl Fn(&str) -> Value, name: &'static str) -> Result<Micros, CallError> {
+    let error =
+        CallError::Field { name, wanted: "a number of milliseconds of virtual time, from 0 to 3600000" };
+    let Value::Number(millis) = field(name) else { return Err(error) };
+    // Round to microseconds. An hour has far fewer than 2^53 of them.
+    to_safe_integer((millis * 1e3).round()).map(Micros).filter(|at| *at <= MAX_SEEK_TIME).ok_or(error)
 }
 
-fn text(field: &impl Fn(&str) -> Value, name: &'static str) -> Result<String, WhyNot> {
+fn read_text(field: &impl Fn(&str) -> Value, name: &'static str) -> Result<String, CallError> {
     match field(name) {
-        Value::Text(text) if text.len() <= LONGEST_TEXT => Ok(text),
-        Value::Text(_) => Err(WhyNot::TooLong(name)),
-        _ => Err(WhyNot::Field { name, wanted: "a string" }),
+        Value::Text(text) if text.len() <= MAX_TEXT_BYTES => Ok(text),
+        Value::Text(_) => Err(CallError::TooLong(name)),
+        _ => Err(CallError::Field { name, wanted: "a string" }),
     }
 }
 
@@ -224,13 +229,13 @@ fn text(field: &impl Fn(&str) -> Value, name: &'static str) -> Result<String, Wh
 mod tests {
     use super::*;
 
-    fn read(fields: &[(&str, Value)]) -> Option<Result<Call, Mistake>> {
+    fn read(fields: &[(&str, Value)]) -> Option<Result<Call, InvalidCall>> {
         let find =
             |name: &str| fields.iter().find(|(known, _)| *known == name).map(|(_, value)| value.clone());
         read_call(|name| find(name).unwrap_or(Value::Missing))
     }
 
-    fn call(method: &str, more: &[(&'static str, Value)]) -> Result<Method, WhyNot> {
+    fn call(method: &str, more: &[(&'static str, Value)]) -> Result<Method, CallError> {
         let first = [
             ("raftglass", Value::Number(1.0)),
             ("call", Value::Number(7.0)),
@@ -241,19 +246,19 @@ mod tests {
                 assert_eq!(number, 7);
                 Ok(method)
             }
-            Err(Mistake { number, why }) => {
+            Err(InvalidCall { number, why }) => {
                 assert_eq!(number, 7);
                 Err(why)
             }
         }
     }
 
-    fn said(text: &str) -> Value {
+    fn string(text: &str) -> Value {
         Value::Text(text.to_string())
     }
 
     #[test]
-    fn every_method_is_read() {
+    fn parses_every_method() {
         let plain = [
             ("hello", Method::Hello),
             ("play", Method::Play),
@@ -267,59 +272,62 @@ mod tests {
         assert_eq!(call("cancel", &[("which", Value::Number(6.0))]), Ok(Method::Cancel { which: 6 }));
         assert_eq!(call("seek", &[("at", Value::Number(0.25))]), Ok(Method::Seek { at: Micros(250) }));
         let lines = "crash S1".to_string();
-        assert_eq!(call("run", &[("lines", said(&lines))]), Ok(Method::Run { lines }));
+        assert_eq!(call("run", &[("lines", string(&lines))]), Ok(Method::Run { lines }));
         assert_eq!(call("reset", &[]), Ok(Method::Reset { script: None }));
         let script = "raftglass".to_string();
-        assert_eq!(call("reset", &[("script", said(&script))]), Ok(Method::Reset { script: Some(script) }));
+        assert_eq!(call("reset", &[("script", string(&script))]), Ok(Method::Reset { script: Some(script) }));
         let (name, value) = ("speed".to_string(), "1/50".to_string());
         assert_eq!(
-            call("set", &[("name", said(&name)), ("value", said(&value))]),
+            call("set", &[("name", string(&name)), ("value", string(&value))]),
             Ok(Method::Set { name, value })
         );
     }
 
     #[test]
-    fn what_is_not_for_us_is_ignored() {
+    fn ignores_unrelated_messages() {
         for (version, number) in [
             (Value::Missing, Value::Number(1.0)),
-            (said("1"), Value::Number(1.0)),
+            (string("1"), Value::Number(1.0)),
             (Value::Number(1.0), Value::Missing),
-            (Value::Number(1.0), said("7")),
+            (Value::Number(1.0), string("7")),
             (Value::Number(1.0), Value::Number(-1.0)),
             (Value::Number(1.0), Value::Number(0.5)),
             (Value::Number(1.0), Value::Number(f64::NAN)),
             (Value::Number(1.0), Value::Number(1e300)),
         ] {
-            let method = ("method", said("play"));
+            let method = ("method", string("play"));
             assert_eq!(read(&[("raftglass", version), ("call", number), method]), None);
         }
     }
 
     #[test]
-    fn what_is_wrong_is_said() {
-        assert_eq!(call("explode", &[]), Err(WhyNot::Method("explode".to_string())));
+    fn reports_invalid_calls() {
+        assert_eq!(call("explode", &[]), Err(CallError::Method("explode".to_string())));
         for at in [-1.0, f64::INFINITY, f64::NAN, 3_600_001.0] {
             assert!(
-                matches!(call("seek", &[("at", Value::Number(at))]), Err(WhyNot::Field { name: "at", .. })),
+                matches!(
+                    call("seek", &[("at", Value::Number(at))]),
+                    Err(CallError::Field { name: "at", .. })
+                ),
                 "{at}"
             );
         }
-        assert!(matches!(call("seek", &[("at", said("5"))]), Err(WhyNot::Field { .. })));
-        assert!(matches!(call("run", &[]), Err(WhyNot::Field { name: "lines", .. })));
-        assert!(matches!(call("cancel", &[]), Err(WhyNot::Field { name: "which", .. })));
-        assert!(matches!(call("reset", &[("script", Value::Other)]), Err(WhyNot::Field { .. })));
-        let long = said(&"x".repeat(LONGEST_TEXT + 1));
-        assert_eq!(call("run", &[("lines", long)]), Err(WhyNot::TooLong("lines")));
+        assert!(matches!(call("seek", &[("at", string("5"))]), Err(CallError::Field { .. })));
+        assert!(matches!(call("run", &[]), Err(CallError::Field { name: "lines", .. })));
+        assert!(matches!(call("cancel", &[]), Err(CallError::Field { name: "which", .. })));
+        assert!(matches!(call("reset", &[("script", Value::Other)]), Err(CallError::Field { .. })));
+        let long = string(&"x".repeat(MAX_TEXT_BYTES + 1));
+        assert_eq!(call("run", &[("lines", long)]), Err(CallError::TooLong("lines")));
         let other =
-            [("raftglass", Value::Number(2.0)), ("call", Value::Number(3.0)), ("method", said("play"))];
-        assert_eq!(read(&other), Some(Err(Mistake { number: 3, why: WhyNot::Version })));
+            [("raftglass", Value::Number(2.0)), ("call", Value::Number(3.0)), ("method", string("play"))];
+        assert_eq!(read(&other), Some(Err(InvalidCall { number: 3, why: CallError::Version })));
         let none = [("raftglass", Value::Number(1.0)), ("call", Value::Number(3.0))];
-        assert_eq!(read(&none), Some(Err(Mistake { number: 3, why: WhyNot::NoMethod })));
+        assert_eq!(read(&none), Some(Err(InvalidCall { number: 3, why: CallError::NoMethod })));
     }
 
     #[test]
-    fn a_mistake_quotes_little_of_what_was_sent() {
-        let sentence = WhyNot::Method("<img src=x>".repeat(1_000)).to_string();
-        assert!(sentence.len() < 200 && sentence.contains("hello, play"), "{sentence}");
+    fn error_truncates_unknown_method_name() {
+        let message = CallError::Method("<img src=x>".repeat(1_000)).to_string();
+        assert!(message.len() < 200 && message.contains("hello, play"), "{message}");
     }
 }

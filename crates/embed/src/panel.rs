@@ -1,4 +1,4 @@
-//! The panels of the page: each stands once in a table, with all that the rest of the page says of it.
+//! The table of the page's panels, with the name, title, description, default dock and icon of each.
 
 use super::layout::Dock;
 use raftglass_text::{self as text, Label};
@@ -15,7 +15,7 @@ macro_rules! panels {
         const TABLE: &[Entry] = &[$(Entry { $($entry)+ },)+];
 
         impl Panel {
-            /// All panels, in the order in which they stand in a dock.
+            /// All panels, in tab order.
             pub const EVERY: [Panel; TABLE.len()] = [$(Panel::$panel,)+];
         }
     };
@@ -24,7 +24,7 @@ macro_rules! panels {
 // In the order in which they appear in a dock.
 panels! {
 
-    /// What was chosen, what happened last, what the signs mean.
+    /// Details of the selection, the latest event, and the legend.
     Details {
         word: "details",
         title: text::PANEL_DETAILS,
@@ -32,7 +32,7 @@ panels! {
         home: Dock::Side,
         icon: "M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16zm0 1.7a6.3 6.3 0 1 1 0 12.6 6.3 6.3 0 0 1 0-12.6zM9.1 5.8h1.8v1.9H9.1zM9.1 9h1.8v5.2H9.1z",
     }
-    /// Everything that has happened.
+    /// The list of all events.
     Events {
         word: "events",
         title: text::PANEL_EVENTS,
@@ -40,7 +40,7 @@ panels! {
         home: Dock::Side,
         icon: "M2.5 4.2h2.2v2.2H2.5zM7 4.5h10.5v1.6H7zM2.5 8.9h2.2v2.2H2.5zM7 9.2h10.5v1.6H7zM2.5 13.6h2.2v2.2H2.5zM7 13.9h10.5v1.6H7z",
     }
-    /// What clients have asked for, and what the services hold.
+    /// Client requests, and the contents of the key-value stores.
     Clients {
         word: "clients",
         title: text::PANEL_CLIENTS,
@@ -48,7 +48,7 @@ panels! {
         home: Dock::Side,
         icon: "M10 2.8a3.6 3.6 0 1 1 0 7.2 3.6 3.6 0 0 1 0-7.2zm0 1.6a2 2 0 1 0 0 4 2 2 0 0 0 0-4zM3 17c0-3.6 3-5.8 7-5.8s7 2.2 7 5.8h-1.7c0-2.5-2.2-4.2-5.3-4.2S4.7 14.5 4.7 17z",
     }
-    /// Faults and dials.
+    /// Faults, and network and timing settings.
     Network {
         word: "network",
         title: text::PANEL_NETWORK,
@@ -80,7 +80,7 @@ panels! {
         home: Dock::Bottom,
         icon: "M2 4h4.6v3.2H2zM7.7 4h4.6v3.2H7.7zM13.4 4H18v3.2h-4.6zM2 8.4h4.6v3.2H2zM7.7 8.4h4.6v3.2H7.7zM2 12.8h4.6V16H2zM7.7 12.8h4.6V16H7.7zM13.4 12.8H18V16h-4.6z",
     }
-    /// Servers and messages in space and time.
+    /// A space-time diagram of servers and messages.
     Diagram {
         word: "diagram",
         title: text::PANEL_DIAGRAM,
@@ -88,7 +88,7 @@ panels! {
         home: Dock::Bottom,
         icon: "M2 3.8h16v1.5H2zM2 14.7h16v1.5H2zM6.2 6.2l6.3 6.3V9.6H14v5.3H8.7v-1.5h2.7L5.2 7.2z",
     }
-    /// The rules of the paper, and the search for runs that break without them.
+    /// Switches for the paper's rules, and the search for runs that fail without them.
     Rules {
         word: "rules",
         title: text::PANEL_RULES,
@@ -98,57 +98,57 @@ panels! {
     }
 }
 
-/// What there is to say of a panel.
+/// The metadata of one panel.
 struct Entry {
-    /// In addresses and links.
+    /// The name used in URLs.
     word: &'static str,
     title: Label,
     about: Label,
-    /// Where it stands until somebody moves it.
+    /// The default dock.
     home: Dock,
-    /// A path of 20 by 20.
+    /// SVG path data for a 20 × 20 view box.
     icon: &'static str,
 }
 
 impl Panel {
-    /// The panels of the first release; [`Panel::EVERY`] has those that have come since.
-    pub const ALL: [Panel; 8] = *Panel::EVERY.first_chunk().expect("no panel is taken away");
+    /// The panels of the first release. [`Panel::EVERY`] also includes later ones.
+    pub const ALL: [Panel; 8] = *Panel::EVERY.first_chunk().expect("released panels are never removed");
 
     fn entry(self) -> &'static Entry {
         &TABLE[self as usize]
     }
 
-    /// Its name in addresses and links.
+    /// Returns the name used in URLs.
     #[must_use]
     pub fn name(self) -> &'static str {
         self.entry().word
     }
 
-    /// The panel of this name.
+    /// Returns the panel with this URL name, if any.
     #[must_use]
     pub fn named(name: &str) -> Option<Panel> {
         Panel::EVERY.into_iter().find(|panel| panel.name() == name)
     }
 
-    /// Where it stands until somebody moves it.
+    /// Returns the panel's default dock.
     #[must_use]
     pub fn home(self) -> Dock {
         self.entry().home
     }
 
-    /// What it is called on the page.
+    /// Returns the title shown on the page.
     #[must_use]
     pub fn title(self) -> Label {
         self.entry().title
     }
 
-    /// What it is for.
+    /// Returns a short description of the panel.
     #[must_use]
     pub fn about(self) -> Label {
         self.entry().about
     }
 
-    /// Its picture: a path of 20 by 20.
+    /// Returns the icon as SVG path data for a 20 × 20 view box.
     #[must_use]
     pub fn icon(self) -> &'static str {
         self.entry().icon

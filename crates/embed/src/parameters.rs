@@ -1,10 +1,13 @@
-//! The parameters: `servers`, `seed`, `script`, `script-url`, `lesson`, `challenge`, `practice`, `learn`, `at`, `speed`, `autoplay`, `paused`,
-//! `embed`, `panels`, `hide`, `theme`, `lang`, `present`, `persist`, `id`.
+//! Parsing of the page's URL parameters.
+//!
+//! The parameters are `servers`, `seed`, `script`, `script-url`, `lesson`, `challenge`, `practice`, `learn`,
+//! `at`, `speed`, `autoplay`, `paused`, `embed`, `panels`, `hide`, `theme`, `lang`, `present`, `persist` and
+//! `id`.
 
-use super::hidden::Hidden;
+use super::hidden_parts::Hidden;
 use super::layout::Layout;
 use super::persist::Persist;
-use super::problem::{Because, Parameter, Problem};
+use super::problem::{Parameter, Problem, ValueError};
 use super::query::pairs;
 use super::speed::Speed;
 use super::theme::Theme;
@@ -12,68 +15,70 @@ use raftglass_run::RunId;
 use raftglass_sim::Micros;
 use raftglass_text::{Language, challenges, lessons};
 
-/// The largest seed: what a double-precision number of the host page holds exactly.
+/// Maximum seed: the largest safe integer in JavaScript, 2^53 − 1.
 pub const MAX_SEED: u64 = (1 << 53) - 1;
 
-/// The most servers a cluster of the page has.
+/// Maximum number of servers in a cluster on the page.
 pub const MAX_SERVERS: u8 = 9;
 
-/// The latest place to begin at: an hour of virtual time.
+/// Maximum start time for the `at` parameter: one hour of virtual time.
 pub const MAX_AT: Micros = Micros::from_millis(3_600_000);
 
-/// The place in time at which a script has ended, whenever that is.
+/// Sentinel value of [`Options::at`] for `at=end`, which starts at the end of the script.
 pub const SCRIPT_END: Micros = Micros(u64::MAX);
 
-/// What the URL asks for. `None` where it says nothing.
+/// The options parsed from the page's URL parameters. An absent parameter is `None` or has its default value.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Options {
     /// The number of servers, 1 to 9.
     pub servers: Option<u8>,
     /// The seed of the run, below 2^53.
     pub seed: Option<u64>,
-    /// The script that the run begins with; it says itself how many servers there are, and the seed.
+    /// The script that starts the run. It determines the number of servers and the seed.
     pub script: Option<ScriptSource>,
     /// Whether the list of lessons is open.
     pub learn: bool,
-    /// The place in virtual time to begin at, up to [`MAX_AT`]; or [`SCRIPT_END`], if there is a script.
+    /// The virtual time to start at: up to [`MAX_AT`], or [`SCRIPT_END`] if there is a script.
     pub at: Option<Micros>,
     /// The playback speed.
     pub speed: Option<Speed>,
-    /// Whether the page begins without playing.
+    /// Whether playback starts paused.
     pub paused: bool,
-    /// Whether the page takes its compact form, for a frame in another page.
+    /// Whether the page uses its compact layout, for embedding in an iframe.
     pub embed: bool,
-    /// Which panels are shown, and where.
+    /// The panel layout.
     pub panels: Option<Layout>,
-    /// Which other parts are not shown.
+    /// The hidden parts of the page, other than panels.
     pub hide: Hidden,
-    /// The language.
+    /// The language of the user interface.
     pub language: Option<Language>,
-    /// Its colours.
+    /// The color theme.
     pub theme: Option<Theme>,
     /// Whether the page begins in presenter mode, for a lecture hall.
     pub present: bool,
-    /// Where the disks are kept; with anything but [`Persist::None`] there is an `id`.
+    /// The storage that persists the run. Any value other than [`Persist::None`] requires an `id`.
     pub persist: Option<Persist>,
-    /// The name of the run in the browser's storage, and of the frame in messages.
+    /// The name that identifies the run in the browser's storage, and the frame in messages.
     pub id: Option<RunId>,
 }
 
-/// How the address of exam questions begins: their kind follows, or the name of one.
+/// Prefix of the pseudo-URL for exam questions. It is followed by a kind of question or the name of one
+/// question.
 pub const PRACTICE: &str = "practice:";
 
-/// Where a script is.
+/// The source of the script that starts a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ScriptSource {
-    /// Here: its text.
+    /// The script's text, given inline.
     Text(String),
-    /// At this address, relative to the page's own and of the same origin.
+    /// A same-origin URL of the script, relative to the page.
     Url(String),
 }
 
-/// Reads a URL's query, with or without its question mark: the options, and everything in it that is unknown, bad,
-/// said twice, or does not go with the rest. What has a problem is left out of the options; of what is said twice the
-/// first counts.
+/// Parses a URL query string, with or without the leading `?`.
+///
+/// Returns the options, and a problem for each unknown, invalid, repeated or conflicting parameter. Such
+/// parameters are ignored; of a repeated parameter, the first occurrence is used.
 #[must_use]
 pub fn parse(query: &str) -> (Options, Vec<Problem>) {
     let mut options = Options::default();
@@ -95,11 +100,11 @@ pub fn parse(query: &str) -> (Options, Vec<Problem>) {
             }
         }
     }
-    problems.extend(leave_out_what_does_not_fit(&mut options, &seen));
+    problems.extend(remove_conflicts(&mut options, &seen));
     (options, problems)
 }
 
-/// What says the opposite.
+/// Returns the parameter with the opposite meaning, if there is one.
 fn opposite(parameter: Parameter) -> Option<Parameter> {
     match parameter {
         Parameter::Paused => Some(Parameter::Autoplay),
@@ -108,15 +113,15 @@ fn opposite(parameter: Parameter) -> Option<Parameter> {
     }
 }
 
-/// What is good by itself, and not beside the rest.
-fn leave_out_what_does_not_fit(options: &mut Options, seen: &[Parameter]) -> Vec<Problem> {
+/// Removes and reports the options that are valid alone but conflict with other options.
+fn remove_conflicts(options: &mut Options, seen: &[Parameter]) -> Vec<Problem> {
     let mut problems = Vec::new();
     if let Some(source) = &options.script {
-        // A question has a seed of its own.
-        let asks = matches!(source, ScriptSource::Url(url) if url.starts_with(PRACTICE));
-        let of_the_script = [
+        // Exam questions are generated from the `seed` parameter, so it is allowed with them.
+        let is_practice = matches!(source, ScriptSource::Url(url) if url.starts_with(PRACTICE));
+        let set_by_script = [
             (options.servers.is_some(), Parameter::Servers),
-            (options.seed.is_some() && !asks, Parameter::Seed),
+            (options.seed.is_some() && !is_practice, Parameter::Seed),
         ];
         let script = match source {
             ScriptSource::Text(_) => Parameter::Script,
@@ -130,13 +135,15 @@ fn leave_out_what_does_not_fit(options: &mut Options, seen: &[Parameter]) -> Vec
             {
                 Parameter::Challenge
             }
-            ScriptSource::Url(_) if asks && seen.contains(&Parameter::Practice) => Parameter::Practice,
+            ScriptSource::Url(_) if is_practice && seen.contains(&Parameter::Practice) => Parameter::Practice,
             ScriptSource::Url(_) => Parameter::ScriptUrl,
         };
-        let without = |parameter| Problem::Beside { parameter, with: script };
-        problems.extend(of_the_script.into_iter().filter(|(said, _)| *said).map(|(_, it)| without(it)));
+        let conflict = |parameter| Problem::Beside { parameter, with: script };
+        problems.extend(
+            set_by_script.into_iter().filter(|(is_set, _)| *is_set).map(|(_, parameter)| conflict(parameter)),
+        );
         options.servers = None;
-        options.seed.take_if(|_| !asks);
+        options.seed.take_if(|_| !is_practice);
         let others = [
             Parameter::Script,
             Parameter::ScriptUrl,
@@ -145,79 +152,83 @@ fn leave_out_what_does_not_fit(options: &mut Options, seen: &[Parameter]) -> Vec
             Parameter::Practice,
         ];
         let others = others.into_iter().filter(|other| *other != script && seen.contains(other));
-        problems.extend(others.map(without));
+        problems.extend(others.map(conflict));
     } else if options.at == Some(SCRIPT_END) {
         options.at = None;
         problems.push(Problem::Bad {
             parameter: Parameter::At,
             value: END.to_owned(),
-            because: Because::NotATime { max: MAX_AT },
+            because: ValueError::NotATime { max: MAX_AT },
         });
     }
-    let kept = options.persist.filter(|persist| *persist != Persist::None);
-    if let Some(persist) = kept.filter(|_| options.id.is_none()) {
+    let persistent = options.persist.filter(|persist| *persist != Persist::None);
+    if let Some(persist) = persistent.filter(|_| options.id.is_none()) {
         problems.push(Problem::NeedsId { persist });
         options.persist = None;
     }
     problems
 }
 
-fn set(options: &mut Options, parameter: Parameter, value: Option<&str>) -> Result<(), Because> {
+fn set(options: &mut Options, parameter: Parameter, value: Option<&str>) -> Result<(), ValueError> {
     match parameter {
-        Parameter::Servers => options.servers = Some(servers(value)?),
-        Parameter::Seed => options.seed = Some(seed(value)?),
-        Parameter::Script => beginning(options, ScriptSource::Text(said(value).ok_or(Because::Empty)?)),
-        Parameter::ScriptUrl => beginning(options, ScriptSource::Url(said(value).ok_or(Because::Empty)?)),
+        Parameter::Servers => options.servers = Some(parse_servers(value)?),
+        Parameter::Seed => options.seed = Some(parse_seed(value)?),
+        Parameter::Script => {
+            set_script(options, ScriptSource::Text(non_blank(value).ok_or(ValueError::Empty)?))
+        }
+        Parameter::ScriptUrl => {
+            set_script(options, ScriptSource::Url(non_blank(value).ok_or(ValueError::Empty)?))
+        }
         Parameter::Lesson => {
-            let name = said(value).ok_or(Because::Empty)?;
-            beginning(options, ScriptSource::Url(lessons::address_of(&name)));
+            let name = non_blank(value).ok_or(ValueError::Empty)?;
+            set_script(options, ScriptSource::Url(lessons::address_of(&name)));
         }
         Parameter::Challenge => {
-            let name = said(value).ok_or(Because::Empty)?;
-            beginning(options, ScriptSource::Url(challenges::address_of(&name)));
+            let name = non_blank(value).ok_or(ValueError::Empty)?;
+            set_script(options, ScriptSource::Url(challenges::address_of(&name)));
         }
         Parameter::Practice => {
-            beginning(options, ScriptSource::Url(PRACTICE.to_owned() + value.unwrap_or_default()));
+            set_script(options, ScriptSource::Url(PRACTICE.to_owned() + value.unwrap_or_default()));
         }
-        Parameter::Learn => options.learn = switch(value)?,
-        Parameter::At => options.at = Some(at(value).ok_or(Because::NotATime { max: MAX_AT })?),
-        Parameter::Speed => options.speed = Some(value.and_then(Speed::parse).ok_or(Because::NotASpeed)?),
-        Parameter::Autoplay => options.paused = !switch(value)?,
-        Parameter::Paused => options.paused = switch(value)?,
-        Parameter::Embed => options.embed = switch(value)?,
+        Parameter::Learn => options.learn = parse_switch(value)?,
+        Parameter::At => options.at = Some(parse_at(value).ok_or(ValueError::NotATime { max: MAX_AT })?),
+        Parameter::Speed => options.speed = Some(value.and_then(Speed::parse).ok_or(ValueError::NotASpeed)?),
+        Parameter::Autoplay => options.paused = !parse_switch(value)?,
+        Parameter::Paused => options.paused = parse_switch(value)?,
+        Parameter::Embed => options.embed = parse_switch(value)?,
         Parameter::Panels => {
-            options.panels = Some(value.and_then(|text| text.parse().ok()).ok_or(Because::NotALayout)?)
+            options.panels = Some(value.and_then(|text| text.parse().ok()).ok_or(ValueError::NotALayout)?)
         }
         Parameter::Hide => {
-            options.hide = value.and_then(|text| text.parse().ok()).ok_or(Because::NotParts)?
+            options.hide = value.and_then(|text| text.parse().ok()).ok_or(ValueError::NotParts)?
         }
         Parameter::Lang => {
-            options.language = Some(value.and_then(Language::of_tag).ok_or(Because::NotALanguage)?)
+            options.language = Some(value.and_then(Language::of_tag).ok_or(ValueError::NotALanguage)?)
         }
-        Parameter::Theme => options.theme = Some(value.and_then(Theme::named).ok_or(Because::NotATheme)?),
-        Parameter::Present => options.present = switch(value)?,
+        Parameter::Theme => options.theme = Some(value.and_then(Theme::named).ok_or(ValueError::NotATheme)?),
+        Parameter::Present => options.present = parse_switch(value)?,
         Parameter::Persist => {
-            options.persist = Some(value.and_then(Persist::named).ok_or(Because::NotAPersistence)?);
+            options.persist = Some(value.and_then(Persist::named).ok_or(ValueError::NotAPersistence)?);
         }
-        Parameter::Id => options.id = Some(value.and_then(RunId::new).ok_or(Because::NotAnId)?),
+        Parameter::Id => options.id = Some(value.and_then(RunId::new).ok_or(ValueError::NotAnId)?),
     }
     Ok(())
 }
 
-/// The first of two counts.
-fn beginning(options: &mut Options, script: ScriptSource) {
+/// Sets the script source, unless an earlier parameter has set one.
+fn set_script(options: &mut Options, script: ScriptSource) {
     options.script.get_or_insert(script);
 }
 
-fn said(value: Option<&str>) -> Option<String> {
+fn non_blank(value: Option<&str>) -> Option<String> {
     value.filter(|text| !text.trim().is_empty()).map(str::to_owned)
 }
 
-/// What stands for the end of a script.
+/// The value of the `at` parameter that selects the end of the script.
 pub(super) const END: &str = "end";
 
-/// Milliseconds with up to three digits behind the point, or the end of the script.
-fn at(value: Option<&str>) -> Option<Micros> {
+/// Parses the `at` parameter: milliseconds with up to three decimal places, or `end`.
+fn parse_at(value: Option<&str>) -> Option<Micros> {
     if value == Some(END) {
         return Some(SCRIPT_END);
     }
@@ -225,33 +236,33 @@ fn at(value: Option<&str>) -> Option<Micros> {
     if !(1..=3).contains(&rest.len()) {
         return None;
     }
-    let micros = whole(Some(rest))? * 10_u64.pow(3 - u32::try_from(rest.len()).ok()?);
-    let at = Micros(whole(Some(millis))?.checked_mul(1_000)?.checked_add(micros)?);
+    let micros = parse_digits(Some(rest))? * 10_u64.pow(3 - u32::try_from(rest.len()).ok()?);
+    let at = Micros(parse_digits(Some(millis))?.checked_mul(1_000)?.checked_add(micros)?);
     (at <= MAX_AT).then_some(at)
 }
 
-fn servers(value: Option<&str>) -> Result<u8, Because> {
-    let allowed = Because::NotAServerCount { max: MAX_SERVERS };
-    whole(value)
+fn parse_servers(value: Option<&str>) -> Result<u8, ValueError> {
+    let error = ValueError::NotAServerCount { max: MAX_SERVERS };
+    parse_digits(value)
         .and_then(|number| u8::try_from(number).ok())
         .filter(|n| (1..=MAX_SERVERS).contains(n))
-        .ok_or(allowed)
+        .ok_or(error)
 }
 
-fn seed(value: Option<&str>) -> Result<u64, Because> {
-    whole(value).filter(|seed| *seed <= MAX_SEED).ok_or(Because::NotASeed { max: MAX_SEED })
+fn parse_seed(value: Option<&str>) -> Result<u64, ValueError> {
+    parse_digits(value).filter(|seed| *seed <= MAX_SEED).ok_or(ValueError::NotASeed { max: MAX_SEED })
 }
 
-/// A number in digits alone: no sign, no spaces.
-fn whole(value: Option<&str>) -> Option<u64> {
+/// Parses an integer that consists only of ASCII digits, without a sign or spaces.
+fn parse_digits(value: Option<&str>) -> Option<u64> {
     value.filter(|text| text.bytes().all(|byte| byte.is_ascii_digit()))?.parse().ok()
 }
 
-fn switch(value: Option<&str>) -> Result<bool, Because> {
+fn parse_switch(value: Option<&str>) -> Result<bool, ValueError> {
     match value {
         None | Some("" | "1" | "true") => Ok(true),
         Some("0" | "false") => Ok(false),
-        Some(_) => Err(Because::NotASwitch),
+        Some(_) => Err(ValueError::NotASwitch),
     }
 }
 
@@ -260,7 +271,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn everything_at_once() {
+    fn parses_all_parameters_together() {
         let (options, problems) = parse(
             "?servers=7&seed=9007199254740991&speed=1/50&paused&embed=1&panels=script;logs&lang=zh-CN&theme=dark&present\
              &hide=head,timeline&at=1500.25&persist=named&id=figure-8",
@@ -289,34 +300,34 @@ mod tests {
     }
 
     #[test]
-    fn autoplay_and_paused_are_opposites_of_which_the_first_counts() {
+    fn first_of_autoplay_and_paused_wins() {
         for (query, paused) in
             [("autoplay", false), ("autoplay=0", true), ("autoplay=1", false), ("paused", true)]
         {
             assert_eq!(parse(query), (Options { paused, ..Options::default() }, vec![]), "{query}");
         }
-        let beside = |parameter, with| vec![Problem::Beside { parameter, with }];
+        let conflict = |parameter, with| vec![Problem::Beside { parameter, with }];
         let (options, problems) = parse("paused&autoplay");
-        assert_eq!((options.paused, problems), (true, beside(Parameter::Autoplay, Parameter::Paused)));
+        assert_eq!((options.paused, problems), (true, conflict(Parameter::Autoplay, Parameter::Paused)));
         let (options, problems) = parse("autoplay&paused");
-        assert_eq!((options.paused, problems), (false, beside(Parameter::Paused, Parameter::Autoplay)));
+        assert_eq!((options.paused, problems), (false, conflict(Parameter::Paused, Parameter::Autoplay)));
     }
 
     #[test]
-    fn nothing_is_no_problem() {
+    fn empty_query_gives_defaults() {
         for query in ["", "?", "?&&"] {
             assert_eq!(parse(query), (Options::default(), vec![]));
         }
     }
 
     #[test]
-    fn switches_can_be_said_off() {
+    fn switches_accept_false_values() {
         let (options, problems) = parse("paused=0&embed=false");
         assert_eq!((options.paused, options.embed, problems), (false, false, vec![]));
     }
 
     #[test]
-    fn every_problem_is_reported_and_the_rest_still_counts() {
+    fn reports_every_problem_and_keeps_valid_parameters() {
         let (options, problems) =
             parse("?servers=10&seed=-1&speed=fast&paused=maybe&nodes=3&seed=4&embed&panels=x");
         assert!(options.embed);
@@ -326,13 +337,13 @@ mod tests {
         assert_eq!(
             problems,
             [
-                bad(Parameter::Servers, "10", Because::NotAServerCount { max: 9 }),
-                bad(Parameter::Seed, "-1", Because::NotASeed { max: MAX_SEED }),
-                bad(Parameter::Speed, "fast", Because::NotASpeed),
-                bad(Parameter::Paused, "maybe", Because::NotASwitch),
+                bad(Parameter::Servers, "10", ValueError::NotAServerCount { max: 9 }),
+                bad(Parameter::Seed, "-1", ValueError::NotASeed { max: MAX_SEED }),
+                bad(Parameter::Speed, "fast", ValueError::NotASpeed),
+                bad(Parameter::Paused, "maybe", ValueError::NotASwitch),
                 Problem::Unknown { name: "nodes".to_string() },
                 Problem::Repeated { parameter: Parameter::Seed },
-                bad(Parameter::Panels, "x", Because::NotALayout),
+                bad(Parameter::Panels, "x", ValueError::NotALayout),
             ]
         );
     }
@@ -351,18 +362,18 @@ mod tests {
     }
 
     #[test]
-    fn the_first_of_two_counts() {
+    fn first_of_repeated_parameter_wins() {
         let (options, problems) = parse("servers=3&servers=5");
         assert_eq!((options.servers, problems.len()), (Some(3), 1));
     }
 
     #[test]
-    fn a_script_brings_its_own_servers_and_seed() {
+    fn script_overrides_servers_and_seed() {
         let (options, problems) = parse("?script=raftglass+servers=3%0Aelect+S1&script-url=x.raft&seed=7");
         assert_eq!(options.script, Some(ScriptSource::Text("raftglass servers=3\nelect S1".into())));
         assert_eq!((options.seed, options.servers), (None, None));
-        let beside = |parameter| Problem::Beside { parameter, with: Parameter::Script };
-        assert_eq!(problems, [beside(Parameter::Seed), beside(Parameter::ScriptUrl)]);
+        let conflict = |parameter| Problem::Beside { parameter, with: Parameter::Script };
+        assert_eq!(problems, [conflict(Parameter::Seed), conflict(Parameter::ScriptUrl)]);
         let (options, problems) = parse("?script-url=lessons/figure-8.raft");
         assert_eq!(options.script, Some(ScriptSource::Url("lessons/figure-8.raft".into())));
         assert_eq!(problems, []);
@@ -370,11 +381,11 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_is_a_script_beside_the_page() {
+    fn lesson_and_challenge_map_to_script_urls() {
         let (options, problems) = parse("?lesson=figure-8&script-url=x.raft&learn");
         assert_eq!(options.script, Some(ScriptSource::Url("lessons/figure-8.raft".into())));
-        let beside = Problem::Beside { parameter: Parameter::ScriptUrl, with: Parameter::Lesson };
-        assert_eq!((options.learn, problems), (true, vec![beside]));
+        let conflict = Problem::Beside { parameter: Parameter::ScriptUrl, with: Parameter::Lesson };
+        assert_eq!((options.learn, problems), (true, vec![conflict]));
         assert_eq!(parse("?lesson=").1.len(), 1);
         let (options, problems) = parse("?challenge=elect-s3&lesson=figure-8");
         assert_eq!(options.script, Some(ScriptSource::Url("challenges/elect-s3.raft".into())));
@@ -382,18 +393,18 @@ mod tests {
     }
 
     #[test]
-    fn practice_has_its_own_seed_and_no_script() {
-        let asked = |about: &str| Some(ScriptSource::Url(format!("{PRACTICE}{about}")));
+    fn practice_allows_seed_but_no_other_script() {
+        let practice_url = |about: &str| Some(ScriptSource::Url(format!("{PRACTICE}{about}")));
         let (options, problems) = parse("?practice=elected&seed=71");
-        assert_eq!((options.script, options.seed, problems), (asked("elected"), Some(71), vec![]));
-        assert_eq!(parse("?practice").0.script, asked(""));
-        let beside = |parameter, with| vec![Problem::Beside { parameter, with }];
-        assert_eq!(parse("?practice&servers=3").1, beside(Parameter::Servers, Parameter::Practice));
-        assert_eq!(parse("?lesson=figure-8&practice").1, beside(Parameter::Practice, Parameter::Lesson));
+        assert_eq!((options.script, options.seed, problems), (practice_url("elected"), Some(71), vec![]));
+        assert_eq!(parse("?practice").0.script, practice_url(""));
+        let conflict = |parameter, with| vec![Problem::Beside { parameter, with }];
+        assert_eq!(parse("?practice&servers=3").1, conflict(Parameter::Servers, Parameter::Practice));
+        assert_eq!(parse("?lesson=figure-8&practice").1, conflict(Parameter::Practice, Parameter::Lesson));
     }
 
     #[test]
-    fn a_place_in_time_is_milliseconds() {
+    fn parses_at_as_milliseconds() {
         for (text, micros) in [("0", 0), ("1500", 1_500_000), ("0.001", 1), ("3600000", 3_600_000_000)] {
             assert_eq!(parse(&format!("at={text}")).0.at, Some(Micros(micros)), "{text}");
         }
@@ -404,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn a_script_may_begin_at_its_end() {
+    fn at_end_requires_script() {
         assert_eq!(parse("at=end&script-url=x.raft").0.at, Some(SCRIPT_END));
         assert_eq!(parse("at=end&script-url=x.raft").1, []);
         let (options, problems) = parse("at=end&servers=3");
@@ -412,7 +423,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_kept_has_a_name() {
+    fn persist_requires_valid_id() {
         for persist in ["named", "session"] {
             let (options, problems) = parse(&format!("?persist={persist}"));
             assert_eq!((options.persist, problems.len()), (None, 1));

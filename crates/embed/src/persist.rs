@@ -1,15 +1,15 @@
-//! Where the disks of a run are kept.
+//! The values of the `persist` URL parameter.
 
-use super::named::named;
+use super::named_enum::named;
 
 named! {
-    /// Where the disks are kept: what a reload of the page, or of the page that it is embedded in, finds again.
+    /// The browser storage that keeps a run's disks across a reload of the page or its host page.
     pub enum Persist listed in ALL {
-        /// Nowhere: a reload begins anew.
+        /// No storage: a reload starts a new run.
         None = "none",
         /// In the browser's sessionStorage, until the tab is closed.
         Session = "session",
-        /// In the browser's localStorage, under the name that `id` gives.
+        /// In the browser's localStorage, under the name given by `id`.
         Named = "named",
     }
 }

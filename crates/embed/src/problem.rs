@@ -1,7 +1,7 @@
-//! What can be wrong with the parameters, as data.
+//! The names of the URL parameters, and structured errors for invalid ones.
 
-use super::hidden::Part;
-use super::named::named;
+use super::hidden_parts::Part;
+use super::named_enum::named;
 use super::panel::Panel;
 use super::persist::Persist;
 use raftglass_sim::Micros;
@@ -9,7 +9,7 @@ use raftglass_text as text;
 use std::fmt;
 
 named! {
-    /// A parameter that the page knows.
+    /// A URL parameter that the page supports.
     pub enum Parameter listed in EVERY {
         /// `servers=5`
         Servers = "servers",
@@ -55,7 +55,7 @@ named! {
 }
 
 impl Parameter {
-    /// Those that version 0.1.0 began with.
+    /// The parameters of version 0.1.0.
     #[deprecated(note = "`Parameter::EVERY` has those that have come since, too")]
     pub const ALL: [Parameter; 16] = [
         Parameter::Servers,
@@ -77,114 +77,122 @@ impl Parameter {
     ];
 }
 
-/// Something in the URL that the page cannot follow.
+/// An error in the page's URL parameters.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
-    /// There is no such parameter.
+    /// The parameter is unknown.
     Unknown {
-        /// What the URL says.
+        /// The name found in the URL.
         name: String,
     },
-    /// The parameter stands there more than once; the first counts.
+    /// The parameter occurs more than once. The first occurrence is used.
     Repeated {
-        /// Which one.
+        /// The repeated parameter.
         parameter: Parameter,
     },
-    /// Its value cannot be used.
+    /// The parameter's value is invalid.
     Bad {
-        /// Which one.
+        /// The parameter with the invalid value.
         parameter: Parameter,
-        /// What the URL says.
+        /// The value found in the URL.
         value: String,
-        /// What would fit.
-        because: Because,
+        /// The reason why the value is invalid.
+        because: ValueError,
     },
-    /// It is not for an address with that other one, which says the same.
+    /// The parameter is ignored, because it conflicts with another one.
     Beside {
-        /// Which one.
+        /// The ignored parameter.
         parameter: Parameter,
-        /// The one that counts.
+        /// The parameter that takes precedence.
         with: Parameter,
     },
-    /// What is kept needs an `id`, by which it is found again.
+    /// `persist` was given without the `id` under which to store the run.
     NeedsId {
-        /// How it shall be kept.
+        /// The requested storage.
         persist: Persist,
     },
 }
 
-/// Why a value cannot be used: what it is not.
+/// The reason why the value of a URL parameter is invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Because {
-    /// A number of servers from 1 to `max`.
+pub enum ValueError {
+    /// The value is not a number of servers from 1 to `max`.
     NotAServerCount {
-        /// The most servers.
+        /// The maximum number of servers.
         max: u8,
     },
-    /// A whole number from 0 to `max`.
+    /// The value is not an integer seed from 0 to `max`.
     NotASeed {
         /// The largest seed.
         max: u64,
     },
-    /// Anything at all.
+    /// The value is missing or blank.
     Empty,
-    /// Milliseconds from 0 to `max`.
+    /// The value is not a time in milliseconds from 0 to `max`.
     NotATime {
-        /// The latest.
+        /// The latest allowed time.
         max: Micros,
     },
-    /// A speed from 1/1000 to 10.
+    /// The value is not a speed from 1/1000 to 10.
     NotASpeed,
-    /// On or off.
+    /// The value is not `1`, `true`, `0`, `false` or empty.
     NotASwitch,
-    /// Panels of the side and of the bottom.
+    /// The value is not a panel layout.
     NotALayout,
-    /// Parts of the page.
+    /// The value is not a list of page parts.
     NotParts,
-    /// A language of the page.
+    /// The value is not a supported language.
     NotALanguage,
-    /// Light, dark or auto.
+    /// The value is not `light`, `dark` or `auto`.
     NotATheme,
-    /// None, session or named.
+    /// The value is not `none`, `session` or `named`.
     NotAPersistence,
-    /// A name for a run.
+    /// The value is not a valid run ID.
     NotAnId,
 }
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let sentence = match self {
+        let message = match self {
             Problem::Unknown { name } => {
                 text::unknown_parameter(name, &Parameter::EVERY.map(Parameter::name))
             }
             Problem::Repeated { parameter } => text::repeated_parameter(parameter.name()),
             Problem::Bad { parameter, value, because } => {
-                text::bad_parameter(parameter.name(), value, &because.fits())
+                text::bad_parameter(parameter.name(), value, &because.expected())
             }
             Problem::Beside { parameter, with } => text::beside_parameter(parameter.name(), with.name()),
             Problem::NeedsId { persist } => text::needs_id(persist.name()),
         };
-        f.write_str(&sentence)
+        f.write_str(&message)
     }
 }
 
-impl Because {
-    /// What would fit, in words.
+impl ValueError {
+    /// Returns a localized description of the valid values.
     #[must_use]
-    pub fn fits(self) -> String {
+    pub fn expected(self) -> String {
         match self {
-            Because::NotAServerCount { max } => text::fits_servers(max),
-            Because::NotASeed { max } => text::fits_seed(max),
-            Because::Empty => text::FITS_SCRIPT.to_string(),
-            Because::NotATime { max } => text::fits_at(max),
-            Because::NotASpeed => text::FITS_SPEED.to_string(),
-            Because::NotASwitch => text::FITS_SWITCH.to_string(),
-            Because::NotALayout => text::fits_panels(&Panel::EVERY.map(Panel::name)),
-            Because::NotParts => text::fits_hide(&Part::EVERY.map(Part::name)),
-            Because::NotALanguage => text::FITS_LANGUAGE.to_string(),
-            Because::NotATheme => text::palette::FITS_THEME.to_string(),
-            Because::NotAPersistence => text::FITS_PERSIST.to_string(),
-            Because::NotAnId => text::FITS_ID.to_string(),
+            ValueError::NotAServerCount { max } => text::fits_servers(max),
+            ValueError::NotASeed { max } => text::fits_seed(max),
+            ValueError::Empty => text::FITS_SCRIPT.to_string(),
+            ValueError::NotATime { max } => text::fits_at(max),
+            ValueError::NotASpeed => text::FITS_SPEED.to_string(),
+            ValueError::NotASwitch => text::FITS_SWITCH.to_string(),
+            ValueError::NotALayout => text::fits_panels(&Panel::EVERY.map(Panel::name)),
+            ValueError::NotParts => text::fits_hide(&Part::EVERY.map(Part::name)),
+            ValueError::NotALanguage => text::FITS_LANGUAGE.to_string(),
+            ValueError::NotATheme => text::palette::FITS_THEME.to_string(),
+            ValueError::NotAPersistence => text::FITS_PERSIST.to_string(),
+            ValueError::NotAnId => text::FITS_ID.to_string(),
         }
+    }
+}
+
+// Names from earlier releases.
+impl ValueError {
+    #[doc(hidden)]
+    pub fn fits(self) -> String {
+        self.expected()
     }
 }

@@ -1,21 +1,23 @@
-//! A query's names and values, as browsers write them.
+//! Splitting and percent-encoding of URL query strings.
 
 use raftglass_run::percent::url_decode;
 
-/// The pairs of a query in order, decoded. Those that track readers are left out. A name without `=` has no value.
+/// Returns the decoded name-value pairs of a query in order, without tracking parameters. A name without `=`
+/// has no value.
 pub(super) fn pairs(query: &str) -> impl Iterator<Item = (String, Option<String>)> {
     let query = query.strip_prefix('?').unwrap_or(query);
-    // A link that is copied from the source of a page has `&amp;` between them.
+    // A link copied from HTML source has `&amp;` as its separator.
     let pairs = query.split('&').map(|pair| pair.strip_prefix("amp;").unwrap_or(pair));
     let pairs = pairs.filter(|pair| !pair.is_empty()).map(|pair| match pair.split_once('=') {
         Some((name, value)) => (url_decode(name), Some(url_decode(value))),
         None => (url_decode(pair), None),
     });
-    pairs.filter(|(name, _)| !tracks_readers(name))
+    pairs.filter(|(name, _)| !is_tracking_parameter(name))
 }
 
-/// Whether mail and chat programs, newsletters and search engines add this to links, to count who follows them.
-fn tracks_readers(name: &str) -> bool {
+/// Returns whether `name` is a tracking parameter that mail and chat programs, newsletters or search engines
+/// add to links.
+fn is_tracking_parameter(name: &str) -> bool {
     const NAMES: [&str; 13] = [
         "epik",
         "from",
@@ -31,16 +33,16 @@ fn tracks_readers(name: &str) -> bool {
         "tdsourcetag",
         "trk",
     ];
-    const BEGINNINGS: [&str; 7] = ["utm_", "mc_", "pk_", "mtm_", "hsa_", "oly_", "_"];
-    // Of a click or a reader: fbclid, msclkid, gbraid, rdt_cid, li_fat_id.
-    const ENDS: [&str; 5] = ["clid", "clkid", "braid", "_cid", "_id"];
+    const PREFIXES: [&str; 7] = ["utm_", "mc_", "pk_", "mtm_", "hsa_", "oly_", "_"];
+    // Click and user IDs: fbclid, msclkid, gbraid, rdt_cid, li_fat_id.
+    const SUFFIXES: [&str; 5] = ["clid", "clkid", "braid", "_cid", "_id"];
     NAMES.contains(&name)
-        || BEGINNINGS.iter().any(|start| name.starts_with(start))
-        || ENDS.iter().any(|end| name.ends_with(end))
+        || PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+        || SUFFIXES.iter().any(|suffix| name.ends_with(suffix))
 }
 
-/// A value as a query holds it. What reads well there and means nothing else stays as it is.
-pub(super) fn encoded(value: &str) -> String {
+/// Percent-encodes a query value. Spaces become `+`, and unambiguous punctuation stays readable.
+pub(super) fn encode(value: &str) -> String {
     let mut text = String::with_capacity(value.len());
     for byte in value.bytes() {
         match byte {
@@ -60,15 +62,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_encoded_is_decoded_to_the_same() {
+    fn encoding_round_trips() {
         let all: String = (0..0x250).filter_map(char::from_u32).collect();
-        assert_eq!(url_decode(&encoded(&all)), all);
-        assert_eq!(encoded("elect S1 & \"x\"\n"), "elect+S1+%26+%22x%22%0A");
-        assert_eq!(pairs(&format!("a={}&b", encoded("c&d=e"))).count(), 2);
+        assert_eq!(url_decode(&encode(&all)), all);
+        assert_eq!(encode("elect S1 & \"x\"\n"), "elect+S1+%26+%22x%22%0A");
+        assert_eq!(pairs(&format!("a={}&b", encode("c&d=e"))).count(), 2);
     }
 
     #[test]
-    fn what_others_add_to_a_link_is_not_in_it() {
+    fn ignores_tracking_parameters() {
         let names = |query| pairs(query).map(|(name, _)| name).collect::<Vec<_>>();
         assert_eq!(
             names(

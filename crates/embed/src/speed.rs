@@ -3,7 +3,8 @@
 use raftglass_text as text;
 use std::fmt;
 
-/// Millionths of real time: an integer, so that equal speeds are equal.
+/// Playback speed: the ratio of virtual time to real time. Stored in millionths, so that comparisons are
+/// exact.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Speed(u32);
 
@@ -14,33 +15,34 @@ impl Speed {
     pub const REAL: Speed = Speed(1_000_000);
     /// Ten times as fast as real time.
     pub const MAX: Speed = Speed(10_000_000);
-    /// What a first visit starts with: a message is under way for half a second, a heartbeat comes every 2½.
+    /// The speed on a first visit, 1/50: a message takes about 0.5 s of real time, and heartbeats are 2.5 s
+    /// apart.
     pub const START: Speed = Speed(20_000);
 
-    /// The speed of so many millionths of real time; `None` out of range.
+    /// Creates a speed from millionths of real time. Returns `None` outside [`Speed::MIN`] to [`Speed::MAX`].
     #[must_use]
     pub fn from_millionths(millionths: u32) -> Option<Speed> {
         let speed = Speed(millionths);
         (Speed::MIN..=Speed::MAX).contains(&speed).then_some(speed)
     }
 
-    /// Millionths of real time.
+    /// Returns the speed in millionths of real time.
     #[must_use]
     pub fn millionths(self) -> u32 {
         self.0
     }
 
-    /// Reads `1/50`, `0.02`, `2` or `2.5`, with an `x` or `×` behind it or without; `None` for anything else and out
-    /// of range.
+    /// Parses a fraction or a decimal number such as `1/50`, `0.02` or `2.5`, optionally followed by `x` or
+    /// `×`. Returns `None` if the text is invalid or the speed is out of range.
     #[must_use]
-    pub fn parse(written: &str) -> Option<Speed> {
-        let number = written.trim().trim_end_matches(['x', '×']);
+    pub fn parse(input: &str) -> Option<Speed> {
+        let number = input.trim().trim_end_matches(['x', '×']);
         let millionths = match number.split_once('/') {
-            Some((one, below)) => {
-                let (one, below) = (decimal(one)?, decimal(below)?);
-                (one * 1_000_000).checked_add(below / 2)?.checked_div(below)?
+            Some((numerator, denominator)) => {
+                let (numerator, denominator) = (parse_millionths(numerator)?, parse_millionths(denominator)?);
+                (numerator * 1_000_000).checked_add(denominator / 2)?.checked_div(denominator)?
             }
-            None => decimal(number)?,
+            None => parse_millionths(number)?,
         };
         Speed::from_millionths(u32::try_from(millionths).ok()?)
     }
@@ -52,11 +54,11 @@ impl fmt::Display for Speed {
     }
 }
 
-/// A decimal number without sign or exponent, in millionths; digits beyond the sixth are cut.
-fn decimal(written: &str) -> Option<u64> {
-    let (whole, fraction) = written.split_once('.').unwrap_or((written, ""));
+/// Parses a decimal number without sign or exponent into millionths, truncating after six decimal places.
+fn parse_millionths(input: &str) -> Option<u64> {
+    let (whole, fraction) = input.split_once('.').unwrap_or((input, ""));
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    if written.len() > 16 || whole.is_empty() && fraction.is_empty() || !digits(whole) || !digits(fraction) {
+    if input.len() > 16 || whole.is_empty() && fraction.is_empty() || !digits(whole) || !digits(fraction) {
         return None;
     }
     let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
@@ -69,8 +71,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fractions_and_decimals_are_read() {
-        for (written, millionths) in [
+    fn parses_fractions_and_decimals() {
+        for (input, millionths) in [
             ("1/50", 20_000),
             ("0.02", 20_000),
             (".02", 20_000),
@@ -81,13 +83,13 @@ mod tests {
             ("10×", 10_000_000),
             ("3/2", 1_500_000),
         ] {
-            assert_eq!(Speed::parse(written).map(Speed::millionths), Some(millionths), "{written}");
+            assert_eq!(Speed::parse(input).map(Speed::millionths), Some(millionths), "{input}");
         }
     }
 
     #[test]
-    fn everything_else_is_refused() {
-        for written in [
+    fn rejects_invalid_and_out_of_range_speeds() {
+        for input in [
             "",
             "x",
             ".",
@@ -104,7 +106,7 @@ mod tests {
             "½",
             "9007199254740992",
         ] {
-            assert_eq!(Speed::parse(written), None, "{written}");
+            assert_eq!(Speed::parse(input), None, "{input}");
         }
     }
 }

@@ -1,16 +1,16 @@
-//! Light, dark, or as the system has it.
+//! The values of the `theme` URL parameter.
 
-use super::named::named;
+use super::named_enum::named;
 
 named! {
-    /// The colours of the page.
+    /// The color theme of the page.
     #[derive(Default)]
     pub enum Theme listed in ALL {
         /// Dark on light.
         Light = "light",
         /// Light on dark.
         Dark = "dark",
-        /// What the system prefers.
+        /// Follows the system preference.
         #[default]
         Auto = "auto",
     }

@@ -1,15 +1,16 @@
-//! A typed view of a world, for whoever draws or judges a cluster without knowing our types: host pages, the
-//! JavaScript API. Field names are the paper's, spelled as in Figure 2.
+//! Serializable snapshots of a simulated cluster, for host pages and the JavaScript API. Field names follow
+//! Figure 2 of the paper.
 //!
-//! Moments and lengths of time are virtual milliseconds, exact to the microsecond. Servers are called `S1`, messages
-//! `m17`, as in the script language. Numbers above 2^53 − 1, which only an edited disk has, are told as that.
+//! Times and durations are virtual milliseconds with microsecond precision. Server and message IDs are
+//! strings such as `S1` and `m17`, as in scripts. Numbers above 2^53 − 1, which occur only with an edited
+//! disk, are clamped to that value.
 //!
-//! A log is seen through a [`Window`], so that a view costs the same at entry 10 and at entry 100,000.
+//! A [`Window`] limits the log entries in a view, so its cost does not depend on the length of the logs.
 
 mod message;
 mod server;
 
-pub use message::{AppendReplyView, BodyView, Fate, MessageView};
+pub use message::{AppendReplyView, BodyView, MessageLoss, MessageView};
 pub use server::{DurableView, LogView, ProgressView, RoleName, ServerView, State, TimerView, WhyStopped};
 
 use raftglass_raft::{Entry, Index, Payload, ServerId, ServerSet};
@@ -17,41 +18,42 @@ use raftglass_sim::{LossReason, Micros, Span, Violation, World};
 use raftglass_text as text;
 use serde::Serialize;
 
-/// The largest integer that a number of JavaScript holds exactly.
-pub const LARGEST: u64 = (1 << 53) - 1;
+/// The largest safe integer in JavaScript, 2^53 − 1.
+pub const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
 
-/// A cluster at one moment.
+/// A serializable snapshot of a simulated cluster.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct View {
-    /// The number of the engine: same number, seed and actions, same digest.
+    /// The engine version. The same version, seed and actions give the same digest.
     pub engine: u32,
-    /// Where all chance comes from.
+    /// The random seed of the run.
     pub seed: u64,
     /// The virtual time in milliseconds; a run begins at 0.
     pub now: f64,
-    /// How many events have been processed.
+    /// Number of events processed.
     pub events: u64,
-    /// When the next event is due; `None` when nothing is going to happen any more.
+    /// Virtual time of the next event in milliseconds, or `None` if no event is scheduled.
     pub next_event: Option<f64>,
-    /// The rules of the paper that are off, in the words of the script language. With any of them, this is not Raft.
+    /// The disabled rules of the paper, as script settings. With any rule disabled, the algorithm is not
+    /// Raft.
     pub rules_off: Vec<String>,
     /// All servers, S1 first.
     pub servers: Vec<ServerView>,
-    /// The messages on their way, the oldest first.
+    /// The messages in flight, oldest first.
     pub messages: Vec<MessageView>,
-    /// The directions of links that are cut or slow.
+    /// The directed links that are cut or slow.
     pub links: Vec<LinkView>,
     /// Violations of safety properties, in the order in which they were found; at most 64.
     pub violations: Vec<ViolationView>,
 }
 
-/// Which entries of each log a view holds.
+/// The range of log entries to include in a view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Window {
-    /// The index of the first one; `None` for the last entries that there are.
+    /// Index of the first entry to include, or `None` for the last `count` entries.
     pub from: Option<u64>,
-    /// How many at most, of each log and of each message.
+    /// Maximum number of entries per log and per message.
     pub count: usize,
 }
 
@@ -59,7 +61,7 @@ pub struct Window {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EntryView {
-    /// Its place in the log, from 1 on.
+    /// One-based log index.
     pub index: u64,
     /// The term in which a leader received it.
     pub term: u64,
@@ -67,7 +69,7 @@ pub struct EntryView {
     pub command: Option<String>,
 }
 
-/// One direction of a link that is not whole.
+/// A directed network link that is cut or slow.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LinkView {
@@ -75,9 +77,9 @@ pub struct LinkView {
     pub from: String,
     /// The receiver.
     pub to: String,
-    /// Whether all that is sent there is lost.
+    /// Whether the link drops all messages.
     pub cut: bool,
-    /// What comes on top of the latency: the shortest and the longest, in milliseconds.
+    /// Minimum and maximum additional latency, in milliseconds.
     pub extra: [f64; 2],
 }
 
@@ -85,45 +87,46 @@ pub struct LinkView {
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ViolationView {
-    /// The name of the invariant: those of Figure 3, such as `LeaderCompleteness`, and what the rules imply.
+    /// The name of the invariant: a property of Figure 3, such as `LeaderCompleteness`, or one that the rules
+    /// imply.
     pub invariant: &'static str,
-    /// The server whose doing was seen.
+    /// The server that violated the invariant.
     pub server: String,
-    /// Those with whom it does not go together.
+    /// The other servers whose state conflicts with that of `server`.
     pub others: Vec<String>,
-    /// The term that it is about.
+    /// The term involved in the violation.
     pub term: u64,
-    /// The index that it is about; 0 where it is about none.
+    /// The log index involved in the violation, or 0 if there is none.
     pub index: u64,
-    /// When, in milliseconds.
+    /// Virtual time of the violation, in milliseconds.
     pub at: f64,
-    /// How many events had been processed.
+    /// Number of events processed when the violation was detected.
     pub event: u64,
 }
 
 impl Window {
-    /// What a view holds of each log if nothing else is asked for: the last 1,000 entries.
-    pub const USUAL: Window = Window::last(1_000);
+    /// The default window: the last 1,000 entries of each log.
+    pub const DEFAULT: Window = Window::last(1_000);
 
-    /// The last entries.
+    /// Creates a window over the last `count` entries.
     #[must_use]
     pub const fn last(count: usize) -> Window {
         Window { from: None, count }
     }
 
-    /// The index of the first entry of a log that ends at `last`.
-    fn first(self, last: Index) -> Index {
+    /// Returns the index of the first entry in the window, for a log that ends at `last`.
+    fn first_index(self, last: Index) -> Index {
         let count = u64::try_from(self.count).unwrap_or(u64::MAX);
         Index(self.from.unwrap_or_else(|| last.0.saturating_sub(count).saturating_add(1)).max(1))
     }
 }
 
 impl View {
-    /// What a world is now; of logs and messages only what a window shows.
+    /// Takes a snapshot of `world`. `window` limits the entries of logs and messages.
     #[must_use]
     pub fn of(world: &World, window: Window) -> View {
         let members = world.members();
-        let ways = members.iter().flat_map(|from| members.iter().map(move |to| (from, to)));
+        let pairs = members.iter().flat_map(|from| members.iter().map(move |to| (from, to)));
         View {
             engine: world.setup().engine,
             seed: world.setup().seed,
@@ -133,7 +136,7 @@ impl View {
             rules_off: text::safety::rules_off(world.setup()),
             servers: world.servers().map(|server| ServerView::of(server, world, window)).collect(),
             messages: world.in_flight().map(|flight| MessageView::of(flight, window)).collect(),
-            links: ways.filter_map(|(from, to)| LinkView::of(world, from, to)).collect(),
+            links: pairs.filter_map(|(from, to)| LinkView::of(world, from, to)).collect(),
             violations: world.violations().iter().map(ViolationView::from).collect(),
         }
     }
@@ -156,7 +159,7 @@ impl From<&Violation> for ViolationView {
         ViolationView {
             invariant: violation.invariant.name(),
             server: violation.server.to_string(),
-            others: names(violation.others),
+            others: server_names(violation.others),
             term: number(violation.term.0),
             index: number(violation.index.0),
             at: millis(violation.at),
@@ -173,7 +176,7 @@ impl EntryView {
     }
 }
 
-/// The command of an entry as text; `None` for a no-op.
+/// Returns the command of an entry as text, or `None` for a no-op.
 pub(super) fn command_of(payload: &Payload) -> Option<String> {
     match payload {
         Payload::Noop => None,
@@ -181,26 +184,27 @@ pub(super) fn command_of(payload: &Payload) -> Option<String> {
     }
 }
 
-/// Milliseconds. A run is far shorter than what a double holds exactly in microseconds.
+/// Converts a virtual time to milliseconds. Runs are far shorter than 2^53 microseconds, so microsecond
+/// precision is kept.
 #[must_use]
 pub fn millis(time: Micros) -> f64 {
     number(time.0) as f64 / 1000.0
 }
 
-/// A number that JavaScript holds exactly.
+/// Clamps `number` to the range of safe integers in JavaScript.
 #[doc(hidden)]
 pub fn number(number: u64) -> u64 {
-    number.min(LARGEST)
+    number.min(MAX_SAFE_INTEGER)
 }
 
-/// The names of servers, in order.
-pub(super) fn names(servers: ServerSet) -> Vec<String> {
+/// Returns the IDs of `servers` as strings, in ascending order.
+pub(super) fn server_names(servers: ServerSet) -> Vec<String> {
     servers.iter().map(|server| server.to_string()).collect()
 }
 
-/// Why a message did not arrive, in a word.
-pub(super) fn loss(why: LossReason) -> &'static str {
-    match why {
+/// Returns the API name of the reason why a message was lost.
+pub(super) fn loss_reason_name(reason: LossReason) -> &'static str {
+    match reason {
         LossReason::Chance => "chance",
         LossReason::Disconnected => "disconnected",
         LossReason::Cut => "cut",
@@ -213,3 +217,12 @@ pub(super) fn loss(why: LossReason) -> &'static str {
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{MAX_SAFE_INTEGER as LARGEST, MessageLoss as Fate};
+
+impl Window {
+    #[doc(hidden)]
+    pub const USUAL: Window = Self::DEFAULT;
+}

@@ -1,81 +1,84 @@
-//! What can happen, each kind with its fields.
+//! The kinds of event that are reported to host pages, with their fields.
 
-use super::facts::{Facts, facts};
-use crate::view::{ViolationView, WhyStopped, command_of, loss, names, number};
+use super::decision_facts::{Facts, facts};
+use crate::view::{ViolationView, WhyStopped, command_of, loss_reason_name, number, server_names};
 use raftglass_node::kv::RequestTag;
 use raftglass_raft::{Decision, DurableId, Ignored, ServerId, Timer};
 use raftglass_script::script;
 use raftglass_sim::{Action, Gist, HappeningKind, MessageSummary};
 use serde::Serialize;
 
-/// What happened, with its fields. In JavaScript `kind` says which.
+/// The kind of an event and its fields. The variant name is serialized as the `kind` property.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "camelCase", rename_all_fields = "camelCase")]
 #[expect(missing_docs, reason = "the fields have the paper's names")]
 pub enum EventKind {
     /// A server starts an election (§5.2).
     Election { server: String, term: u64, majority: usize },
-    /// A candidate has a majority of votes, and leads (§5.2).
+    /// A candidate wins a majority of the votes and becomes the leader (§5.2).
     Leader { server: String, term: u64, votes: Vec<String> },
-    /// A server adopts a newer term (§5.1).
+    /// A server adopts a higher term from a message of `shown_by` (§5.1).
     Term { server: String, from: u64, to: u64, shown_by: String },
-    /// A server gives its vote (§5.2, §5.4.1).
+    /// A server grants its vote (§5.2, §5.4.1).
     Vote { server: String, candidate: String, term: u64 },
-    /// A server's commitIndex rises: a leader's by counting copies, a follower's by what its leader says (§5.3).
+    /// A server's commitIndex advances (§5.3). `counted` is `true` if a leader counted replicas, and `false`
+    /// if a follower adopted leaderCommit.
     Commit { server: String, from: u64, to: u64, counted: bool },
-    /// A server decides something else.
+    /// A server makes a decision that has no dedicated event kind.
     Decision { server: String, decision: &'static str, facts: Facts },
-    /// A message leaves its sender.
-    Sent { message: Passing },
+    /// A message is sent.
+    Sent { message: EventMessage },
     /// A message is received.
-    Delivered { message: Passing },
-    /// A message will not arrive.
-    Lost { message: Passing, why: &'static str },
-    /// A message never leaves: what it claims cannot become durable any more.
+    Delivered { message: EventMessage },
+    /// A message is lost, for the reason `why`.
+    Lost { message: EventMessage, why: &'static str },
+    /// An outgoing message is discarded, because the state that it depends on can no longer become durable.
     Withheld { message_kind: &'static str, from: String, to: String },
-    /// A timer runs out, or is made to: `election` or `heartbeat`.
+    /// A timer expires or is fired by an action. `timer` is `election` or `heartbeat`.
     Timeout { server: String, timer: &'static str },
-    /// A write is on the disk for certain, and this is what the disk holds.
+    /// A write becomes durable. The fields are the resulting state on the disk.
     Durable { server: String, current_term: u64, voted_for: Option<String>, last_index: u64, last_term: u64 },
-    /// A committed entry is handed to the service, which answers; both are `None` for a no-op.
+    /// A committed entry is applied to the state machine. `command` and `answer` are `None` for a no-op.
     Applied { server: String, index: u64, term: u64, command: Option<String>, answer: Option<String> },
-    /// A leader takes a client's command as this entry.
+    /// A leader appends a client's command to its log at this index.
     Proposed { server: String, index: u64, term: u64 },
-    /// A client that asks until it is answered does something, or something is done for it (§8).
+    /// A retrying client's command makes progress: it is started, sent, accepted, answered or abandoned (§8).
     Client { client: String, serial: u64 },
-    /// A server stops.
+    /// A server stops because of a crash or a disk error.
     Crash { server: String, why: WhyStopped },
-    /// A crash has cut a write short.
+    /// A crash interrupted a disk write.
     Torn { server: String },
-    /// A server does not start: what its disk holds makes no sense.
+    /// A server refuses to start, because its disk is corrupt.
     Refused { server: String },
-    /// A server is made from its disk for the first time.
+    /// A server starts for the first time.
     Start { server: String, incarnation: u32 },
-    /// A server is made anew from its disk.
+    /// A server restarts from its disk.
     Restart { server: String, incarnation: u32 },
-    /// A server is cut off.
+    /// A server is disconnected from the network.
     Disconnect { server: String },
-    /// A server is connected again.
+    /// A server is reconnected to the network.
     Connect { server: String },
-    /// A disk is changed from outside.
+    /// A server's disk is modified externally.
     Disk { server: String },
-    /// Something is done to network, message, server or disk: the line of the script language.
+    /// An action is applied to the network, a message, a server or a disk. `line` is the action in script
+    /// syntax.
     Action { line: String },
-    /// Everything is restarted at once, as by a reload of the page.
+    /// All servers restart at once, as on a page reload.
     Reload {},
     /// A safety property of Raft is violated.
     Violation(ViolationView),
-    /// So many happenings before the next one were forgotten before anybody asked.
+    /// The cluster discarded `count` events before they were polled.
     Missed { count: u64 },
 }
 
-/// A message that passes by, with its ends. While it is on its way, the view has all of it.
+/// A summary of a message in a `sent`, `delivered` or `lost` event. A `MessageView` has the full contents
+/// while the message is in flight.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Passing {
-    /// Its name, `m17`.
+pub struct EventMessage {
+    /// The message ID, such as `m17`.
     pub id: String,
-    /// Its kind, as the paper names it, with `Reply` behind it for an answer.
+    /// The RPC name from the paper, with the suffix `Reply` for a reply.
     pub kind: &'static str,
     /// The sender.
     pub from: String,
@@ -83,19 +86,23 @@ pub struct Passing {
     pub to: String,
     /// The sender's currentTerm.
     pub term: u64,
-    /// What it says in a word: `asks`, `heartbeat`, `agrees` or `refuses`.
+    /// One-word summary of the contents: `asks`, `heartbeat`, `agrees` or `refuses`.
     pub says: &'static str,
 }
 
 impl EventKind {
-    /// What a happening of a world is.
+    /// Converts a simulator event.
     #[must_use]
-    pub fn of(what: &HappeningKind) -> EventKind {
-        match what {
-            HappeningKind::Decided { server, decision } => EventKind::decided(server.to_string(), decision),
+    pub fn of(kind: &HappeningKind) -> EventKind {
+        match kind {
+            HappeningKind::Decided { server, decision } => {
+                EventKind::from_decision(server.to_string(), decision)
+            }
             HappeningKind::Sent(trip) => EventKind::Sent { message: trip.into() },
             HappeningKind::Delivered(trip) => EventKind::Delivered { message: trip.into() },
-            HappeningKind::Lost { trip, why } => EventKind::Lost { message: trip.into(), why: loss(*why) },
+            HappeningKind::Lost { trip, why } => {
+                EventKind::Lost { message: trip.into(), why: loss_reason_name(*why) }
+            }
             HappeningKind::Withheld { kind, from, to } => {
                 EventKind::Withheld { message_kind: kind.name(), from: from.to_string(), to: to.to_string() }
             }
@@ -129,9 +136,9 @@ impl EventKind {
             HappeningKind::Disconnected { server } => EventKind::Disconnect { server: server.to_string() },
             HappeningKind::Connected { server } => EventKind::Connect { server: server.to_string() },
             HappeningKind::DiskChanged { server } => EventKind::Disk { server: server.to_string() },
-            HappeningKind::Done(action) => EventKind::Action { line: released_line(action) },
-            // Under the name that it had before there was a sentence for it.
-            HappeningKind::VoteRefused { candidate, voter, .. } => EventKind::decided(
+            HappeningKind::Done(action) => EventKind::Action { line: api_action_line(action) },
+            // For compatibility, reported as the `ignore` decision that it was in earlier releases.
+            HappeningKind::VoteRefused { candidate, voter, .. } => EventKind::from_decision(
                 candidate.to_string(),
                 &Decision::Ignore { from: *voter, because: Ignored::NothingNew },
             ),
@@ -139,14 +146,14 @@ impl EventKind {
         }
     }
 
-    /// What a server has decided.
-    fn decided(server: String, decision: &Decision) -> EventKind {
+    /// Converts a server's decision.
+    fn from_decision(server: String, decision: &Decision) -> EventKind {
         match *decision {
             Decision::Campaign { term, majority, .. } => {
                 EventKind::Election { server, term: number(term.0), majority }
             }
             Decision::BecomeLeader { term, votes } => {
-                EventKind::Leader { server, term: number(term.0), votes: names(votes) }
+                EventKind::Leader { server, term: number(term.0), votes: server_names(votes) }
             }
             Decision::AdoptTerm { from, to, shown_by } => EventKind::Term {
                 server,
@@ -163,26 +170,34 @@ impl EventKind {
             Decision::FollowCommit { from, to, .. } => {
                 EventKind::Commit { server, from: number(from.0), to: number(to.0), counted: false }
             }
-            Decision::AskBeforeCampaign { .. } => EventKind::other(server, "askBeforeCampaign", decision),
-            Decision::GrantPreVote { .. } => EventKind::other(server, "grantPreVote", decision),
-            Decision::LoseQuorum { .. } => EventKind::other(server, "loseQuorum", decision),
-            Decision::HandOver { .. } => EventKind::other(server, "handOver", decision),
-            Decision::KeepLeadership { .. } => EventKind::other(server, "keepLeadership", decision),
-            Decision::ServeRead { .. } => EventKind::other(server, "serveRead", decision),
-            Decision::RefuseVote { .. } => EventKind::other(server, "refuseVote", decision),
-            Decision::CountVote { .. } => EventKind::other(server, "countVote", decision),
-            Decision::AcceptLeader { .. } => EventKind::other(server, "acceptLeader", decision),
-            Decision::AcceptEntries { .. } => EventKind::other(server, "acceptEntries", decision),
-            Decision::Truncate { .. } => EventKind::other(server, "truncate", decision),
-            Decision::RefuseEntries { .. } => EventKind::other(server, "refuseEntries", decision),
-            Decision::RefuseStaleTerm { .. } => EventKind::other(server, "refuseStaleTerm", decision),
-            Decision::BackUp { .. } => EventKind::other(server, "backUp", decision),
-            Decision::WaitForOwnTerm { .. } => EventKind::other(server, "waitForOwnTerm", decision),
-            Decision::Ignore { .. } => EventKind::other(server, "ignore", decision),
+            Decision::AskBeforeCampaign { .. } => {
+                EventKind::generic_decision(server, "askBeforeCampaign", decision)
+            }
+            Decision::GrantPreVote { .. } => EventKind::generic_decision(server, "grantPreVote", decision),
+            Decision::LoseQuorum { .. } => EventKind::generic_decision(server, "loseQuorum", decision),
+            Decision::HandOver { .. } => EventKind::generic_decision(server, "handOver", decision),
+            Decision::KeepLeadership { .. } => {
+                EventKind::generic_decision(server, "keepLeadership", decision)
+            }
+            Decision::ServeRead { .. } => EventKind::generic_decision(server, "serveRead", decision),
+            Decision::RefuseVote { .. } => EventKind::generic_decision(server, "refuseVote", decision),
+            Decision::CountVote { .. } => EventKind::generic_decision(server, "countVote", decision),
+            Decision::AcceptLeader { .. } => EventKind::generic_decision(server, "acceptLeader", decision),
+            Decision::AcceptEntries { .. } => EventKind::generic_decision(server, "acceptEntries", decision),
+            Decision::Truncate { .. } => EventKind::generic_decision(server, "truncate", decision),
+            Decision::RefuseEntries { .. } => EventKind::generic_decision(server, "refuseEntries", decision),
+            Decision::RefuseStaleTerm { .. } => {
+                EventKind::generic_decision(server, "refuseStaleTerm", decision)
+            }
+            Decision::BackUp { .. } => EventKind::generic_decision(server, "backUp", decision),
+            Decision::WaitForOwnTerm { .. } => {
+                EventKind::generic_decision(server, "waitForOwnTerm", decision)
+            }
+            Decision::Ignore { .. } => EventKind::generic_decision(server, "ignore", decision),
         }
     }
 
-    fn other(server: String, name: &'static str, decision: &Decision) -> EventKind {
+    fn generic_decision(server: String, name: &'static str, decision: &Decision) -> EventKind {
         EventKind::Decision { server, decision: name, facts: facts(decision) }
     }
 
@@ -209,9 +224,9 @@ impl EventKind {
     }
 }
 
-impl From<&MessageSummary> for Passing {
-    fn from(trip: &MessageSummary) -> Passing {
-        Passing {
+impl From<&MessageSummary> for EventMessage {
+    fn from(trip: &MessageSummary) -> EventMessage {
+        EventMessage {
             id: trip.id.to_string(),
             kind: trip.kind.name(),
             from: trip.from.to_string(),
@@ -234,8 +249,9 @@ fn timer_name(timer: Timer) -> &'static str {
     }
 }
 
-/// An action as programs know it: these two have newer names in scripts, which read both.
-fn released_line(action: &Action) -> String {
+/// Formats an action for the API. For compatibility, `fake-fsync` and `real-fsync` keep their original names,
+/// which scripts also accept.
+fn api_action_line(action: &Action) -> String {
     match action {
         Action::Lie { server } => format!("disk {server} lie"),
         Action::Sync { server } => format!("disk {server} sync"),

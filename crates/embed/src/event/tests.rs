@@ -1,12 +1,12 @@
-//! A run's events: each once, in order, none lost.
+//! Tests that a `Watch` returns each event once and in order.
 
 use super::*;
 use raftglass_script::script::{Runner, Script};
 use raftglass_sim::{Action, Setup};
 use serde_json::{Value, json};
 
-/// All events of a script, looked for after each thing that it does.
-fn told(text: &str) -> Vec<Event> {
+/// Runs a script and returns all its events, polling after each step.
+fn collect_events(text: &str) -> Vec<Event> {
     let script = Script::parse(text).expect("a script");
     let mut world = script.world().expect("a world");
     let (mut runner, mut watch) = (Runner::new(&script), Watch::new());
@@ -17,13 +17,13 @@ fn told(text: &str) -> Vec<Event> {
     events
 }
 
-fn plain(events: &[Event]) -> Vec<Value> {
+fn to_json(events: &[Event]) -> Vec<Value> {
     events.iter().map(|event| serde_json::to_value(event).expect("plain data")).collect()
 }
 
 #[test]
 fn every_event_comes_once_and_in_order() {
-    let events = told(include_str!("../../../../tests/scripts/figure_8_without_its_rule.raft"));
+    let events = collect_events(include_str!("../../../../tests/scripts/figure_8_without_its_rule.raft"));
     let numbers: Vec<u64> = events.iter().map(|event| event.number).collect();
     assert_eq!(numbers, (1..=events.len() as u64).collect::<Vec<_>>());
     assert!(events.is_sorted_by(|one, next| one.at <= next.at && one.step <= next.step));
@@ -39,8 +39,8 @@ fn every_event_comes_once_and_in_order() {
 }
 
 #[test]
-fn an_election_and_a_commit_are_told_by_their_names() {
-    let events = plain(&told(
+fn election_and_commit_events_have_expected_fields() {
+    let events = to_json(&collect_events(
         "raftglass servers=3\nelect S1\npropose S1 \"set x 5\"\nwait until all commit 2\ncrash S1\nrestart S1",
     ));
     let find = |kind: &str| events.iter().find(|event| event["kind"] == kind).expect(kind);
@@ -63,7 +63,7 @@ fn an_election_and_a_commit_are_told_by_their_names() {
 }
 
 #[test]
-fn who_asks_late_learns_how_much_is_missing() {
+fn late_poll_reports_missed_count() {
     let mut world = World::new(Setup::new(1, 5)).expect("a world");
     let mut watch = Watch::from_now(&world);
     world.advance_to(Micros::from_millis(10_000));
@@ -74,11 +74,11 @@ fn who_asks_late_learns_how_much_is_missing() {
 }
 
 #[test]
-fn who_comes_later_hears_only_what_comes_then() {
+fn from_now_skips_earlier_events() {
     let mut world = World::new(Setup::new(1, 3)).expect("a world");
     let mut watch = Watch::from_now(&world);
     assert!(watch.take(&world).is_empty());
     let server = raftglass_raft::ServerId::new(1).expect("S1");
     world.act(Action::Crash { server }).expect("it runs");
-    assert_eq!(plain(&watch.take(&world))[0]["kind"], "crash");
+    assert_eq!(to_json(&watch.take(&world))[0]["kind"], "crash");
 }

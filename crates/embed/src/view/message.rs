@@ -1,15 +1,15 @@
-//! Messages on their way, with the arguments and results of Figure 2.
+//! Views of messages in flight, with the RPC arguments and results of Figure 2.
 
-use super::{EntryView, Window, loss, millis, number};
+use super::{EntryView, Window, loss_reason_name, millis, number};
 use raftglass_raft::{AppendReply, Body, Entries, EntryId, Index, ServerId};
 use raftglass_sim::InFlight;
 use serde::Serialize;
 
-/// A message on its way.
+/// A snapshot of a message in flight.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MessageView {
-    /// Its name, `m17`, as a script can have it: `drop m17`.
+    /// The message ID, such as `m17`, which scripts accept: `drop m17`.
     pub id: String,
     /// The sender.
     pub from: String,
@@ -17,35 +17,36 @@ pub struct MessageView {
     pub to: String,
     /// The sender's currentTerm.
     pub term: u64,
-    /// When it was sent; of one that was held, so much later.
+    /// Virtual time of sending in milliseconds, shifted by any time for which the message was held.
     pub sent: f64,
-    /// When it arrives, or would.
+    /// Scheduled arrival time in virtual milliseconds, even if the message will be lost.
     pub arrives: f64,
-    /// When and why the network will lose it, which is known from its sending on; `None` if it gets through.
-    pub lost: Option<Fate>,
-    /// Whether it is held where it is.
+    /// The scheduled loss of the message, which is decided when it is sent, or `None` if it will arrive.
+    pub lost: Option<MessageLoss>,
+    /// Whether the message is held in the network.
     pub held: bool,
-    /// Whether it is a copy that the network has made.
+    /// Whether the message is a duplicate created by the network.
     pub copy: bool,
-    /// Its kind, and what it says.
+    /// The message kind and its fields.
     #[serde(flatten)]
     pub body: BodyView,
 }
 
-/// How a message ends before it arrives.
+/// The time and reason of a message's scheduled loss.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Fate {
-    /// When, in milliseconds.
+pub struct MessageLoss {
+    /// Virtual time of the loss, in milliseconds.
     pub at: f64,
-    /// Why: `chance`, `disconnected`, `cut`.
+    /// The reason: `chance`, `disconnected` or `cut`.
     pub why: &'static str,
 }
 
-/// What a message says (Figure 2, RequestVote RPC and AppendEntries RPC; the others belong to options).
+/// The kind and fields of a message: the RequestVote and AppendEntries RPCs of Figure 2, and the messages of
+/// optional extensions.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all_fields = "camelCase")]
-#[expect(missing_docs, reason = "the paper's own names; sim::Message says more")]
+#[expect(missing_docs, reason = "the paper's own names; documented in sim::Message")]
 pub enum BodyView {
     RequestVote {
         candidate_id: String,
@@ -59,7 +60,7 @@ pub enum BodyView {
         leader_id: String,
         prev_log_index: u64,
         prev_log_term: u64,
-        /// How many entries it carries, of which the view may hold fewer.
+        /// Total number of entries in the message. `entries` may be truncated to the window.
         entry_count: usize,
         entries: Vec<EntryView>,
         leader_commit: u64,
@@ -82,24 +83,24 @@ pub enum BodyView {
     },
 }
 
-/// The answer to an AppendEntries.
+/// The fields of an AppendEntries reply.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AppendReplyView {
-    /// Whether the follower's log holds what was sent.
+    /// Whether the follower accepted the request.
     pub success: bool,
-    /// Up to where the logs are known to be equal; `None` if it is refused.
+    /// The highest index up to which the logs are known to match, or `None` if the request was rejected.
     pub match_index: Option<u64>,
-    /// prevLogIndex of what does not fit; `None` if it fits, or the term was too old.
+    /// The prevLogIndex that did not match, or `None` on success or a stale term.
     pub prev_log_index: Option<u64>,
-    /// The term that the follower has there; `None` past its end.
+    /// On a mismatch, the term of the follower's entry at prevLogIndex, or `None` if its log is shorter.
     pub conflict_term: Option<u64>,
-    /// The first index of that term, or the one after the follower's last entry.
+    /// On a mismatch, the first index of `conflict_term`, or the index after the follower's last entry.
     pub first_index: Option<u64>,
 }
 
 impl MessageView {
-    /// A message; of its entries only as many as a window has.
+    /// Creates the view of a message in flight, with at most `window.count` entries.
     #[must_use]
     pub fn of(flight: &InFlight, window: Window) -> MessageView {
         let message = &flight.message;
@@ -110,7 +111,10 @@ impl MessageView {
             term: number(message.term.0),
             sent: millis(flight.sent),
             arrives: millis(flight.arrives),
-            lost: flight.doomed.map(|doom| Fate { at: millis(doom.at), why: loss(doom.why) }),
+            lost: flight.doomed.map(|scheduled| MessageLoss {
+                at: millis(scheduled.at),
+                why: loss_reason_name(scheduled.why),
+            }),
             held: flight.held.is_some(),
             copy: flight.copy,
             body: BodyView::of(message.from, &message.body, window),
@@ -122,7 +126,7 @@ impl BodyView {
     fn of(from: ServerId, body: &Body, window: Window) -> BodyView {
         match body {
             Body::RequestVote { last_log } => {
-                let (last_log_index, last_log_term) = both(*last_log);
+                let (last_log_index, last_log_term) = index_and_term(*last_log);
                 BodyView::RequestVote { candidate_id: from.to_string(), last_log_index, last_log_term }
             }
             Body::RequestVoteReply { vote_granted } => {
@@ -133,7 +137,7 @@ impl BodyView {
             }
             Body::AppendEntriesReply(reply) => BodyView::AppendEntriesReply(AppendReplyView::from(reply)),
             Body::PreVote { last_log } => {
-                let (last_log_index, last_log_term) = both(*last_log);
+                let (last_log_index, last_log_term) = index_and_term(*last_log);
                 BodyView::PreVote { candidate_id: from.to_string(), last_log_index, last_log_term }
             }
             Body::PreVoteReply { vote_granted } => BodyView::PreVoteReply { vote_granted: *vote_granted },
@@ -150,7 +154,7 @@ impl BodyView {
         leader_commit: Index,
         window: Window,
     ) -> BodyView {
-        let (prev_log_index, prev_log_term) = both(prev_log);
+        let (prev_log_index, prev_log_term) = index_and_term(prev_log);
         let shown = entries.iter().take(window.count).enumerate();
         BodyView::AppendEntries {
             leader_id: from.to_string(),
@@ -158,7 +162,7 @@ impl BodyView {
             prev_log_term,
             entry_count: entries.len(),
             entries: shown
-                .map(|(place, entry)| EntryView::of(prev_log.index.plus(place + 1), entry))
+                .map(|(offset, entry)| EntryView::of(prev_log.index.plus(offset + 1), entry))
                 .collect(),
             leader_commit: number(leader_commit.0),
         }
@@ -189,7 +193,6 @@ impl From<&AppendReply> for AppendReplyView {
     }
 }
 
-/// Index and term.
-fn both(id: EntryId) -> (u64, u64) {
+fn index_and_term(id: EntryId) -> (u64, u64) {
     (number(id.index.0), number(id.term.0))
 }

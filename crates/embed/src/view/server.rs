@@ -1,79 +1,79 @@
-//! A server as Figure 2 has it, with what its disk holds and its timers.
+//! Views of a server: the state of Figure 2, the durable state and the timers.
 
-use super::{EntryView, Window, millis, names, number};
+use super::{EntryView, Window, millis, number, server_names};
 use raftglass_raft::{Durable, Log, Raft, Role};
 use raftglass_sim::{Armed, Server, StopReason, World};
 use raftglass_text as text;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// A server.
+/// A serializable snapshot of one server.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ServerView {
-    /// Its name, `S1`.
+    /// The server ID, such as `S1`.
     pub id: String,
-    /// Whether it runs.
+    /// Whether the server is running, paused or stopped.
     pub state: State,
-    /// Why it is stopped; `None` while it runs.
+    /// The reason why the server is stopped, or `None` if it is not.
     pub stopped: Option<WhyStopped>,
-    /// What its disk holds that makes no sense, as a sentence, if it refuses to start.
+    /// A description of the disk corruption, if the server refuses to start.
     pub corruption: Option<String>,
-    /// Follower, candidate or leader; `None` while it is stopped.
+    /// The server's role, or `None` while it is stopped.
     pub role: Option<RoleName>,
-    /// The latest term that it has seen; of a stopped one, on its disk.
+    /// currentTerm, read from the disk if the server is stopped.
     pub current_term: u64,
-    /// Who has its vote in this term.
+    /// votedFor: the candidate that received the server's vote in the current term.
     pub voted_for: Option<String>,
-    /// Its log in memory; of a stopped one, on its disk.
+    /// The in-memory log, or the log on the disk if the server is stopped.
     pub log: LogView,
-    /// The highest entry that it knows to be committed; 0 while it is stopped.
+    /// Index of the highest entry known to be committed, or 0 while the server is stopped.
     pub commit_index: u64,
-    /// The highest entry that it has applied; 0 while it is stopped.
+    /// Index of the highest applied entry, or 0 while the server is stopped.
     pub last_applied: u64,
-    /// The leader of its term, as far as it knows.
+    /// The leader of the current term, if the server knows it.
     pub leader: Option<String>,
-    /// Who has voted for it, if it is a candidate.
+    /// For a candidate, the servers that have voted for it.
     pub votes: Option<Vec<String>>,
-    /// What it knows of its followers, if it leads.
+    /// For a leader, the replication progress of each follower, keyed by server ID.
     pub followers: Option<BTreeMap<String, ProgressView>>,
-    /// What is on its disk for certain.
+    /// The state that is durable on the server's disk.
     pub durable: DurableView,
-    /// Its election timer, if that runs.
+    /// The election timer, if it is running.
     pub election_timer: Option<TimerView>,
-    /// Its heartbeat timer, if that runs.
+    /// The heartbeat timer, if it is running.
     pub heartbeat_timer: Option<TimerView>,
-    /// Whether its timers stand still.
+    /// Whether the server's timers are frozen.
     pub frozen: bool,
-    /// Whether it is connected to the network; links can be cut besides.
+    /// Whether the server is connected to the network. Individual links may still be cut.
     pub connected: bool,
-    /// How often it has been made from its disk, from 1 on.
+    /// Number of times the server has been started, beginning at 1.
     pub incarnation: u32,
 }
 
-/// Whether a server runs.
+/// The execution state of a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum State {
-    /// It does.
+    /// The server is running.
     Running,
-    /// It gets no time to run: all that is for it waits.
+    /// The server is suspended: its timers, messages and disk writes wait until it resumes.
     Paused,
-    /// It does not.
+    /// The server is stopped.
     Stopped,
 }
 
-/// Why a server does not run.
+/// The reason why a server is stopped.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum WhyStopped {
-    /// It was made to crash.
+    /// The server was crashed by an action.
     Crashed,
-    /// A write to its disk was in error.
+    /// A disk write failed.
     DiskFailed,
-    /// Its disk had no room for a write.
+    /// The disk had no space for a write.
     DiskFull,
-    /// What its disk holds cannot be what it had written, so it refuses to start.
+    /// The disk is corrupt, so the server refuses to start.
     Corrupt,
 }
 
@@ -81,37 +81,37 @@ pub enum WhyStopped {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum RoleName {
-    /// Answers candidates and leaders.
+    /// Responds to candidates and leaders.
     Follower,
-    /// Asks for votes.
+    /// Requests votes.
     Candidate,
-    /// Takes commands and replicates them.
+    /// Accepts commands and replicates them.
     Leader,
 }
 
-/// A log, through a window.
+/// A server's log, limited to the entries in a [`Window`].
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LogView {
     /// The index of the last entry; 0 for an empty log.
     pub last_index: u64,
-    /// Its term; 0 for an empty log.
+    /// The term of the last entry; 0 for an empty log.
     pub last_term: u64,
-    /// The entries that the window shows.
+    /// The entries within the window.
     pub entries: Vec<EntryView>,
 }
 
-/// What a leader knows of a follower (Figure 2, Volatile state on leaders).
+/// A leader's replication progress for one follower (Figure 2, Volatile state on leaders).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ProgressView {
-    /// The next entry to send.
+    /// Index of the next entry to send to the follower.
     pub next_index: u64,
-    /// The highest entry known to be replicated there.
+    /// Index of the highest entry known to be replicated on the follower.
     pub match_index: u64,
 }
 
-/// What is on a server's disk for certain (Figure 2, Persistent state).
+/// The state that is durable on a server's disk (Figure 2, Persistent state).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DurableView {
@@ -121,27 +121,27 @@ pub struct DurableView {
     pub voted_for: Option<String>,
     /// The index of the last entry; 0 for an empty log.
     pub last_index: u64,
-    /// Its term; 0 for an empty log.
+    /// The term of the last entry; 0 for an empty log.
     pub last_term: u64,
 }
 
-/// A timer that runs, in virtual milliseconds.
+/// A running timer.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TimerView {
-    /// Since when.
+    /// Virtual time at which the timer was started, in milliseconds.
     pub since: f64,
-    /// When it runs out.
+    /// Virtual time at which the timer fires, in milliseconds.
     pub fires: f64,
 }
 
 impl ServerView {
-    /// A server of a world; of its log what a window shows.
+    /// Takes a snapshot of a server in `world`, with the log entries in `window`.
     #[must_use]
     pub fn of(server: &Server, world: &World, window: Window) -> ServerView {
         let disk = server.disk().durable();
         let raft = server.raft();
-        let (stopped, corruption) = stopped(server);
+        let (stopped, corruption) = stop_reason(server);
         ServerView {
             id: server.id().to_string(),
             state: match (raft, server.paused()) {
@@ -170,8 +170,8 @@ impl ServerView {
     }
 }
 
-/// Why a server is stopped, and what is wrong with its disk.
-fn stopped(server: &Server) -> (Option<WhyStopped>, Option<String>) {
+/// Returns the reason why a server is stopped, and a description of any disk corruption.
+fn stop_reason(server: &Server) -> (Option<WhyStopped>, Option<String>) {
     let raftglass_sim::State::Stopped(reason) = server.state() else { return (None, None) };
     match reason {
         StopReason::Crashed => (Some(WhyStopped::Crashed), None),
@@ -183,7 +183,7 @@ fn stopped(server: &Server) -> (Option<WhyStopped>, Option<String>) {
 
 fn votes(raft: &Raft) -> Option<Vec<String>> {
     match raft.role() {
-        Role::Candidate(candidate) => Some(names(candidate.votes())),
+        Role::Candidate(candidate) => Some(server_names(candidate.votes())),
         Role::Follower(_) | Role::Leader(_) => None,
     }
 }
@@ -212,7 +212,7 @@ impl From<&Role> for RoleName {
 
 impl LogView {
     fn of(log: &Log, window: Window) -> LogView {
-        let entries = log.iter_from(window.first(log.last_index())).take(window.count);
+        let entries = log.iter_from(window.first_index(log.last_index())).take(window.count);
         LogView {
             last_index: number(log.last().index.0),
             last_term: number(log.last().term.0),

@@ -1,4 +1,4 @@
-//! The views of small worlds as host pages have them, and how large those of long ones are.
+//! Tests of the serialized views, and of the windowing of long logs.
 
 use super::*;
 use raftglass_script::script::{self, Script};
@@ -9,14 +9,14 @@ fn world(text: &str) -> World {
     script::run(&Script::parse(text).expect("a script")).expect("it runs")
 }
 
-fn seen(world: &World, window: Window) -> Value {
+fn view_json(world: &World, window: Window) -> Value {
     serde_json::to_value(View::of(world, window)).expect("plain data")
 }
 
 #[test]
-fn a_leader_is_told_with_the_names_of_figure_2() {
+fn leader_view_uses_figure_2_names() {
     let world = world("raftglass servers=3\nelect S1\npropose S1 \"set x 5\"\nwait until all commit 2");
-    let view = seen(&world, Window::USUAL);
+    let view = view_json(&world, Window::DEFAULT);
     let leader = &view["servers"][0];
     assert_eq!(leader["id"], "S1");
     assert_eq!(leader["state"], "running");
@@ -35,12 +35,12 @@ fn a_leader_is_told_with_the_names_of_figure_2() {
 }
 
 #[test]
-fn messages_on_their_way_have_the_arguments_of_their_rpc() {
+fn messages_in_flight_have_rpc_arguments() {
     let mut world =
         world("raftglass servers=3\nelect S1\nwait until all commit 1\nwait 1s\npropose S1 \"a\"");
     let mut of_kind = |kind: &str, holds: fn(&Value) -> bool| {
         for _ in 0..1_000 {
-            let view = seen(&world, Window::USUAL);
+            let view = view_json(&world, Window::DEFAULT);
             let messages = view["messages"].as_array().expect("a list");
             let found = messages.iter().find(|message| message["kind"] == kind && holds(message));
             if let Some(found) = found {
@@ -51,23 +51,23 @@ fn messages_on_their_way_have_the_arguments_of_their_rpc() {
         }
         panic!("no {kind}");
     };
-    let asked = of_kind("AppendEntries", |message| message["entryCount"] == 1);
+    let request = of_kind("AppendEntries", |message| message["entryCount"] == 1);
     assert_eq!(
-        (&asked["leaderId"], &asked["prevLogIndex"], &asked["prevLogTerm"], &asked["leaderCommit"]),
+        (&request["leaderId"], &request["prevLogIndex"], &request["prevLogTerm"], &request["leaderCommit"]),
         (&json!("S1"), &json!(1), &json!(1), &json!(1))
     );
-    assert_eq!(asked["entries"], json!([{ "index": 2, "term": 1, "command": "a" }]));
-    let answer = of_kind("AppendEntriesReply", |message| message["matchIndex"] == 2);
-    assert_eq!((&answer["success"], &answer["conflictTerm"]), (&json!(true), &Value::Null));
+    assert_eq!(request["entries"], json!([{ "index": 2, "term": 1, "command": "a" }]));
+    let reply = of_kind("AppendEntriesReply", |message| message["matchIndex"] == 2);
+    assert_eq!((&reply["success"], &reply["conflictTerm"]), (&json!(true), &Value::Null));
 }
 
 #[test]
-fn what_is_wrong_is_told_and_why() {
+fn view_reports_faults_and_disabled_rules() {
     let world = world(
         "raftglass servers=3 commit-only-current-term=off\ncut S1 S2\nslow S2 S3 20..50ms\ndisconnect S3
 crash S1\ndisk S1 set \"state\" \"nonsense\"\nrestart S1\npause S2",
     );
-    let view = seen(&world, Window::USUAL);
+    let view = view_json(&world, Window::DEFAULT);
     assert_eq!(view["rulesOff"], json!(["commit-only-current-term=off"]));
     assert_eq!(
         view["links"],
@@ -83,9 +83,9 @@ crash S1\ndisk S1 set \"state\" \"nonsense\"\nrestart S1\npause S2",
 }
 
 #[test]
-fn violations_are_told_with_their_evidence() {
+fn view_reports_violations() {
     let text = include_str!("../../../../tests/scripts/figure_8_without_its_rule.raft");
-    let view = seen(&world(text), Window::USUAL);
+    let view = view_json(&world(text), Window::DEFAULT);
     let violations = view["violations"].as_array().expect("a list");
     let first = violations.first().expect("Figure 8 breaks something");
     assert_eq!((&first["invariant"], &first["server"]), (&json!("CommitOwnTerm"), &json!("S1")));
@@ -93,7 +93,7 @@ fn violations_are_told_with_their_evidence() {
 }
 
 #[test]
-fn a_long_log_is_seen_through_a_window() {
+fn window_limits_log_entries() {
     let mut world = World::new(Setup::new(1, 1)).expect("a world");
     let server = raftglass_raft::ServerId::new(1).expect("S1");
     world.act(Action::Timeout { server }).expect("an election");
@@ -108,7 +108,7 @@ fn a_long_log_is_seen_through_a_window() {
         assert_eq!(log.last_index, 5_001);
         log.entries.iter().map(|entry| entry.index).collect::<Vec<_>>()
     };
-    assert_eq!(entries(Window::USUAL), (4_002..=5_001).collect::<Vec<_>>());
+    assert_eq!(entries(Window::DEFAULT), (4_002..=5_001).collect::<Vec<_>>());
     assert_eq!(entries(Window { from: Some(0), count: 2 }), [1, 2]);
     assert_eq!(entries(Window { from: Some(5_000), count: usize::MAX }), [5_000, 5_001]);
     assert!(entries(Window { from: Some(u64::MAX), count: 9 }).is_empty());
@@ -116,8 +116,8 @@ fn a_long_log_is_seen_through_a_window() {
 }
 
 #[test]
-fn numbers_that_no_double_holds_are_told_as_the_largest_that_one_does() {
+fn clamps_numbers_to_max_safe_integer() {
     let world = world("raftglass servers=1\ndisk S1 holds term 18446744073709551615 log 1:a");
-    let view = View::of(&world, Window::USUAL);
-    assert_eq!(view.servers[0].current_term, LARGEST);
+    let view = View::of(&world, Window::DEFAULT);
+    assert_eq!(view.servers[0].current_term, MAX_SAFE_INTEGER);
 }

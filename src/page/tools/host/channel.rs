@@ -10,7 +10,7 @@ use crate::page::message::order::{Order, Outcome};
 use crate::page::message::tools::HostMsg;
 use gloo_events::EventListener;
 use js_sys::{Object, Reflect};
-use raftglass_embed::{self as embed, Call, Method, Mistake, VERSION, Value};
+use raftglass_embed::{self as embed, Call, InvalidCall, Method, VERSION, Value};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use std::cell::{Cell, RefCell};
@@ -110,7 +110,7 @@ impl Channel {
         }
         match embed::read_call(|name| field(message, name)) {
             None => {}
-            Some(Err(Mistake { number, why })) => {
+            Some(Err(InvalidCall { number, why })) => {
                 self.refuse(number, &Failure::plain(why.to_string()));
             }
             Some(Ok(call)) if self.calls.borrow().len() >= WAITING => {

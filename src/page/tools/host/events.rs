@@ -49,7 +49,7 @@ pub struct State {
 impl State {
     pub fn of(run: &RunState) -> State {
         State {
-            view: View::of(run.session.world(), Window::USUAL),
+            view: View::of(run.session.world(), Window::DEFAULT),
             playing: run.playback.playing,
             speed: f64::from(run.playback.speed.millionths()) / 1e6,
             past: run.session.is_past(),

@@ -12,7 +12,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::timeline::soon;
 use crate::page::tools;
 use crate::page::tools::host::{self, Channel, Failure, MomentEvent, ReadyEvent, State};
-use raftglass_embed::{self as embed, Call, Method, Problem, Speed, WhyNot};
+use raftglass_embed::{self as embed, Call, CallError, Method, Problem, Speed};
 use raftglass_text as text;
 use std::mem;
 use std::rc::Rc;
@@ -147,7 +147,7 @@ fn set(run: &mut RunState, name: &str, value: &str) -> Result<(), String> {
     let encoded = |text: &str| String::from(js_sys::encode_uri_component(text));
     let (options, problems) = embed::parse(&format!("{}={}", encoded(name), encoded(value)));
     match problems.first() {
-        Some(Problem::Bad { because, .. }) => return Err(text::bad_value(name, value, &because.fits())),
+        Some(Problem::Bad { because, .. }) => return Err(text::bad_value(name, value, &because.expected())),
         Some(other) => return Err(other.to_string()),
         None => {}
     }
@@ -159,7 +159,7 @@ fn set(run: &mut RunState, name: &str, value: &str) -> Result<(), String> {
         "lang" => options.language.into_iter().for_each(|language| run.on.emit(Msg::Language(language))),
         _ => {
             let wanted = "speed, paused, panels, theme or lang: the others apply only at the start of a run";
-            return Err(WhyNot::Field { name: "name", wanted }.to_string());
+            return Err(CallError::Field { name: "name", wanted }.to_string());
         }
     }
     Ok(())

@@ -1,51 +1,51 @@
-//! The parts of the page that a host does without.
+//! The parts of the page that a host can hide with the `hide` URL parameter.
 
-use super::named::named;
+use super::named_enum::named;
 use std::fmt;
 use std::str::FromStr;
 
 named! {
-    /// A part of the page that can be hidden; panels have [`Layout`](super::Layout).
+    /// A part of the page that can be hidden. Panels are controlled by [`Layout`](super::Layout) instead.
     pub enum Part listed in EVERY {
-        /// The line at the top: who leads, theme, language, share, help.
+        /// The header: current leader, theme, language, share and help.
         Head = "head",
-        /// The sentence that tells what happens.
+        /// The sentence that describes the current event.
         Narration = "narration",
         /// The timeline.
         Timeline = "timeline",
-        /// Play, step and speed.
+        /// The play, step and speed controls.
         Controls = "controls",
         /// The command line.
         Command = "command",
-        /// What leads to other lessons, and to the page outside of the frame.
+        /// Links to other lessons, and to the full page outside the frame.
         Links = "links",
     }
 }
 
 impl Part {
-    /// Those of the first releases.
+    /// The parts that existed in the first releases.
     #[deprecated = "lacks new ones, which `EVERY` has"]
     pub const ALL: [Part; 5] = [Part::Head, Part::Narration, Part::Timeline, Part::Controls, Part::Command];
 }
 
-/// Which parts are hidden; none to begin with. In the address their names, with commas between.
+/// The set of hidden page parts, written in URLs as comma-separated names. Default: empty.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Hidden(u8);
 
 impl Hidden {
-    /// Whether this part is.
+    /// Returns whether `part` is hidden.
     #[must_use]
     pub fn has(self, part: Part) -> bool {
         self.0 & bit(part) != 0
     }
 
-    /// The same with this part shown if it was hidden, and hidden if it was shown.
+    /// Returns a copy with the visibility of `part` toggled.
     #[must_use]
     pub fn toggled(self, part: Part) -> Hidden {
         Hidden(self.0 ^ bit(part))
     }
 
-    /// The parts that are.
+    /// Returns the hidden parts.
     pub fn parts(self) -> impl Iterator<Item = Part> {
         Part::EVERY.into_iter().filter(move |part| self.has(*part))
     }
@@ -55,7 +55,7 @@ fn bit(part: Part) -> u8 {
     1 << part as u8
 }
 
-/// A text that does not name parts of the page.
+/// The error returned when parsing a [`Hidden`] from a list with an unknown part name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NotParts;
 
@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_printed_is_read_back() {
+    fn hidden_parts_round_trip() {
         for bits in 0..1 << Part::EVERY.len() {
             let hidden = Hidden(bits);
             assert_eq!(hidden.to_string().parse(), Ok(hidden));
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_part_is_hidden_and_shown_again() {
+    fn toggles_part() {
         let hidden = Hidden::default().toggled(Part::Command);
         assert!(hidden.has(Part::Command) && !hidden.has(Part::Head));
         assert_eq!(hidden.toggled(Part::Command), Hidden::default());

@@ -1,26 +1,26 @@
-//! The parameters as a query, for links and frames that lead to the page.
+//! Formatting of `Options` as a URL query string, for links and embedded frames.
 
-use super::hidden::Hidden;
+use super::hidden_parts::Hidden;
 use super::parameters::{END, Options, SCRIPT_END, ScriptSource};
 use super::problem::Parameter;
-use super::query::encoded;
+use super::query::encode;
 use raftglass_text as text;
 use raftglass_text::challenges::ChallengeCard;
 use raftglass_text::lessons::Lesson;
 use std::fmt;
 
 impl fmt::Display for Options {
-    /// The query without its question mark: only what is asked for, in the order of [`Parameter::EVERY`]. Reading it back
-    /// gives the same options.
+    /// Formats the options that are set as a query string without the leading `?`, in the order of
+    /// [`Parameter::EVERY`]. Parsing the result gives the same options.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut and = "";
+        let mut separator = "";
         for parameter in Parameter::EVERY {
             let Some(value) = self.value(parameter) else { continue };
-            f.write_str(and)?;
-            and = "&";
+            f.write_str(separator)?;
+            separator = "&";
             f.write_str(parameter.name())?;
             if !value.is_empty() {
-                write!(f, "={}", encoded(&value))?;
+                write!(f, "={}", encode(&value))?;
             }
         }
         Ok(())
@@ -35,7 +35,8 @@ impl Options {
         }
     }
 
-    /// What the address says of a parameter; nothing behind a switch that is on, `None` for what it does not say.
+    /// Returns the unencoded URL value of `parameter`: an empty string for an enabled switch, or `None` if
+    /// the parameter is omitted.
     #[must_use]
     pub fn value(&self, parameter: Parameter) -> Option<String> {
         let switch = |on: bool| on.then(String::new);
@@ -52,13 +53,13 @@ impl Options {
             }
             Parameter::Lesson => Some(Lesson::at(self.script_url()?)?.name.to_owned()),
             Parameter::Challenge => Some(ChallengeCard::at(self.script_url()?)?.name.to_owned()),
-            // It is printed as the script that it is.
+            // Printed as `script-url=practice:…` instead.
             Parameter::Practice => None,
             Parameter::Learn => switch(self.learn),
             Parameter::At if self.at == Some(SCRIPT_END) => Some(END.to_owned()),
             Parameter::At => self.at.map(|at| text::thousandths(at.0)),
             Parameter::Speed => self.speed.map(|speed| text::speed_number(speed.millionths())),
-            // It plays unless it is paused.
+            // Autoplay is the default, and its opposite is printed as `paused`.
             Parameter::Autoplay => None,
             Parameter::Paused => switch(self.paused),
             Parameter::Embed => switch(self.embed),
@@ -80,7 +81,7 @@ mod tests {
     use super::super::parse;
 
     #[test]
-    fn what_is_printed_is_read_back() {
+    fn options_round_trip() {
         for query in [
             "",
             "servers=7&seed=9007199254740991&at=1500.25&speed=0.02&paused&embed&panels=details,script*;logs&hide=head,command\

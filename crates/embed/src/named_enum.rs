@@ -1,6 +1,7 @@
-//! Enums whose cases have names in the address.
+//! A macro for enums whose variants have names in URLs.
 
-/// Makes an enum of its cases and their names, a list of all of them, and the way from each to the other.
+/// Defines an enum with a URL name for each variant, a constant that lists all variants, and conversions to
+/// and from the names.
 macro_rules! named {
     (
         $(#[$about:meta])*
@@ -13,10 +14,10 @@ macro_rules! named {
         }
 
         impl $type {
-            /// All of them.
+            /// All variants, in declaration order.
             pub const $all: [$type; [$($name),*].len()] = [$($type::$case),*];
 
-            /// Its name in addresses.
+            /// Returns the name used in URLs.
             #[must_use]
             pub fn name(self) -> &'static str {
                 match self {
@@ -24,7 +25,7 @@ macro_rules! named {
                 }
             }
 
-            /// The one of this name.
+            /// Returns the variant with this URL name, if any.
             #[must_use]
             pub fn named(name: &str) -> Option<$type> {
                 $type::$all.into_iter().find(|one| one.name() == name)

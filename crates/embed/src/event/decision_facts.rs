@@ -1,22 +1,22 @@
-//! The numbers and names that a decision rests on, by the paper's names.
+//! The values on which a server's decision is based, keyed by the paper's names.
 
 use crate::view::number;
 use raftglass_raft::{Decision, EntryId, Ignored, Index, ServerId, Term, VoteRefusal};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// What was compared or concluded, by name.
+/// The inputs and results of a server's decision, keyed by name.
 pub type Facts = BTreeMap<&'static str, Fact>;
 
-/// A number or a name; nothing where a log has no entry.
+/// One input or result of a server's decision.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(untagged)]
 pub enum Fact {
-    /// A term, an index, or how many.
+    /// A term, an index or a count.
     Number(u64),
-    /// A server, or a word.
+    /// A server ID or a keyword.
     Name(String),
-    /// There is none.
+    /// An absent value, such as the term of a missing log entry. Serialized as `null`.
     Nothing,
 }
 
@@ -50,13 +50,13 @@ impl From<Option<Term>> for Fact {
     }
 }
 
-/// The facts of a decision that has no event of its own.
+/// Returns the facts of a decision that has no dedicated event kind.
 pub(super) fn facts(decision: &Decision) -> Facts {
     match *decision {
         Decision::AskBeforeCampaign { term, majority } => {
             [("term", term.into()), ("majority", majority.into())].into()
         }
-        Decision::GrantPreVote { candidate, mine, theirs } => logs(candidate, mine, theirs),
+        Decision::GrantPreVote { candidate, mine, theirs } => log_comparison_facts(candidate, mine, theirs),
         Decision::LoseQuorum { heard, majority } => {
             [("heard", heard.len().into()), ("majority", majority.into())].into()
         }
@@ -67,7 +67,7 @@ pub(super) fn facts(decision: &Decision) -> Facts {
                 [("candidate", candidate.into()), ("votedFor", voted_for.into()), ("term", term.into())]
                     .into()
             }
-            VoteRefusal::NewerLog { mine, theirs } => logs(candidate, mine, theirs),
+            VoteRefusal::NewerLog { mine, theirs } => log_comparison_facts(candidate, mine, theirs),
         },
         Decision::CountVote { voter, votes, majority } => {
             [("voter", voter.into()), ("votes", votes.len().into()), ("majority", majority.into())].into()
@@ -84,14 +84,14 @@ pub(super) fn facts(decision: &Decision) -> Facts {
             [("from", from.into()), ("theirTerm", theirs.into()), ("myTerm", mine.into())].into()
         }
         Decision::Ignore { from, because } => {
-            [("from", from.into()), ("because", Fact::Name(ignored(because).to_owned()))].into()
+            [("from", from.into()), ("because", Fact::Name(ignore_reason_name(because).to_owned()))].into()
         }
-        _ => entries(decision),
+        _ => replication_facts(decision),
     }
 }
 
-/// Of decisions about entries; none of those that have an event of their own.
-fn entries(decision: &Decision) -> Facts {
+/// Returns the facts of a log replication decision, or an empty map for any other decision.
+fn replication_facts(decision: &Decision) -> Facts {
     match *decision {
         Decision::AcceptEntries { leader, prev_log, matched, new_entries } => [
             ("leader", leader.into()),
@@ -126,8 +126,8 @@ fn entries(decision: &Decision) -> Facts {
     }
 }
 
-/// A candidate's last entry beside one's own (§5.4.1).
-fn logs(candidate: ServerId, mine: EntryId, theirs: EntryId) -> Facts {
+/// Returns the facts of the up-to-date check (§5.4.1): the last entries of the voter and of the candidate.
+fn log_comparison_facts(candidate: ServerId, mine: EntryId, theirs: EntryId) -> Facts {
     [
         ("candidate", candidate.into()),
         ("myLastIndex", mine.index.into()),
@@ -138,8 +138,8 @@ fn logs(candidate: ServerId, mine: EntryId, theirs: EntryId) -> Facts {
     .into()
 }
 
-fn ignored(because: Ignored) -> &'static str {
-    match because {
+fn ignore_reason_name(reason: Ignored) -> &'static str {
+    match reason {
         Ignored::NotForMe => "notForMe",
         Ignored::NotMyRole => "notMyRole",
         Ignored::SecondLeader => "secondLeader",
