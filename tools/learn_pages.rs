@@ -10,7 +10,7 @@ use raftglass::text::lessons::{self, LESSONS, Lesson};
 use raftglass::text::rules::{self, RULES, Rule};
 use raftglass::text::scripts;
 use raftglass::ui::kit::paper::references;
-use raftglass::ui::picture::{Clip, LONGEST, picture};
+use raftglass::ui::picture::{Clip, MAX_SECONDS, picture};
 use serde_json::{Value, json};
 use std::error::Error;
 use std::path::{Path, PathBuf};
@@ -163,7 +163,7 @@ fn draw(script: &Script, title: &str, folder: &Path, path: &str) -> Fallible<Val
     let failed = |failure| scripts::failure(&failure);
     let end = run(script).map_err(failed)?;
     let to = end.now().max(SHORTEST);
-    let quick = u32::try_from(to.0.div_ceil(LONGEST))?;
+    let quick = u32::try_from(to.0.div_ceil(MAX_SECONDS))?;
     let speed = Speed::from_millionths(quick).unwrap_or(Speed::START).max(Speed::START);
     let cut = Clip { from: Micros::ZERO, to, speed, title: Some(title.to_owned()) };
     let drawn = picture(script.world().map_err(failed)?, end.record(), &cut);

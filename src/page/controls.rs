@@ -6,7 +6,7 @@ use crate::page::widgets::buttons::picture_button;
 use crate::page::widgets::icons;
 use crate::page::widgets::part::{Part, on_event};
 use raftglass_text as text;
-use raftglass_view::shell::dial;
+use raftglass_view::shell::speed_slider;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
@@ -23,15 +23,15 @@ impl Part for Controls {
         let speed = playback.speed.to_string();
         let oninput = on_event(on, |event: InputEvent| {
             let position = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-            Some(Msg::Speed(dial::speed_at(position)))
+            Some(Msg::Speed(speed_slider::speed_at(position)))
         });
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
                 { time_button("play", playback.playing, on) }
                 { picture_button("step", text::hints::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
                 { picture_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
-                <input class="dial" type="range" min="0" max={dial::LAST.to_string()} step="1"
-                    value={dial::position_of(playback.speed).to_string()}
+                <input class="dial" type="range" min="0" max={speed_slider::LAST.to_string()} step="1"
+                    value={speed_slider::position_of(playback.speed).to_string()}
                     aria-label={text::SPEED} aria-valuetext={speed.clone()} {oninput} />
                 <output class="speed" aria-hidden="true">{ speed }</output>
                 <div class="clock">

@@ -9,7 +9,7 @@ pub use self::panels::script::{editing, listing};
 pub use self::panels::{clients, diagram, events};
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
 pub use self::shell::page;
-pub use self::shell::{dial, event_follower as ear, palette, presenter, spoken};
+pub use self::shell::{event_follower as ear, palette, presenter, speed_slider as dial, spoken};
 pub use self::stage::narration;
 pub use raftglass_view::*;
 
@@ -85,7 +85,7 @@ pub mod panels {
 
     pub mod invariants {
         pub mod promises {
-            pub use raftglass_view::panels::invariants::promises::{
+            pub use raftglass_view::panels::invariants::safety_status::{
                 Highlight as Pointer, SafetyStatus as Promises, ViolatedProperty as Broken, *,
             };
         }

@@ -17,6 +17,6 @@ pub mod quorum;
 pub mod rows;
 pub mod shape;
 #[cfg(test)]
-pub mod troubled;
+pub mod test_fixture;
 pub mod views;
 pub mod why;

@@ -1,4 +1,4 @@
-//! The panels, a folder each.
+//! View models of the panels, one module for each.
 
 pub mod clients;
 pub mod diagram;

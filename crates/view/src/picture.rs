@@ -1,13 +1,14 @@
-//! The moving picture: a part of a run as one animated SVG, for pages without scripts.
+//! Exports a part of a run as one animated SVG, for pages that do not allow JavaScript.
 //!
-//! | to read | look into |
+//! | topic | file |
 //! |---|---|
 //! | the time range and speed | `clip.rs` |
 //! | the view models of each frame | `recording.rs` |
 //! | the layout, and the SVG file | `svg.rs` |
 //! | CSS keyframes | `animation.rs` |
 //!
-//! The shapes and words are those of the page. Colours and rules in `picture.css` are copies, which a test compares.
+//! The shapes and text are the same as on the page. `picture.css` copies the page's colours and rules, and a
+//! test keeps them equal.
 
 mod animation;
 mod clip;
@@ -17,11 +18,12 @@ mod svg;
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
-pub use clip::{Clip, LONGEST, Refusal};
+pub use clip::{Clip, MAX_SECONDS, Refusal};
 
 use raftglass_sim::{Record, World};
 use recording::Recording;
 
+/// A part of a run, rendered as an animated SVG.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Picture {
     /// A standalone SVG file.
@@ -32,11 +34,16 @@ pub struct Picture {
     pub millis: u64,
 }
 
-/// Draws a part of a run. `world` is any world of the record from before that part, such as its first.
+/// Renders a part of a run as an animated SVG. `world` is any state of the recorded run from before that
+/// part, such as the initial one.
 ///
 /// # Errors
-/// [`Refusal`].
-pub fn picture(world: World, record: &Record, cut: &Clip) -> Result<Picture, Refusal> {
-    let recording = Recording::new(world, record, cut)?;
-    Ok(svg::draw(&recording, cut))
+/// Returns a [`Refusal`] if the clip is empty or too long, or if the record cannot be replayed.
+pub fn picture(world: World, record: &Record, clip: &Clip) -> Result<Picture, Refusal> {
+    let recording = Recording::new(world, record, clip)?;
+    Ok(svg::draw(&recording, clip))
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::MAX_SECONDS as LONGEST;

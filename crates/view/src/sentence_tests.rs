@@ -1,4 +1,5 @@
-//! What is said of a run is so: each test plays a situation by a script, and reads what is told of it.
+//! Tests that the sentences about a run are accurate. Each test runs a script and checks the text generated
+//! for it.
 
 use crate::kit::leadership::Leadership;
 use crate::kit::views::{ServerView, hears, is_split_vote, latest_term};
@@ -9,13 +10,13 @@ use raftglass_script::script::{self, Script};
 use raftglass_sim::{Action, ActionError, HappeningKind, Micros, World};
 use raftglass_text as text;
 
-fn played(lines: &str) -> World {
+fn run_script(lines: &str) -> World {
     let script = Script::parse(lines).expect("a script");
     script::run(&script).expect("it can be played")
 }
 
-/// All that the world remembers, in sentences.
-fn said(world: &World) -> Vec<String> {
+/// Returns the sentences for all recent happenings.
+fn sentences(world: &World) -> Vec<String> {
     world.recent().iter().map(|happening| text::happening(&happening.what).sentence).collect()
 }
 
@@ -27,8 +28,8 @@ fn views(world: &World) -> Vec<ServerView> {
     world.servers().map(|server| ServerView::new(server, world.members(), true)).collect()
 }
 
-/// Two candidates of one term, of which S1 asks S3 first.
-const SPLIT: &str = "raftglass servers=3 seed=1 latency=10..10ms disk=0..0ms
+/// A script with two candidates in one term, in which S1's request reaches S3 first.
+const TWO_CANDIDATES: &str = "raftglass servers=3 seed=1 latency=10..10ms disk=0..0ms
 timeout S1
 wait 1ms
 timeout S2
@@ -36,23 +37,23 @@ wait until S1 leader
 wait 5ms";
 
 #[test]
-fn a_vote_that_was_refused_is_told_as_that() {
-    let world = played(SPLIT);
-    let all = said(&world);
+fn describes_a_refused_vote() {
+    let world = run_script(TWO_CANDIDATES);
+    let all = sentences(&world);
     for voter in ["S1", "S3"] {
         let refusal = format!("S2 does not get {voter}'s vote: it still has 1 of the 2 votes it needs.");
         assert!(all.contains(&refusal), "{all:#?}");
     }
     let cards = world.recent().iter().filter_map(|happening| Card::of(&happening.what));
     let refused: Vec<Card> = cards.filter(|card| card.rule == text::why_no_vote()).collect();
-    assert_eq!(refused.len(), all.iter().filter(|said| said.contains("does not get")).count());
+    assert_eq!(refused.len(), all.iter().filter(|sentence| sentence.contains("does not get")).count());
     let counted = &refused[0].compared[0];
     assert_eq!((&*counted.one, counted.sign, &*counted.other), ("1", "<", "2"));
 }
 
 #[test]
-fn a_promise_that_was_refused_is_told_as_that() {
-    let world = played(
+fn describes_a_refused_pre_vote() {
+    let world = run_script(
         "raftglass servers=3 seed=1 pre-vote=on
 elect S2
 wait until all commit 1
@@ -67,14 +68,14 @@ restart S3
 timeout S1
 wait 50ms",
     );
-    let all = said(&world);
+    let all = sentences(&world);
     let refusal = "S1 does not get S3's pre-vote: it still has 1 of the 2 it needs to start an election.";
-    assert!(all.iter().any(|said| said == refusal), "{all:#?}");
+    assert!(all.iter().any(|sentence| sentence == refusal), "{all:#?}");
 }
 
 #[test]
-fn an_election_that_is_won_says_how_many_votes_it_needed() {
-    let world = played(SPLIT);
+fn won_election_shows_the_votes_needed() {
+    let world = run_script(TWO_CANDIDATES);
     let won = world.recent().iter().find_map(|happening| match &happening.what {
         HappeningKind::Decided { server, decision: decision @ Decision::BecomeLeader { .. } } => {
             Some(Card::new(*server, decision))
@@ -86,8 +87,8 @@ fn an_election_that_is_won_says_how_many_votes_it_needed() {
 }
 
 #[test]
-fn a_follower_that_lags_behind_says_how_far_it_can_follow() {
-    let world = played(
+fn describes_the_commit_limit_of_a_lagging_follower() {
+    let world = run_script(
         "raftglass servers=3 seed=1 entries-per-message=1
 elect S1
 wait until all commit 1
@@ -98,7 +99,7 @@ wait until S2 commit 3
 restart S3
 wait until S3 commit 3",
     );
-    let all = said(&world);
+    let all = sentences(&world);
     let follows = world.recent().iter().filter_map(|happening| match happening.what {
         HappeningKind::Decided { server, decision: Decision::FollowCommit { to, leader_commit, .. } } => {
             Some((server, to, leader_commit))
@@ -124,8 +125,9 @@ wait until S3 commit 3",
 }
 
 #[test]
-fn what_matters_is_told_however_long_ago_it_was() {
-    let mut world = played("raftglass servers=5 seed=5\nelect S1\nwait 500ms\ncrash S1\nelect S2\nwait 1s");
+fn narrates_the_last_notable_event_however_old() {
+    let mut world =
+        run_script("raftglass servers=5 seed=5\nelect S1\nwait 500ms\ncrash S1\nelect S2\nwait 1s");
     for seconds in [2, 20, 60] {
         world.advance_to(Micros::from_millis(seconds * 1_000));
         assert!(world.recent().iter().all(|happening| !happening.is_notable()), "heartbeats alone");
@@ -138,7 +140,7 @@ fn what_matters_is_told_however_long_ago_it_was() {
         assert_eq!(numbers.len(), RecentEvents::LINES);
         assert!(numbers.is_sorted_by(|one, other| one > other));
     }
-    // What is older than the last thing is not told instead of it, however much it mattered.
+    // An older event is not narrated in place of the latest one, however important it was.
     world.act(Action::Propose { server: id(2), command: "set x 5".into() }).expect("it leads");
     world.advance_to(Micros::from_millis(61_000));
     let mut narrator = Narrator::default();
@@ -148,8 +150,8 @@ fn what_matters_is_told_however_long_ago_it_was() {
 }
 
 #[test]
-fn an_election_is_told_and_not_the_leader_before_it() {
-    let world = played("raftglass servers=5 seed=5\nelect S1\nwait 150ms\ntimeout S3\nwait 3ms");
+fn narrates_a_new_election_instead_of_the_old_leader() {
+    let world = run_script("raftglass servers=5 seed=5\nelect S1\nwait 150ms\ntimeout S3\nwait 3ms");
     let mut narrator = Narrator::default();
     narrator.listen(0.0, false, world.notable());
     let event = narrator.current().map(|event| text::happening(&event.what).sentence).expect("an election");
@@ -157,12 +159,12 @@ fn an_election_is_told_and_not_the_leader_before_it() {
 }
 
 #[test]
-fn a_leader_that_hands_over_says_that_and_not_that_it_has_too_much_to_do() {
+fn leader_in_transfer_reports_handing_over_not_busy() {
     let mut world =
-        played("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\ncrash S2\ntransfer S1 S2");
+        run_script("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\ncrash S2\ntransfer S1 S2");
     let refused = world.act(Action::Propose { server: id(1), command: "set a 1".into() });
     assert_eq!(refused, Err(ActionError::HandingOver { server: id(1), to: id(2) }));
-    let mut busy = played(
+    let mut busy = run_script(
         "raftglass servers=3 seed=1 max-uncommitted=1\nelect S1\nwait until all commit 1\ncrash S2\ncrash S3\npropose S1 \"a\"",
     );
     let refused = busy.act(Action::Propose { server: id(1), command: "set a 1".into() });
@@ -171,7 +173,7 @@ fn a_leader_that_hands_over_says_that_and_not_that_it_has_too_much_to_do() {
 
 #[test]
 fn there_is_an_election_only_while_there_is_a_candidate() {
-    let mut world = played("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\ncrash S1");
+    let mut world = run_script("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\ncrash S1");
     let election = |world: &World| {
         let term = latest_term(world);
         views(world).iter().any(|view| view.is_candidate_in(term))
@@ -180,47 +182,47 @@ fn there_is_an_election_only_while_there_is_a_candidate() {
     while !election(&world) {
         world.step().expect("a timer runs out");
     }
-    let campaigns = |what: &HappeningKind| {
-        matches!(what, HappeningKind::Decided { decision: Decision::Campaign { .. }, .. })
+    let campaigns = |kind: &HappeningKind| {
+        matches!(kind, HappeningKind::Decided { decision: Decision::Campaign { .. }, .. })
     };
     let now = world.recent().iter().filter(|happening| happening.event == world.events());
     assert!(now.into_iter().any(|happening| campaigns(&happening.what)));
 }
 
 #[test]
-fn a_vote_is_split_once_nobody_can_win_it_any_more() {
+fn vote_is_split_once_no_candidate_can_win() {
     let script = include_str!("../../../tests/scripts/split_vote.raft");
     let (split, won) = script.split_once("elect S5").expect("the second election");
     let is_split = |world: &World| is_split_vote(&views(world), latest_term(world));
-    assert!(is_split(&played(split)));
-    assert!(!is_split(&played(&format!("{split}elect S5{won}"))));
-    assert!(!is_split(&played("raftglass seed=1\ntimeout S1\ntimeout S2")), "all others can still vote");
+    assert!(is_split(&run_script(split)));
+    assert!(!is_split(&run_script(&format!("{split}elect S5{won}"))));
+    assert!(!is_split(&run_script("raftglass seed=1\ntimeout S1\ntimeout S2")), "all others can still vote");
 }
 
 #[test]
-fn the_title_says_who_leads_or_why_nobody_can() {
-    let named = |lines: &str| {
+fn status_line_names_the_leader_or_the_reason_for_none() {
+    let status = |lines: &str| {
         let start = "raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\n";
-        Leadership::of(&views(&played(&format!("{start}{lines}")))).name()
+        Leadership::of(&views(&run_script(&format!("{start}{lines}")))).name()
     };
-    assert_eq!(named(""), "S1 leads term 1");
-    assert_eq!(named("crash S1"), "No leader");
-    assert_eq!(named("crash S1\ncrash S2"), "No majority: 1 of 3 servers are running");
-    assert_eq!(named("partition S1 | S2 S3\nelect S2"), "Two leaders: S2 in term 2, S1 still in term 1");
-    assert_eq!(named("partition S1 | S2 S3\ntimeout S2"), "Election in term 2");
+    assert_eq!(status(""), "S1 leads term 1");
+    assert_eq!(status("crash S1"), "No leader");
+    assert_eq!(status("crash S1\ncrash S2"), "No majority: 1 of 3 servers are running");
+    assert_eq!(status("partition S1 | S2 S3\nelect S2"), "Two leaders: S2 in term 2, S1 still in term 1");
+    assert_eq!(status("partition S1 | S2 S3\ntimeout S2"), "Election in term 2");
 }
 
 #[test]
-fn nobody_hears_from_across_a_cut_or_from_a_server_that_is_stopped() {
-    let heard = |lines: &str| {
+fn messages_do_not_cross_a_cut_or_come_from_a_stopped_server() {
+    let reachable = |lines: &str| {
         let world =
-            played(&format!("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\n{lines}"));
+            run_script(&format!("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1\n{lines}"));
         [id(2), id(3)].map(|server| hears(&world, server, id(1)))
     };
-    assert_eq!(heard(""), [true, true]);
-    assert_eq!(heard("cut S1 S3"), [true, false]);
-    assert_eq!(heard("cut S3 S1"), [true, true]);
-    assert_eq!(heard("partition S1 S2 | S3"), [true, false]);
-    assert_eq!(heard("disconnect S1"), [false, false]);
-    assert_eq!(heard("crash S1"), [false, false]);
+    assert_eq!(reachable(""), [true, true]);
+    assert_eq!(reachable("cut S1 S3"), [true, false]);
+    assert_eq!(reachable("cut S3 S1"), [true, true]);
+    assert_eq!(reachable("partition S1 S2 | S3"), [true, false]);
+    assert_eq!(reachable("disconnect S1"), [false, false]);
+    assert_eq!(reachable("crash S1"), [false, false]);
 }

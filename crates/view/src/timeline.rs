@@ -1,30 +1,33 @@
-//! The timeline's view model, which needs no browser: the scale of its strip (the slider), marks, branches and their
-//! differences.
+//! The timeline's view model: the scale of its strip (the slider), marks, branches and their differences.
 //!
-//! | to read | look into |
+//! | topic | file |
 //! |---|---|
-//! | moments and pixels | `window.rs` |
-//! | what has happened, in bounded memory | `track.rs`, `marks.rs`, `spans.rs`, `role_history.rs`, `traffic.rs` |
-//! | layout of marks and bands | `drawing.rs` |
-//! | branches | `tree.rs` |
-//! | two worlds side by side | `contrast.rs` |
+//! | conversion between virtual time and pixels | `window.rs` |
+//! | the summary of a run, in bounded memory | `track.rs`, `marks.rs`, `spans.rs`, `role_history.rs`, `traffic.rs` |
+//! | layout of marks and bands | `layout.rs` |
+//! | layout of branches | `branch_tree.rs` |
+//! | comparison of two branches | `branch_comparison.rs` |
 
-mod contrast;
-mod drawing;
+mod branch_comparison;
+mod branch_tree;
+mod layout;
 mod marks;
 mod role_history;
 mod spans;
 mod track;
 mod traffic;
-mod tree;
 mod window;
 
-pub use contrast::{Column, Row, rows};
-pub use drawing::{Band, Glyph, Sign, bands, glyphs, ticks};
+pub use branch_comparison::{Column, Row, rows};
+pub use branch_tree::{BranchNode, Lane, TreeLine, lanes, tree};
+pub use layout::{Band, Glyph, Sign, bands, glyphs, ticks};
 pub use marks::{Kind, Mark, MarkTarget, Marks, beside};
-pub use role_history::{RoleHistory, State, Stretch, standing, turned};
+pub use role_history::{RoleHistory, State, Stretch, role_change, standing};
 pub use spans::{Span, Spans};
 pub use track::{Track, Tracks};
 pub use traffic::{Counts, HeartbeatDetector, Traffic};
-pub use tree::{BranchNode, Lane, TreeLine, lanes, tree};
 pub use window::Window;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::role_change as turned;

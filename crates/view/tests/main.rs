@@ -5,4 +5,4 @@
 #[path = "../../trace/tests/trace/builder.rs"]
 #[allow(dead_code, reason = "the tests of the trace crate use the rest")]
 mod lines;
-mod retried;
+mod trace_replay;

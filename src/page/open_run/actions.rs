@@ -14,7 +14,7 @@ use raftglass_sim::{Action, Micros, Outcome, Place};
 use raftglass_view::kit::actions::{message_buttons, server_buttons};
 use raftglass_view::kit::keys::Command;
 use raftglass_view::kit::views;
-use raftglass_view::shell::dial;
+use raftglass_view::shell::speed_slider;
 use raftglass_view::stage::narration::is_worth_telling;
 
 /// How far a step goes where nothing is worth telling: as long as an election timeout takes at most, unless it was changed.
@@ -186,8 +186,8 @@ impl OpenRun {
             Command::PlayPause => self.play_pause(),
             Command::Step => self.step_on(),
             Command::NextEvent => drop(self.step()),
-            Command::Faster => self.playback.speed = dial::beside(self.playback.speed, true),
-            Command::Slower => self.playback.speed = dial::beside(self.playback.speed, false),
+            Command::Faster => self.playback.speed = speed_slider::beside(self.playback.speed, true),
+            Command::Slower => self.playback.speed = speed_slider::beside(self.playback.speed, false),
             Command::SelectServer(number) => self.select_server(ServerId::new(number)),
             Command::SelectLeader => {
                 self.select_server(views::leader(self.world()).map(|(leader, _)| leader))

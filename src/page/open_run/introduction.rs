@@ -126,7 +126,7 @@ impl OpenRun {
         let (world, past) = (self.session.world(), self.session.is_past());
         let Some(introduction) = &mut self.introduction else { return false };
         let from = introduction.minute.moment();
-        if introduction.minute.tell(by_itself) {
+        if introduction.minute.advance(by_itself) {
             introduction.before.push((from, introduction.since));
             introduction.since = world.now();
             return true;

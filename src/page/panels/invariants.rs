@@ -13,7 +13,7 @@ use crate::page::widgets::part::{Part, part};
 use raftglass_embed::Panel;
 use raftglass_sim::{Invariant, Setup, Violation, World};
 use raftglass_text::{self as text, safety as words};
-use raftglass_view::panels::invariants::promises::{Highlight, SafetyStatus, ViolatedProperty};
+use raftglass_view::panels::invariants::safety_status::{Highlight, SafetyStatus, ViolatedProperty};
 use yew::{AttrValue, Callback, Html, html};
 
 pub struct SafetyPanel {

@@ -1,14 +1,15 @@
-//! The actions on a server or a message that have a button: words, key and condition of each, in one table. The inspector, the
-//! context menu and the keyboard read it.
+//! The table of action buttons for servers and messages, with the label, shortcut and condition of each. Used
+//! by the inspector, the context menu and the keyboard handler.
 
 use super::keys::Command;
 use raftglass_sim::{Action, MessageId, Server, Span, State, StopReason, World};
 use raftglass_text::actions::{self as text, ActionText};
 
-/// What a slow disk adds to each write.
-const SLOW: Span = Span::millis(50, 150);
+/// Latency that the *slow disk* action adds to each write.
+const SLOW_DISK_LATENCY: Span = Span::millis(50, 150);
 
-/// Makes the lists of buttons from a row for each action. An action that is named nowhere does not compile.
+/// Generates `server_buttons` and `message_buttons` from a table with one row per button. Omitting a variant
+/// of `Action` is a compile error.
 macro_rules! action_buttons {
     (
         server($server:ident, $it:ident, $runs:ident, $connected:ident) {
@@ -19,7 +20,7 @@ macro_rules! action_buttons {
         }
         without_button { $($other:ident),+ $(,)? }
     ) => {
-        /// The buttons that a server has now.
+        /// Returns the buttons to show for a server in its current state.
         #[must_use]
         pub fn server_buttons($it: &Server, world: &World) -> Vec<ActionButton> {
             let ($server, $runs) = ($it.id(), $it.running().is_some());
@@ -27,7 +28,7 @@ macro_rules! action_buttons {
             shown(vec![$((Action::$on_server { $($server_fields)* }, $server_button)),+])
         }
 
-        /// The buttons that a message has now.
+        /// Returns the buttons to show for a message in flight.
         #[must_use]
         pub fn message_buttons($message: MessageId, $held: bool) -> Vec<ActionButton> {
             shown(vec![$((Action::$on_message { $($message_fields)* }, $message_button)),+])
@@ -41,34 +42,34 @@ macro_rules! action_buttons {
 }
 
 action_buttons! {
-    server(server, it, runs, connected) {
-        Timeout { server } => Group::Main.with(text::TIME_OUT).key(Command::TimeOut).enabled_if(runs && !it.paused()),
-        Reload { server } => Group::Main.with(text::RELOAD).key(Command::Reload).enabled_if(runs),
-        Crash { server } => Group::Main.with(text::CRASH).key(Command::CrashOrRestart).shown_if(runs),
-        Restart { server } => Group::Main.with(text::RESTART).key(Command::CrashOrRestart).shown_if(!runs),
-        Disconnect { server } => Group::Main.with(text::DISCONNECT).shown_if(connected),
-        Connect { server } => Group::Main.with(text::CONNECT).shown_if(!connected),
-        Pause { server } => Group::More.with(text::PAUSE).shown_if(!it.paused()).enabled_if(runs),
-        Resume { server } => Group::More.with(text::RESUME).shown_if(it.paused()).enabled_if(runs),
-        Freeze { server } => Group::More.with(text::FREEZE).shown_if(it.frozen().is_none()),
-        Thaw { server } => Group::More.with(text::THAW).shown_if(it.frozen().is_some()),
-        FillDisk { server } => Group::DiskFault.with(text::FILL_DISK).shown_if(!it.disk().full() && !it.disk().failing()),
-        FreeDisk { server } => Group::DiskRepair.with(text::FREE_DISK).shown_if(it.disk().full() || it.disk().failing()),
-        FailDisk { server } => Group::DiskFault.with(text::FAIL_DISK).enabled_if(!it.disk().failing()),
-        SlowDisk { server, extra: SLOW } => Group::DiskFault.with(text::SLOW_DISK).shown_if(!is_slow(it)),
-        SlowDisk { server, extra: Span::NONE } => Group::DiskRepair.with(text::QUICK_DISK).shown_if(is_slow(it)),
-        Lie { server } => Group::DiskFault.with(text::LIE).shown_if(it.disk().cells_after_crash().is_none()),
-        Sync { server } => Group::DiskRepair.with(text::SYNC).shown_if(it.disk().cells_after_crash().is_some()),
-        Wipe { server } => Group::DiskFault.with(text::WIPE).enabled_if(!runs),
-        Repair { server } => Group::DiskRepair.with(text::REPAIR).shown_if(is_corrupt(it)),
+    server(server, state, runs, connected) {
+        Timeout { server } => Group::Main.button(text::TIME_OUT).key(Command::TimeOut).enabled_if(runs && !state.paused()),
+        Reload { server } => Group::Main.button(text::RELOAD).key(Command::Reload).enabled_if(runs),
+        Crash { server } => Group::Main.button(text::CRASH).key(Command::CrashOrRestart).shown_if(runs),
+        Restart { server } => Group::Main.button(text::RESTART).key(Command::CrashOrRestart).shown_if(!runs),
+        Disconnect { server } => Group::Main.button(text::DISCONNECT).shown_if(connected),
+        Connect { server } => Group::Main.button(text::CONNECT).shown_if(!connected),
+        Pause { server } => Group::More.button(text::PAUSE).shown_if(!state.paused()).enabled_if(runs),
+        Resume { server } => Group::More.button(text::RESUME).shown_if(state.paused()).enabled_if(runs),
+        Freeze { server } => Group::More.button(text::FREEZE).shown_if(state.frozen().is_none()),
+        Thaw { server } => Group::More.button(text::THAW).shown_if(state.frozen().is_some()),
+        FillDisk { server } => Group::DiskFault.button(text::FILL_DISK).shown_if(!state.disk().full() && !state.disk().failing()),
+        FreeDisk { server } => Group::DiskRepair.button(text::FREE_DISK).shown_if(state.disk().full() || state.disk().failing()),
+        FailDisk { server } => Group::DiskFault.button(text::FAIL_DISK).enabled_if(!state.disk().failing()),
+        SlowDisk { server, extra: SLOW_DISK_LATENCY } => Group::DiskFault.button(text::SLOW_DISK).shown_if(!is_slow(state)),
+        SlowDisk { server, extra: Span::NONE } => Group::DiskRepair.button(text::QUICK_DISK).shown_if(is_slow(state)),
+        Lie { server } => Group::DiskFault.button(text::LIE).shown_if(state.disk().cells_after_crash().is_none()),
+        Sync { server } => Group::DiskRepair.button(text::SYNC).shown_if(state.disk().cells_after_crash().is_some()),
+        Wipe { server } => Group::DiskFault.button(text::WIPE).enabled_if(!runs),
+        Repair { server } => Group::DiskRepair.button(text::REPAIR).shown_if(is_corrupt(state)),
     }
     message(message, held) {
-        Hold { message } => Group::Main.with(text::HOLD).key(Command::Hold).shown_if(!held),
-        Release { message } => Group::Main.with(text::RELEASE).key(Command::Hold).shown_if(held),
-        Duplicate { message } => Group::Main.with(text::DUPLICATE).key(Command::Duplicate),
-        Drop { message } => Group::Main.with(text::DROP).key(Command::Drop),
+        Hold { message } => Group::Main.button(text::HOLD).key(Command::Hold).shown_if(!held),
+        Release { message } => Group::Main.button(text::RELEASE).key(Command::Hold).shown_if(held),
+        Duplicate { message } => Group::Main.button(text::DUPLICATE).key(Command::Duplicate),
+        Drop { message } => Group::Main.button(text::DROP).key(Command::Drop),
     }
-    // These take a value from a field, belong to the network, or are for scripts only.
+    // These need a value from an input field, apply to the network, or are for scripts only.
     without_button {
         Propose, Ask, Read, Transfer, SetTimer, Turn, Cut, Heal, HealAll, Partition, SlowLink, SetCell, ReloadAll,
     }
@@ -87,15 +88,15 @@ fn shown(mut rows: Vec<ActionButton>) -> Vec<ActionButton> {
     rows
 }
 
-/// An action, and its row of the table.
+/// An action and the button that triggers it.
 pub type ActionButton = (Action, ButtonRow);
 
-/// An action's button: its words, group, shortcut and state.
+/// The label, group, shortcut and state of an action's button.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ButtonRow {
     pub text: ActionText,
     pub group: Group,
-    /// The keyboard shortcut that does the same to the selection.
+    /// Keyboard shortcut that applies the same action to the selected server or message.
     pub key: Option<Command>,
     pub enabled: bool,
     shown: bool,
@@ -115,20 +116,20 @@ impl ButtonRow {
     }
 }
 
-/// The section of the inspector that has the button.
+/// The section of the inspector that contains a button.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Group {
     Main,
-    /// Behind *More*.
+    /// Collapsed under *More*.
     More,
-    /// Behind *Disk faults*.
+    /// Collapsed under *Disk faults*.
     DiskFault,
     /// Visible as long as the disk has a fault.
     DiskRepair,
 }
 
 impl Group {
-    fn with(self, text: ActionText) -> ButtonRow {
+    fn button(self, text: ActionText) -> ButtonRow {
         ButtonRow { text, group: self, key: None, enabled: true, shown: true }
     }
 }
@@ -141,7 +142,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn the_simulator_takes_every_button_that_is_enabled() {
+    fn simulator_accepts_every_enabled_action() {
         let id = ServerId::new(1).expect("S1");
         let mut worlds = vec![World::new(Setup::new(1, 3)).expect("a world")];
         let mut pressed = BTreeSet::new();
@@ -159,7 +160,7 @@ mod tests {
                 }
             }
         }
-        // All rows but that for a corrupt disk.
+        // Every row except the one that repairs a corrupt disk.
         assert_eq!(pressed.len(), 18, "{pressed:?}");
         assert!(pressed.contains("Crash S1") && pressed.contains("Fill disk of S1"), "{pressed:?}");
     }

@@ -6,17 +6,19 @@ use raftglass_sim::{Micros, Setup, World};
 use raftglass_text::markup;
 use std::rc::Rc;
 
+/// The content that an embedded page shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum EmbeddedContent {
     /// A new cluster with the same setup.
     #[default]
     Cluster,
-    /// This run, from its current time.
+    /// The open run, starting at its current virtual time.
     Run,
-    /// The script that has made this run, from its beginning, with its notes and questions.
+    /// The script that produced the run, from its beginning, with its notes and questions.
     Script,
 }
 
+/// The kind of embed code to generate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Form {
     /// An `<iframe>`, which every host accepts.
@@ -27,10 +29,10 @@ pub enum Form {
     Link,
 }
 
-/// The page's addresses and title.
+/// The URLs and the title that embed code refers to.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Site {
-    /// The page, without query and fragment.
+    /// URL of the page, without query and fragment.
     pub page: String,
     /// The URL of `embed.js`.
     pub element: String,
@@ -48,13 +50,14 @@ pub struct Source {
 }
 
 impl Source {
+    /// Captures the setup, record and current time of a simulated cluster.
     #[must_use]
     pub fn of(world: &World) -> Source {
         let record = Script::of(world.record()).to_string().into();
         Source { setup: world.setup().clone(), record, at: world.now(), script: None }
     }
 
-    /// Adds the script that has produced the run.
+    /// Sets the script that produced the run.
     #[must_use]
     pub fn made_by(self, script: Option<ScriptSource>) -> Source {
         Source { script, ..self }
@@ -65,8 +68,9 @@ impl Source {
         self.script.is_some()
     }
 
-    /// Sets the options for a new cluster: size and seed if the rest is default, else the setup as a script.
-    fn cluster(&self, options: &mut Options) {
+    /// Configures `options` for a new cluster: by size and seed if all other settings are default, otherwise
+    /// by a setup script.
+    fn configure_cluster(&self, options: &mut Options) {
         if self.setup == Setup::new(self.setup.seed, self.setup.servers) {
             (options.servers, options.seed) = (Some(self.setup.servers), Some(self.setup.seed));
         } else {
@@ -75,13 +79,14 @@ impl Source {
     }
 }
 
+/// The settings of the embed dialog, from which the embed code is generated.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Embedding {
     pub source: Rc<Source>,
     pub what: EmbeddedContent,
     /// Speed, autoplay, panels, hidden parts, theme, language and persistence.
     pub options: Options,
-    /// In CSS pixels; `None` for 100 %.
+    /// Width in CSS pixels; `None` for 100 %.
     pub width: Option<u32>,
     pub height: u32,
     pub form: Form,
@@ -90,10 +95,10 @@ pub struct Embedding {
 impl Embedding {
     /// The minimum and maximum of width and height, in CSS pixels.
     pub const SIDE: (u32, u32) = (160, 4_000);
-    /// The height that course pages have a slot for.
+    /// Default height, in CSS pixels.
     pub const HEIGHT: u32 = 580;
 
-    /// The defaults: the run's script if it has one, else a new cluster.
+    /// Creates the default settings, which embed the run's script if it has one and a new cluster otherwise.
     #[must_use]
     pub fn new(source: Source, options: Options) -> Embedding {
         let form = Form::default();
@@ -101,13 +106,13 @@ impl Embedding {
         Embedding { source: Rc::new(source), what, options, width: None, height: Self::HEIGHT, form }
     }
 
-    /// All options of the iframe.
+    /// Returns the URL options for the iframe.
     #[must_use]
     pub fn frame(&self) -> Options {
         let mut options = Options { embed: true, ..self.options.clone() };
         let record = || ScriptSource::Text(self.source.record.to_string());
         match self.what {
-            EmbeddedContent::Cluster => self.source.cluster(&mut options),
+            EmbeddedContent::Cluster => self.source.configure_cluster(&mut options),
             EmbeddedContent::Run => (options.script, options.at) = (Some(record()), Some(self.source.at)),
             EmbeddedContent::Script => {
                 options.script = Some(self.source.script.clone().unwrap_or_else(record))
@@ -117,12 +122,13 @@ impl Embedding {
         options
     }
 
-    /// The options of the preview, which stores nothing.
+    /// Returns the URL options for the dialog's preview: those of the iframe, without the storage options.
     #[must_use]
     pub fn preview(&self) -> Options {
         Options { persist: None, id: None, ..self.frame() }
     }
 
+    /// Returns the embed code in the selected form: an iframe, a custom element or a link.
     #[must_use]
     pub fn code(&self, site: &Site) -> String {
         match self.form {
@@ -132,11 +138,11 @@ impl Embedding {
         }
     }
 
-    /// A link opens the whole page, so the options that only an iframe has are dropped.
+    /// Returns a link to the full page, without the options that apply only to an iframe.
     fn link(&self, site: &Site) -> String {
         let frame = self.frame();
-        let whole = Options { embed: false, hide: Default::default(), persist: None, id: None, ..frame };
-        format!("{}?{whole}", site.page)
+        let full_page = Options { embed: false, hide: Default::default(), persist: None, id: None, ..frame };
+        format!("{}?{full_page}", site.page)
     }
 
     fn frame_code(&self, site: &Site) -> String {
@@ -153,11 +159,11 @@ impl Embedding {
     fn element_code(&self, site: &Site) -> String {
         let options = self.frame();
         let script = options.value(Parameter::Script);
-        // Inside of a script element nothing can be escaped, and these would end it.
-        let inside = script.filter(|script| !script.contains("</") && !script.contains("<!--"));
+        // The content of a script element cannot be escaped, and these sequences would break out of it.
+        let inline_script = script.filter(|script| !script.contains("</") && !script.contains("<!--"));
         let attribute = |parameter: Parameter| match parameter {
             Parameter::Embed => None,
-            Parameter::Script if inside.is_some() => None,
+            Parameter::Script if inline_script.is_some() => None,
             other => options.value(other).map(|value| match value.as_str() {
                 "" => format!(" {}", other.name()),
                 value => format!(" {}=\"{}\"", other.name(), escaped(value)),
@@ -171,7 +177,7 @@ impl Embedding {
              <raft-glass{attributes} height=\"{}\">\n{}  <a href=\"{}\">{}</a>\n</raft-glass>",
             escaped(&site.element),
             self.height,
-            inside.as_ref().map(child).unwrap_or_default(),
+            inline_script.as_ref().map(child).unwrap_or_default(),
             escaped(&self.link(site)),
             escaped(&site.title),
         )
@@ -201,18 +207,17 @@ mod tests {
 
     const RUN: &str = "raftglass servers=3 seed=4\nelect S2\npropose S2 \"set x </script>&\"\nwait 100ms";
 
-    /// The query of the first address in a code, as the browser reads it.
+    /// Unescapes and parses the query of the first URL in the embed code.
     fn query(code: &str) -> Options {
-        let address = code.split(['"', ' ']).find(|word| word.contains('?')).unwrap();
-        let address =
-            address.replace("&amp;", "&").replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">");
-        let (options, problems) = parse(address.split_once('?').unwrap().1);
+        let url = code.split(['"', ' ']).find(|word| word.contains('?')).unwrap();
+        let url = url.replace("&amp;", "&").replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">");
+        let (options, problems) = parse(url.split_once('?').unwrap().1);
         assert_eq!(problems, []);
         options
     }
 
     #[test]
-    fn a_frame_of_a_plain_cluster_is_one_legible_line() {
+    fn iframe_for_default_cluster_is_one_readable_line() {
         let code = embedding("raftglass servers=3 seed=4").code(&site());
         assert_eq!(
             code,
@@ -222,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn every_form_asks_for_what_was_chosen() {
+    fn iframe_and_link_carry_the_chosen_options() {
         let mut embedding = embedding(RUN);
         embedding.what = EmbeddedContent::Run;
         embedding.options = Options { id: raftglass_run::RunId::new("x"), ..embedding.options };
@@ -236,19 +241,19 @@ mod tests {
         assert_eq!((link.embed, link.persist, link.id), (false, None, None));
     }
 
-    /// Whoever opens it comes to the same place of the same run.
+    /// Opening the embed code reaches the same position in the same run.
     #[test]
-    fn a_run_is_its_record_up_to_where_it_is() {
+    fn run_is_embedded_as_its_record_and_current_time() {
         let mut embedding = embedding(RUN);
         embedding.what = EmbeddedContent::Run;
         let options = embedding.frame();
         let Some(ScriptSource::Text(text)) = &options.script else { panic!("{options:?}") };
         let world = run(&Script::parse(text).unwrap()).unwrap();
-        let mut there = run(&Script::parse(RUN).unwrap()).unwrap();
-        assert_eq!(options.at, Some(there.now()));
-        there.advance_to(world.now().max(there.now()));
-        assert_eq!(world.setup(), there.setup());
-        assert_eq!(world.record().actions().len(), there.record().actions().len());
+        let mut original = run(&Script::parse(RUN).unwrap()).unwrap();
+        assert_eq!(options.at, Some(original.now()));
+        original.advance_to(world.now().max(original.now()));
+        assert_eq!(world.setup(), original.setup());
+        assert_eq!(world.record().actions().len(), original.record().actions().len());
     }
 
     #[test]
@@ -262,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_of_the_page_is_embedded_by_its_name() {
+    fn built_in_lesson_is_embedded_by_name() {
         let world = run(&Script::parse(RUN).unwrap()).unwrap();
         let lesson = ScriptSource::Url("lessons/figure-8.raft".to_owned());
         let mut embedding = Embedding::new(Source::of(&world).made_by(Some(lesson)), Options::default());
@@ -274,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_with_settings_of_its_own_keeps_them() {
+    fn custom_cluster_settings_are_kept() {
         let options = embedding("raftglass servers=3 seed=4 heartbeat=20ms").frame();
         let Some(ScriptSource::Text(text)) = options.script else { panic!("no script") };
         assert!(text.contains("heartbeat=20ms"), "{text}");
@@ -282,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn the_elements_script_stands_in_it_unless_that_would_end_it() {
+    fn script_is_inlined_unless_it_contains_a_closing_tag() {
         let mut plain = embedding("raftglass servers=3 seed=4\nelect S2");
         (plain.what, plain.form) = (EmbeddedContent::Run, Form::Element);
         let code = plain.code(&site());

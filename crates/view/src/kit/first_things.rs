@@ -1,9 +1,11 @@
-//! The onboarding checklist: three first things to try. They are detected in the run's actions, whichever control was used.
+//! The onboarding checklist: three tasks for a new user to try. Completion is detected from the run's
+//! actions, whichever control triggered them.
 
 use crate::kit::views;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, World};
 
+/// A task on the onboarding checklist.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FirstThing {
     SendACommand,
@@ -12,56 +14,60 @@ pub enum FirstThing {
 }
 
 impl FirstThing {
-    /// In the order in which they are offered.
+    /// All tasks, in the order in which they are offered.
     pub const ALL: [FirstThing; 3] =
         [FirstThing::SendACommand, FirstThing::CrashTheLeader, FirstThing::CutTheNetwork];
 }
 
-/// The state of the checklist.
+/// The user's progress through the onboarding checklist.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Checklist {
     done: [bool; FirstThing::ALL.len()],
     /// The last known leader.
     leader: Option<ServerId>,
-    /// How many of the run's actions have been checked.
-    actions: usize,
-    last: Option<FirstThing>,
+    /// Number of recorded actions checked so far.
+    checked_actions: usize,
+    /// The most recently completed task, while its explanation is shown.
+    last_completed: Option<FirstThing>,
 }
 
 impl Checklist {
+    /// Returns whether the task has been completed.
     #[must_use]
-    pub fn has(&self, thing: FirstThing) -> bool {
-        self.done[thing as usize]
+    pub fn has(&self, task: FirstThing) -> bool {
+        self.done[task as usize]
     }
 
-    /// The one whose outcome is to be watched, and the one to be tried next.
+    /// Returns the most recently completed task, whose outcome is being explained, and the next task to try.
     #[must_use]
     pub fn to_watch(&self) -> [Option<FirstThing>; 2] {
-        [self.last, FirstThing::ALL.into_iter().find(|thing| !self.has(*thing))]
+        [self.last_completed, FirstThing::ALL.into_iter().find(|task| !self.has(*task))]
     }
 
+    /// Returns whether all tasks have been completed.
     #[must_use]
     pub fn all(&self) -> bool {
         self.done.iter().all(|done| *done)
     }
 
-    /// Stops explaining what was done last.
+    /// Dismisses the explanation of the most recently completed task.
     pub fn watched(&mut self) {
-        self.last = None;
+        self.last_completed = None;
     }
 
-    /// Checks the actions since the last call.
+    /// Marks the tasks completed by the actions recorded since the last call.
     pub fn refresh(&mut self, world: &World) {
         let actions = world.record().actions();
         // After seeking back there are no new actions.
-        let fresh = (self.actions.min(actions.len())..actions.len()).filter_map(|place| actions.get(place));
-        for placed in fresh {
-            if let Some(thing) = self.classify(&placed.action) {
-                self.done[thing as usize] = true;
-                self.last = Some(thing);
+        let unchecked = (self.checked_actions.min(actions.len())..actions.len())
+            .filter_map(|position| actions.get(position));
+        for placed in unchecked {
+            if let Some(task) = self.classify(&placed.action) {
+                self.done[task as usize] = true;
+                self.last_completed = Some(task);
             }
         }
-        self.actions = actions.len();
+        self.checked_actions = actions.len();
         self.leader = views::leader(world).map(|(leader, _)| leader).or(self.leader);
     }
 
@@ -75,32 +81,36 @@ impl Checklist {
     }
 }
 
-/// A partition that leaves the leader in a minority; `None` without a leader or a second server. Each group is contiguous on
-/// the ring, so that one line separates them.
+/// Returns a partition that leaves the leader in a minority, or `None` without a leader or a second server.
+/// Each group is contiguous on the ring, so that one line separates them.
 #[must_use]
 pub fn two_groups(world: &World) -> Option<Action> {
     let (leader, _) = views::leader(world)?;
     let ring: Vec<ServerId> = world.members().iter().collect();
     // The leader and its neighbours, fewer than a majority.
     let size = ((ring.len() - 1) / 2).max(1);
-    let beside = |first: usize| ring.iter().cycle().skip(first).take(size).copied().collect::<ServerSet>();
-    let with_leader = (0..ring.len()).map(beside).filter(|few| few.contains(leader));
+    let group_from =
+        |first: usize| ring.iter().cycle().skip(first).take(size).copied().collect::<ServerSet>();
+    let with_leader = (0..ring.len()).map(group_from).filter(|minority| minority.contains(leader));
     // Prefer stopped servers for the minority: they cannot help the majority to elect a leader.
-    let few = with_leader.max_by_key(|few| stopped(world).filter(|server| few.contains(*server)).count())?;
-    let many = world.members().iter().filter(|server| !few.contains(*server)).collect::<ServerSet>();
-    (!many.is_empty()).then(|| Action::Partition { groups: vec![few, many] })
+    let minority = with_leader
+        .max_by_key(|minority| stopped_servers(world).filter(|server| minority.contains(*server)).count())?;
+    let majority = world.members().iter().filter(|server| !minority.contains(*server)).collect::<ServerSet>();
+    (!majority.is_empty()).then(|| Action::Partition { groups: vec![minority, majority] })
 }
 
-/// The same, after restarting the servers that the majority needs to elect a leader.
+/// Returns the actions that restart the stopped servers of the majority, so that it can elect a leader, and
+/// then apply the partition of [`two_groups`].
 #[must_use]
 pub fn partition(world: &World) -> Vec<Action> {
     let Some(Action::Partition { groups }) = two_groups(world) else { return Vec::new() };
-    let needed = stopped(world).filter(|server| groups.last().is_some_and(|many| many.contains(*server)));
+    let needed = stopped_servers(world)
+        .filter(|server| groups.last().is_some_and(|majority| majority.contains(*server)));
     let restarts = needed.map(|server| Action::Restart { server }).collect::<Vec<_>>();
     restarts.into_iter().chain([Action::Partition { groups }]).collect()
 }
 
-fn stopped(world: &World) -> impl Iterator<Item = ServerId> {
+fn stopped_servers(world: &World) -> impl Iterator<Item = ServerId> {
     world.servers().filter(|server| server.running().is_none()).map(|server| server.id())
 }
 
@@ -115,35 +125,36 @@ mod tests {
         run(&script).expect("a run")
     }
 
-    fn done(world: &mut World, action: Action) -> Checklist {
-        let mut tried = Checklist::default();
-        tried.refresh(world);
-        assert_eq!(tried.done, [false; 3], "before anything was done");
+    fn checklist_after(world: &mut World, action: Action) -> Checklist {
+        let mut checklist = Checklist::default();
+        checklist.refresh(world);
+        assert_eq!(checklist.done, [false; 3], "before anything was done");
         world.act(action).expect("possible");
-        tried.refresh(world);
-        tried
+        checklist.refresh(world);
+        checklist
     }
 
     #[test]
-    fn each_is_noticed_when_it_was_done_and_only_then() {
+    fn each_action_completes_only_its_own_task() {
         let elected = || world("raftglass servers=5\nelect S2");
         let leader = ServerId::new(2).expect("a server");
         let propose = Action::Propose { server: leader, command: "set x 5".to_owned() };
         let groups = two_groups(&elected()).expect("a leader");
-        for (action, thing) in [
+        for (action, task) in [
             (Action::Crash { server: leader }, FirstThing::CrashTheLeader),
             (propose, FirstThing::SendACommand),
             (groups, FirstThing::CutTheNetwork),
         ] {
-            let tried = done(&mut elected(), action);
-            let found = FirstThing::ALL.map(|other| tried.has(other));
-            assert_eq!(found, FirstThing::ALL.map(|other| other == thing));
-            assert_eq!(tried.to_watch()[0], Some(thing));
-            assert!(tried.to_watch()[1].is_some_and(|next| next != thing));
+            let checklist = checklist_after(&mut elected(), action);
+            let found = FirstThing::ALL.map(|other| checklist.has(other));
+            assert_eq!(found, FirstThing::ALL.map(|other| other == task));
+            assert_eq!(checklist.to_watch()[0], Some(task));
+            assert!(checklist.to_watch()[1].is_some_and(|next| next != task));
         }
-        // Another server's crash is not the leader's.
-        let tried = done(&mut elected(), Action::Crash { server: ServerId::new(1).expect("a server") });
-        assert!(!tried.has(FirstThing::CrashTheLeader));
+        // Crashing a follower does not count.
+        let checklist =
+            checklist_after(&mut elected(), Action::Crash { server: ServerId::new(1).expect("a server") });
+        assert!(!checklist.has(FirstThing::CrashTheLeader));
     }
 
     #[test]
@@ -161,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn the_majority_elects_another_leader_whoever_had_crashed() {
+    fn majority_elects_a_new_leader_after_any_follower_crash() {
         for (leader, crashed) in (1..=5).flat_map(|leader| (1..=5).map(move |crashed| (leader, crashed))) {
             if leader == crashed {
                 continue;

@@ -15,8 +15,8 @@ impl Point {
     }
 }
 
-/// The side of a server on which its caption is: away from the middle, where no message passes. A caption above or below has
-/// one line, one at the left or right has two.
+/// The side of a server on which its caption is placed, away from the center so that no message crosses it. A
+/// caption above or below has one line, one at the left or right has two.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Caption {
     Above,
@@ -27,12 +27,12 @@ pub enum Caption {
     Hidden,
 }
 
-/// The ring of servers on a stage of a certain size.
+/// The layout of the servers and their captions for a given stage size.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Ring {
     pub width: f64,
     pub height: f64,
-    /// The middle of the ellipse.
+    /// The center of the ellipse.
     pub center: Point,
     /// The radius of a server's disc.
     pub radius: f64,
@@ -41,79 +41,89 @@ pub struct Ring {
     pub captions: Vec<Caption>,
 }
 
-/// Room for a timer's arc around a server's disc.
+/// Space for the timer arc around a server's disc, in CSS pixels.
 pub const TIMER_GAP: f64 = 6.0;
 
 /// The gap between a timer's arc and the caption.
-const MARGIN: f64 = 6.0;
+const CAPTION_GAP: f64 = 6.0;
 
-/// The padding above and below the ring and its captions: little on a low stage, enough for a leader's halo on a high one.
+/// Returns the padding above and below the ring and its captions: little on a short stage, enough for a
+/// leader's halo on a tall one.
 fn padding(height: f64) -> f64 {
     ((height - 160.0) * 0.08).clamp(0.0, 24.0)
 }
 
-/// The gap wanted between two servers without captions.
+/// Desired minimum gap between two servers without captions.
 const MIN_GAP: f64 = 10.0;
 
-/// The size of a caption in one line.
-const LINE: Point = Point { x: 130.0, y: 18.0 };
+/// Size of a one-line caption.
+const ONE_LINE_CAPTION: Point = Point { x: 130.0, y: 18.0 };
 
-/// The size of a caption in two lines.
-const LINES: Point = Point { x: 82.0, y: 32.0 };
+/// Size of a two-line caption.
+const TWO_LINE_CAPTION: Point = Point { x: 82.0, y: 32.0 };
 
-/// How far a leader's halo reaches beyond its disc.
+/// Distance by which a leader's halo extends beyond its disc, in CSS pixels.
 pub const HALO: f64 = 26.0;
 
-/// How far from a timer's arc the middle of a message is when it leaves or arrives: it covers no word in a disc.
-const LEAVES: f64 = 13.0;
+/// Distance from the timer arc to the center of a departing or arriving message, so that the message covers
+/// no text in the disc.
+const MESSAGE_GAP: f64 = 13.0;
 
-/// How far a message keeps to the right of the line between two servers, so that requests and replies pass.
-const LANE: f64 = 7.0;
+/// Offset of a message to the right of the line between two servers, so that requests and replies pass each
+/// other.
+const LANE_OFFSET: f64 = 7.0;
 
 impl Ring {
-    /// The ring of `count` servers on a stage of this size, 1 to 9 of them, with captions where there is room.
+    /// Lays out `count` servers (1 to 9) on a stage of the given size, with captions if they fit.
     #[must_use]
     pub fn new(count: usize, width: f64, height: f64) -> Ring {
         let with = |caption| Ring::with_captions(caption, count, width, height);
         let (beside, in_line) = (with(outward), with(up_or_down));
         // Captions at the sides are out of every message's way: use them unless they squeeze the ring.
         match (beside.fits(), in_line.fits()) {
-            (true, true) if in_line.spread() > 1.3 * beside.spread() => in_line,
+            (true, true) if in_line.bounding_area() > 1.3 * beside.bounding_area() => in_line,
             (true, _) => beside,
             (false, true) => in_line,
             (false, false) => Ring::without_captions(count, width, height),
         }
     }
 
-    /// The ring on a stage without room for captions. It is stretched, and then its servers shrunk, until they have a gap.
+    /// Lays out the ring without captions. Stretches it, and then shrinks the servers, until they are
+    /// `MIN_GAP` apart.
     fn without_captions(count: usize, width: f64, height: f64) -> Ring {
-        let usual = radius(count, width, height);
-        let sizes = [usual, 28.0, 24.0, 20.0, 16.0].into_iter().filter(|radius| *radius <= usual);
+        let default_radius = radius(count, width, height);
+        let sizes =
+            [default_radius, 28.0, 24.0, 20.0, 16.0].into_iter().filter(|radius| *radius <= default_radius);
         let hidden =
-            |radius, stretch| Ring::placed(|_| Caption::Hidden, count, width, height, radius, stretch);
+            |radius, stretch| Ring::layout(|_| Caption::Hidden, count, width, height, radius, stretch);
         let mut rings =
             sizes.flat_map(|radius| [1.0, 1.5, 2.0, 3.0, 1_000.0].map(|stretch| hidden(radius, stretch)));
         let first = rings.next().unwrap_or_default();
-        rings.fold(
-            first,
-            |ring, next| if ring.gap() >= MIN_GAP || ring.gap() >= next.gap() { ring } else { next },
-        )
+        rings.fold(first, |ring, next| {
+            if ring.smallest_gap() >= MIN_GAP || ring.smallest_gap() >= next.smallest_gap() {
+                ring
+            } else {
+                next
+            }
+        })
     }
 
-    /// The area of the bounding box of the servers' centers.
-    fn spread(&self) -> f64 {
+    /// Returns the area of the bounding box of the servers' centers.
+    fn bounding_area(&self) -> f64 {
         let (left, right) = extent(&self.servers, |at| at.x);
         let (top, bottom) = extent(&self.servers, |at| at.y);
         (right - left) * (bottom - top)
     }
 
-    /// The ring with captions where `caption` puts them, given a server's place on the circle.
+    /// Lays out the ring with captions. `caption` maps a server's position on the unit circle to the side of
+    /// its caption.
     fn with_captions(caption: fn(&Point) -> Caption, count: usize, width: f64, height: f64) -> Ring {
-        Ring::placed(caption, count, width, height, radius(count, width, height), 1.0)
+        Ring::layout(caption, count, width, height, radius(count, width, height), 1.0)
     }
 
-    /// `stretch` multiplies the largest aspect ratio that the ellipse may have.
-    fn placed(
+    /// Lays out servers of the given radius on the largest ellipse that fits. `stretch` multiplies the
+    /// maximum aspect ratio of the ellipse.
+    fn layout(
         caption: fn(&Point) -> Caption,
         count: usize,
         width: f64,
@@ -121,16 +131,17 @@ impl Ring {
         radius: f64,
         stretch: f64,
     ) -> Ring {
-        let around = circle(count);
-        let captions: Vec<Caption> = around.iter().map(caption).collect();
-        let edge = radius + TIMER_GAP + MARGIN;
+        let unit_points = circle(count);
+        let captions: Vec<Caption> = unit_points.iter().map(caption).collect();
+        let edge = radius + TIMER_GAP + CAPTION_GAP;
         let room = |caption: Caption, size: f64| if captions.contains(&caption) { edge + size } else { edge };
-        let (above, below) = (room(Caption::Above, LINE.y), room(Caption::Below, LINE.y));
-        let beside = room(Caption::Right, LINES.x);
-        let in_line = if above + below > 2.0 * edge { LINE.x / 2.0 } else { 0.0 };
+        let (above, below) =
+            (room(Caption::Above, ONE_LINE_CAPTION.y), room(Caption::Below, ONE_LINE_CAPTION.y));
+        let beside = room(Caption::Right, TWO_LINE_CAPTION.x);
+        let in_line = if above + below > 2.0 * edge { ONE_LINE_CAPTION.x / 2.0 } else { 0.0 };
         let (above, below) = (above + padding(height), below + padding(height));
         let side = beside.max(radius + HALO).max(if beside > edge { 0.0 } else { in_line });
-        let (top, bottom) = extent(&around, |at| at.y);
+        let (top, bottom) = extent(&unit_points, |at| at.y);
         let half_height =
             if bottom > top { ((height - above - below) / (bottom - top)).max(0.0) } else { height };
         let half_width = (width / 2.0 - side)
@@ -138,29 +149,33 @@ impl Ring {
             .max(0.0);
         let center = Point {
             x: width / 2.0,
-            // Servers in a row, or one alone, stand halfway down.
+            // A single server or a single row is centered vertically.
             y: if bottom > top { above - top * half_height } else { (height + above - below) / 2.0 },
         };
         let place = |at: &Point| Point { x: center.x + at.x * half_width, y: center.y + at.y * half_height };
-        let servers = around.iter().map(place).collect();
+        let servers = unit_points.iter().map(place).collect();
         Ring { width, height, center, radius, servers, captions }
     }
 
-    /// The corners of a server's caption: top left and bottom right.
+    /// Returns the top left and bottom right corners of a server's caption.
     fn caption(&self, server: &Point, caption: Caption) -> (Point, Point) {
-        let away = self.radius + TIMER_GAP + MARGIN;
+        let away = self.radius + TIMER_GAP + CAPTION_GAP;
         let (left, top, size) = match caption {
-            Caption::Above => (server.x - LINE.x / 2.0, server.y - away - LINE.y, LINE),
-            Caption::Below => (server.x - LINE.x / 2.0, server.y + away, LINE),
-            Caption::Right => (server.x + away, server.y - LINES.y / 2.0, LINES),
-            Caption::Left => (server.x - away - LINES.x, server.y - LINES.y / 2.0, LINES),
+            Caption::Above => {
+                (server.x - ONE_LINE_CAPTION.x / 2.0, server.y - away - ONE_LINE_CAPTION.y, ONE_LINE_CAPTION)
+            }
+            Caption::Below => (server.x - ONE_LINE_CAPTION.x / 2.0, server.y + away, ONE_LINE_CAPTION),
+            Caption::Right => (server.x + away, server.y - TWO_LINE_CAPTION.y / 2.0, TWO_LINE_CAPTION),
+            Caption::Left => {
+                (server.x - away - TWO_LINE_CAPTION.x, server.y - TWO_LINE_CAPTION.y / 2.0, TWO_LINE_CAPTION)
+            }
             Caption::Hidden => (server.x, server.y, Point::default()),
         };
         (Point { x: left, y: top }, Point { x: left + size.x, y: top + size.y })
     }
 
-    /// The smallest gap between two servers; negative if they overlap.
-    fn gap(&self) -> f64 {
+    /// Returns the smallest gap between two servers, which is negative if they overlap.
+    fn smallest_gap(&self) -> f64 {
         let reach = self.radius + TIMER_GAP;
         let servers = self.servers.iter().enumerate();
         let distances =
@@ -168,26 +183,26 @@ impl Ring {
         distances.fold(f64::INFINITY, f64::min) - 2.0 * reach
     }
 
-    /// Whether no server touches another.
-    fn stands_apart(&self) -> bool {
-        // A tenth of a pixel is a matter of rounding.
-        self.gap() > -0.1
+    /// Returns whether no two servers overlap.
+    fn servers_are_apart(&self) -> bool {
+        // Allow a tenth of a pixel for rounding.
+        self.smallest_gap() > -0.1
     }
 
-    /// Whether servers stand apart, and all captions stand on the stage and touch neither a server nor another.
+    /// Returns whether all captions are within the stage, and no servers or captions overlap.
     fn fits(&self) -> bool {
         let reach = self.radius + TIMER_GAP;
         let corners =
             || self.servers.iter().zip(&self.captions).map(|(server, at)| self.caption(server, *at));
-        self.stands_apart()
-            && corners().enumerate().all(|(place, (from, to))| {
+        self.servers_are_apart()
+            && corners().enumerate().all(|(index, (from, to))| {
                 let inside =
                     from.x > -1.0 && to.x < self.width + 1.0 && from.y > -1.0 && to.y < self.height + 1.0;
                 let clear_of_servers = self.servers.iter().all(|other| {
                     let near = Point { x: other.x.max(from.x).min(to.x), y: other.y.max(from.y).min(to.y) };
                     near.distance(other) >= reach
                 });
-                let clear_of_captions = corners().take(place).all(|(other_from, other_to)| {
+                let clear_of_captions = corners().take(index).all(|(other_from, other_to)| {
                     from.x >= other_to.x
                         || other_from.x >= to.x
                         || from.y >= other_to.y
@@ -197,55 +212,56 @@ impl Ring {
             })
     }
 
-    /// The scale of icons: more than 1 on a large stage.
+    /// Returns the scale factor for icons: from 1 up to 1.3 on a large stage.
     #[must_use]
     pub fn scale(&self) -> f64 {
         (self.radius / 36.0).clamp(1.0, 1.3)
     }
 
-    /// The direction from one server to another, in radians clockwise from the right. `None` for servers that are not on
-    /// the ring.
+    /// Returns the direction from one server to another, in radians clockwise from the positive x axis, or
+    /// `None` if an index is out of range.
     #[must_use]
     pub fn direction(&self, from: usize, to: usize) -> Option<f64> {
         let (from, to) = (self.servers.get(from)?, self.servers.get(to)?);
         Some((to.y - from.y).atan2(to.x - from.x))
     }
 
-    /// Where a message from one server to another is after `share` of its way, 0 to 1: it leaves beside the
-    /// sender's disc and arrives beside the receiver's. `None` for servers that are not on the ring.
+    /// Returns the position of a message that has covered the fraction `share` (0 to 1) of the path from
+    /// beside the sender's disc to beside the receiver's. Returns `None` if a server index is out of range.
     #[must_use]
     pub fn on_the_way(&self, from: usize, to: usize, share: f64) -> Option<Point> {
         let (from, to) = (self.servers.get(from)?, self.servers.get(to)?);
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let length = dx.hypot(dy).max(1.0);
         let (ux, uy) = (dx / length, dy / length);
-        let edge = (self.radius + TIMER_GAP + LEAVES * self.scale()).min(length / 2.0);
+        let edge = (self.radius + TIMER_GAP + MESSAGE_GAP * self.scale()).min(length / 2.0);
         let along = edge + (length - 2.0 * edge) * share.clamp(0.0, 1.0);
-        let lane = LANE * self.scale();
+        let lane = LANE_OFFSET * self.scale();
         Some(Point { x: from.x + ux * along - uy * lane, y: from.y + uy * along + ux * lane })
     }
 }
 
 fn radius(count: usize, width: f64, height: f64) -> f64 {
-    let (share, least) = match count {
+    let (share, min) = match count {
         0..=5 => (0.105, 28.0),
         6..=7 => (0.095, 25.0),
         _ => (0.085, 18.0),
     };
-    (height.min(width * 0.9) * share).max(least).min(46.0)
+    (height.min(width * 0.9) * share).max(min).min(46.0)
 }
 
+/// Returns the minimum and maximum of one coordinate of the points.
 fn extent(points: &[Point], along: fn(&Point) -> f64) -> (f64, f64) {
     let start = points.first().map_or(0.0, along);
-    points.iter().map(along).fold((start, start), |(least, most), at| (least.min(at), most.max(at)))
+    points.iter().map(along).fold((start, start), |(min, max), at| (min.min(at), max.max(at)))
 }
 
-/// The caption's side for a point of the unit circle, on a narrow stage.
+/// Returns the caption's side for a point on the unit circle, on a narrow stage.
 fn up_or_down(at: &Point) -> Caption {
     if at.y < 0.0 { Caption::Above } else { Caption::Below }
 }
 
-/// The caption's side for a point of the unit circle, on a wide stage.
+/// Returns the caption's side for a point on the unit circle, on a wide stage.
 fn outward(at: &Point) -> Caption {
     if at.x > 0.1 {
         Caption::Right
@@ -258,8 +274,8 @@ fn outward(at: &Point) -> Caption {
     }
 }
 
-/// The cosine and sine of a whole turn divided by 1 to 9.
-const STEPS: [(f64, f64); 9] = [
+/// Cosine and sine of 2π/n, for n from 1 to 9.
+const ROTATIONS: [(f64, f64); 9] = [
     (1.0, 0.0),
     (-1.0, 0.0),
     (-0.5, 0.866_025_404),
@@ -271,18 +287,18 @@ const STEPS: [(f64, f64); 9] = [
     (0.766_044_443, 0.642_787_610),
 ];
 
-/// Places evenly around a circle with the radius 1, clockwise from the top.
+/// Returns `count` evenly spaced points on the unit circle, clockwise from the top.
 fn circle(count: usize) -> Vec<Point> {
     if count == 1 {
         return vec![Point::default()];
     }
-    // Two stand beside each other, and two of six at the top: then none hides behind another's caption.
+    // Two servers go side by side, and six start with two at the top, so that no caption hides a server.
     let first = match count {
         2 => Point { x: -1.0, y: 0.0 },
         6 => Point { x: -0.5, y: -0.866_025_404 },
         _ => Point { x: 0.0, y: -1.0 },
     };
-    let (cosine, sine) = STEPS.get(count.wrapping_sub(1)).copied().unwrap_or((1.0, 0.0));
+    let (cosine, sine) = ROTATIONS.get(count.wrapping_sub(1)).copied().unwrap_or((1.0, 0.0));
     let turn = |at: &Point| Point { x: at.x * cosine - at.y * sine, y: at.x * sine + at.y * cosine };
     std::iter::successors(Some(first), |at| Some(turn(at))).take(count).collect()
 }
@@ -300,13 +316,13 @@ mod tests {
             for count in 1..=9 {
                 let ring = Ring::new(count, width, height);
                 let reach = ring.radius + TIMER_GAP;
-                for (place, server) in ring.servers.iter().enumerate() {
-                    let where_it_is = format!("S{} of {count} on {width}×{height}: {server:?}", place + 1);
-                    assert!(server.x - reach >= 0.0 && server.x + reach <= width, "{where_it_is}");
-                    assert!(server.y - reach >= 0.0 && server.y + reach <= height, "{where_it_is}");
-                    for other in &ring.servers[..place] {
-                        let apart = server.distance(other);
-                        assert!(apart >= 2.0 * reach, "{where_it_is} and {other:?}");
+                for (index, server) in ring.servers.iter().enumerate() {
+                    let context = format!("S{} of {count} on {width}×{height}: {server:?}", index + 1);
+                    assert!(server.x - reach >= 0.0 && server.x + reach <= width, "{context}");
+                    assert!(server.y - reach >= 0.0 && server.y + reach <= height, "{context}");
+                    for other in &ring.servers[..index] {
+                        let distance = server.distance(other);
+                        assert!(distance >= 2.0 * reach, "{context} and {other:?}");
                     }
                 }
             }
@@ -314,42 +330,42 @@ mod tests {
     }
 
     #[test]
-    fn neither_servers_nor_words_touch_what_is_above_and_below() {
-        for (width, height, least) in [(524.0, 230.0, 5.0), (390.0, 320.0, 12.0), (950.0, 480.0, 23.0)] {
+    fn servers_and_captions_keep_the_vertical_padding() {
+        for (width, height, min) in [(524.0, 230.0, 5.0), (390.0, 320.0, 12.0), (950.0, 480.0, 23.0)] {
             for count in 3..=9 {
                 let ring = Ring::new(count, width, height);
                 let reach = ring.radius + TIMER_GAP;
                 for (server, caption) in ring.servers.iter().zip(&ring.captions) {
                     let (from, to) = ring.caption(server, *caption);
                     let (top, bottom) = ((server.y - reach).min(from.y), (server.y + reach).max(to.y));
-                    assert!(top >= least && height - bottom >= least, "{count} on {width}×{height}");
+                    assert!(top >= min && height - bottom >= min, "{count} on {width}×{height}");
                 }
             }
         }
     }
 
-    /// As in a frame that is 300 pixels high.
+    /// For example, in an iframe that is 300 pixels high.
     #[test]
-    fn on_a_low_stage_the_servers_stand_beside_one_another() {
+    fn servers_do_not_overlap_on_a_short_stage() {
         for (width, height) in [(300.0, 100.0), (400.0, 120.0), (620.0, 100.0), (1000.0, 140.0)] {
             for count in 1..=if width < 600.0 { 5 } else { 7 } {
                 let ring = Ring::new(count, width, height);
-                assert!(ring.stands_apart(), "{count} on {width}×{height}: {ring:?}");
+                assert!(ring.servers_are_apart(), "{count} on {width}×{height}: {ring:?}");
             }
         }
-        // What is left of it beside a long question.
-        assert!(Ring::new(5, 640.0, 60.0).stands_apart());
+        // The space that a long question leaves for the stage.
+        assert!(Ring::new(5, 640.0, 60.0).servers_are_apart());
     }
 
     #[test]
-    fn five_servers_have_their_words_wherever_they_stand() {
+    fn five_servers_have_captions_on_every_stage() {
         for (width, height) in STAGES {
             assert!(!Ring::new(5, width, height).captions.contains(&Caption::Hidden), "{width}×{height}");
         }
     }
 
     #[test]
-    fn the_servers_stand_evenly_from_the_top() {
+    fn servers_are_evenly_spaced_on_the_circle() {
         for count in 3..=9 {
             let circle = circle(count);
             let step = circle[0].distance(&circle[1]);
@@ -361,10 +377,10 @@ mod tests {
     #[test]
     fn a_message_goes_from_edge_to_edge_and_passes_its_reply() {
         let ring = Ring::new(5, 500.0, 300.0);
-        let way = |from, to, share| ring.on_the_way(from, to, share).expect("on the ring");
-        assert!(way(0, 2, 0.0).distance(&ring.servers[0]) < ring.radius + 24.0);
-        assert!(way(0, 2, 1.0).distance(&ring.servers[2]) < ring.radius + 24.0);
-        assert!((way(0, 2, 0.5).distance(&way(2, 0, 0.5)) - 2.0 * LANE).abs() < 1e-9);
+        let position = |from, to, share| ring.on_the_way(from, to, share).expect("on the ring");
+        assert!(position(0, 2, 0.0).distance(&ring.servers[0]) < ring.radius + 24.0);
+        assert!(position(0, 2, 1.0).distance(&ring.servers[2]) < ring.radius + 24.0);
+        assert!((position(0, 2, 0.5).distance(&position(2, 0, 0.5)) - 2.0 * LANE_OFFSET).abs() < 1e-9);
         assert_eq!(ring.on_the_way(0, 5, 0.5), None);
     }
 }

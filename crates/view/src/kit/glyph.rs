@@ -1,26 +1,27 @@
-//! The icons of messages in flight: a diamond asks for or gives votes, a square brings or acknowledges entries, a disc is a
-//! heartbeat. Filled shapes ask and carry a letter, outlined ones answer with a tick or a cross.
+//! The icons of messages in flight: a diamond for votes, a square for log entries, a disc for heartbeats.
+//! Requests are filled and carry a letter; replies are outlined and carry a tick or a cross.
 
 use raftglass_raft::{AppendReply, Body, Message};
 
+/// The icon of a message in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Glyph {
     /// RequestVote, PreVote or TimeoutNow.
     VoteRequest,
-    /// RequestVoteReply or PreVoteReply with the vote.
+    /// RequestVoteReply or PreVoteReply that grants the vote.
     VoteGranted,
     VoteRefused,
     Append,
     /// AppendEntries without entries, or ConfirmTerm.
     Heartbeat,
-    /// AppendEntriesReply, success, or ConfirmTermReply.
+    /// Successful AppendEntriesReply, or ConfirmTermReply.
     Appended,
-    /// AppendEntriesReply, no success.
+    /// Unsuccessful AppendEntriesReply.
     AppendRefused,
 }
 
 impl Glyph {
-    /// In the legend's order.
+    /// All icons, in the order of the legend.
     pub const ALL: [Glyph; 7] = [
         Glyph::VoteRequest,
         Glyph::VoteGranted,
@@ -50,7 +51,7 @@ impl Glyph {
         }
     }
 
-    /// The SVG path of the outline, around the origin.
+    /// Returns the SVG path of the outline, centered on the origin.
     #[must_use]
     pub fn outline(self) -> &'static str {
         match self {
@@ -62,7 +63,8 @@ impl Glyph {
         }
     }
 
-    /// The SVG path of the trail behind a message that moves to the right; longer for heavier messages.
+    /// Returns the SVG path of the trail behind a message that moves to the right. The trail is longest for
+    /// messages with entries.
     #[must_use]
     pub fn wake(self) -> &'static str {
         match self {
@@ -73,7 +75,7 @@ impl Glyph {
         }
     }
 
-    /// The SVG path of the letter, tick or cross inside, around the origin.
+    /// Returns the SVG path of the letter, tick or cross inside the icon, centered on the origin.
     #[must_use]
     pub fn mark(self) -> &'static str {
         match self {
@@ -85,7 +87,7 @@ impl Glyph {
         }
     }
 
-    /// The CSS classes that colour it.
+    /// Returns the CSS classes that colour the icon.
     #[must_use]
     pub fn class(self) -> &'static str {
         match self {

@@ -1,14 +1,14 @@
-//! Keyboard shortcuts: what each key does.
+//! Keyboard shortcuts: maps key presses to commands, independently of the keyboard layout.
 
 use raftglass_text as text;
 
-/// What a keyboard shortcut does.
+/// A command that a keyboard shortcut triggers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Command {
     PlayPause,
     /// Go to the next notable event.
     Step,
-    /// Go back to the one before.
+    /// Go back to the previous notable event.
     Back,
     NextEvent,
     PreviousEvent,
@@ -19,10 +19,10 @@ pub enum Command {
     NextDecision,
     Faster,
     Slower,
-    /// Show this server in the inspector, by its number.
+    /// Show the server with this number in the inspector.
     SelectServer(u8),
     SelectLeader,
-    /// Stop and show the next message in flight.
+    /// Pause and show the next message in flight.
     NextMessage,
     /// Fire the selected server's election timer.
     TimeOut,
@@ -34,7 +34,7 @@ pub enum Command {
     /// Hold the selected message, or release it.
     Hold,
     Duplicate,
-    /// Go on with the introduction, a lesson or exam questions.
+    /// Continue the introduction, a lesson or a series of exam questions.
     Continue,
     /// Focus the command line.
     CommandLine,
@@ -49,7 +49,7 @@ pub enum Command {
 }
 
 impl Command {
-    /// Whether it auto-repeats while its key is held down.
+    /// Returns whether the command steps through the run, and therefore repeats while its key is held down.
     #[must_use]
     pub fn steps(self) -> bool {
         use Command::*;
@@ -65,7 +65,7 @@ impl Command {
         )
     }
 
-    /// The letter of its key, as the list of keys shows it.
+    /// Returns the command's key as the help dialog shows it, if that key is a single character.
     #[must_use]
     pub fn letter(self) -> Option<&'static str> {
         let mut keys = LIST.iter().flat_map(|(keys, _)| keys.iter().copied());
@@ -73,32 +73,33 @@ impl Command {
     }
 }
 
-/// The key that is meant, whatever the keyboard's layout: a small letter, a digit, a sign, or a name like `Enter`; `None`
-/// for a key with Alt that is none of these signs. `key` and `code` are those of a browser's `KeyboardEvent`.
+/// Normalizes a key press across keyboard layouts to a lowercase letter, a digit, a symbol, or a name such as
+/// `Enter`. `key` and `code` are the fields of the browser's `KeyboardEvent`. Returns `None` if Alt is held,
+/// unless the layout needs it to type a shortcut's symbol.
 ///
-/// What a key types counts. Where that is no Latin letter, it is what the same key types on a US keyboard; so are the
-/// digits of layouts that type them with Shift.
+/// The typed character takes precedence. Non-Latin characters map to what the same physical key types on a US
+/// keyboard, as do the digit keys of layouts that need Shift for digits.
 #[must_use]
 pub fn normalized_key(key: &str, code: &str, shift: bool, alt: bool) -> Option<String> {
     let mut characters = key.chars();
     let (first, named) = (characters.next()?, characters.next().is_some() && key.is_ascii());
-    let on_us = on_us_keyboard(code, shift);
+    let us_char = on_us_keyboard(code, shift);
     if !named && matches!(first, '+' | '-' | '=' | ',' | '.' | '<' | '>' | '[' | ']' | '/' | '?') {
-        // Some layouts have it on a key with Alt or AltGr; with Alt and its own key it is the browser's.
-        return (!alt || on_us != Some(first)).then(|| key.to_owned());
+        // Some layouts need Alt or AltGr for this symbol. Alt with the symbol's US key is a browser shortcut.
+        return (!alt || us_char != Some(first)).then(|| key.to_owned());
     }
-    let foreign = first >= '\u{370}' && !('\u{1e00}'..='\u{1eff}').contains(&first);
-    match on_us {
+    let non_latin = first >= '\u{370}' && !('\u{1e00}'..='\u{1eff}').contains(&first);
+    match us_char {
         _ if alt => None,
         _ if named || first.is_ascii_alphanumeric() => {
             Some(if named { key.to_owned() } else { key.to_ascii_lowercase() })
         }
-        Some(us) if foreign || us.is_ascii_digit() => Some(us.to_string()),
+        Some(us) if non_latin || us.is_ascii_digit() => Some(us.to_string()),
         _ => Some(key.to_owned()),
     }
 }
 
-/// What a key types on a US keyboard, as far as it can have a command.
+/// Returns the character that a physical key types on a US keyboard, for keys that can be shortcuts.
 fn on_us_keyboard(code: &str, shift: bool) -> Option<char> {
     Some(match (code, shift) {
         ("Minus", false) => '-',
@@ -121,8 +122,8 @@ fn on_us_keyboard(code: &str, shift: bool) -> Option<char> {
     })
 }
 
-/// The command of a key that is pressed together with Control, or with Command on a Mac; a capital letter is one with
-/// Shift.
+/// Returns the command for a key pressed with Control, or with Command on a Mac. An uppercase letter means
+/// that Shift is also held.
 #[must_use]
 pub fn command_with_control(key: &str) -> Option<Command> {
     Some(match key {
@@ -133,7 +134,7 @@ pub fn command_with_control(key: &str) -> Option<Command> {
     })
 }
 
-/// The command of a key that is pressed together with Shift and types the same without it.
+/// Returns the command for a key pressed with Shift, for keys whose value Shift does not change.
 #[must_use]
 pub fn command_with_shift(key: &str) -> Option<Command> {
     match key {
@@ -143,7 +144,7 @@ pub fn command_with_shift(key: &str) -> Option<Command> {
     }
 }
 
-/// The command of a key, as [`normalized_key`] names it; `None` for a key without one.
+/// Returns the command for a key name from [`normalized_key`], or `None` if the key is unbound.
 #[must_use]
 pub fn command(key: &str) -> Option<Command> {
     Some(match key {
@@ -236,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn with_control_letters_are_left_to_the_browser_but_for_a_few() {
+    fn control_shortcuts_leave_other_letters_to_the_browser() {
         assert_eq!(command_with_control("k"), Some(Command::Palette));
         assert_eq!(command_with_control("c"), None);
     }
@@ -245,57 +246,53 @@ mod tests {
     fn a_key_means_the_same_on_every_keyboard() {
         const SHIFT: (bool, bool) = (true, false);
         const ALT: (bool, bool) = (false, true);
-        const ALONE: (bool, bool) = (false, false);
-        for (key, code, (shift, alt), normalized_key) in [
-            ("c", "KeyC", ALONE, Some("c")),
-            ("C", "KeyC", ALONE, Some("c")),
-            // What it types counts, not where it is: Dvorak, AZERTY, QWERTZ.
-            ("j", "KeyC", ALONE, Some("j")),
-            ("a", "KeyQ", ALONE, Some("a")),
-            ("z", "KeyY", ALONE, Some("z")),
-            // Russian, Greek, Hebrew, Arabic with two letters on a key, Korean, wide letters.
-            ("с", "KeyC", ALONE, Some("c")),
-            ("ψ", "KeyC", ALONE, Some("c")),
-            ("ב", "KeyC", ALONE, Some("c")),
-            ("لا", "KeyB", ALONE, Some("b")),
-            ("ㅊ", "KeyC", ALONE, Some("c")),
-            ("ｃ", "KeyC", ALONE, Some("c")),
-            ("х", "BracketLeft", ALONE, Some("[")),
+        const NO_MODIFIER: (bool, bool) = (false, false);
+        for (key, code, (shift, alt), expected) in [
+            ("c", "KeyC", NO_MODIFIER, Some("c")),
+            ("C", "KeyC", NO_MODIFIER, Some("c")),
+            // The typed character takes precedence over the key's position: Dvorak, AZERTY, QWERTZ.
+            ("j", "KeyC", NO_MODIFIER, Some("j")),
+            ("a", "KeyQ", NO_MODIFIER, Some("a")),
+            ("z", "KeyY", NO_MODIFIER, Some("z")),
+            // Russian, Greek, Hebrew, Arabic with two letters on a key, Korean, full-width letters.
+            ("с", "KeyC", NO_MODIFIER, Some("c")),
+            ("ψ", "KeyC", NO_MODIFIER, Some("c")),
+            ("ב", "KeyC", NO_MODIFIER, Some("c")),
+            ("لا", "KeyB", NO_MODIFIER, Some("b")),
+            ("ㅊ", "KeyC", NO_MODIFIER, Some("c")),
+            ("ｃ", "KeyC", NO_MODIFIER, Some("c")),
+            ("х", "BracketLeft", NO_MODIFIER, Some("[")),
             ("Б", "Comma", SHIFT, Some("<")),
             ("؟", "Slash", SHIFT, Some("?")),
             // A Hebrew keyboard has a slash on Q, a Russian one a full stop on the slash.
-            ("/", "KeyQ", ALONE, Some("/")),
-            (".", "Slash", ALONE, Some(".")),
+            ("/", "KeyQ", NO_MODIFIER, Some("/")),
+            (".", "Slash", NO_MODIFIER, Some(".")),
             // A French keyboard types digits with Shift, and a minus without.
-            ("é", "Digit2", ALONE, Some("2")),
-            ("\"", "Digit3", ALONE, Some("3")),
+            ("é", "Digit2", NO_MODIFIER, Some("2")),
+            ("\"", "Digit3", NO_MODIFIER, Some("3")),
             ("2", "Digit2", SHIFT, Some("2")),
-            ("-", "Digit6", ALONE, Some("-")),
+            ("-", "Digit6", NO_MODIFIER, Some("-")),
             ("@", "Digit2", SHIFT, Some("@")),
             // Letters of other languages in Latin script have keys of their own.
-            ("ü", "BracketLeft", ALONE, Some("ü")),
-            ("ı", "KeyR", ALONE, Some("ı")),
-            // A German Mac has it on Option and 5; the browser's own keys have Alt, too.
+            ("ü", "BracketLeft", NO_MODIFIER, Some("ü")),
+            ("ı", "KeyR", NO_MODIFIER, Some("ı")),
+            // A German Mac types `[` with Option and 5. Browser shortcuts also use Alt.
             ("[", "Digit5", ALT, Some("[")),
             ("[", "BracketLeft", ALT, None),
             ("c", "KeyC", ALT, None),
             ("↓", "KeyU", ALT, None),
             ("ArrowLeft", "ArrowLeft", ALT, None),
-            ("Enter", "NumpadEnter", ALONE, Some("Enter")),
-            (" ", "Space", ALONE, Some(" ")),
-            ("Dead", "BracketLeft", ALONE, Some("Dead")),
-            ("", "", ALONE, None),
+            ("Enter", "NumpadEnter", NO_MODIFIER, Some("Enter")),
+            (" ", "Space", NO_MODIFIER, Some(" ")),
+            ("Dead", "BracketLeft", NO_MODIFIER, Some("Dead")),
+            ("", "", NO_MODIFIER, None),
         ] {
-            assert_eq!(
-                super::normalized_key(key, code, shift, alt).as_deref(),
-                normalized_key,
-                "{key} on {code}"
-            );
+            assert_eq!(super::normalized_key(key, code, shift, alt).as_deref(), expected, "{key} on {code}");
         }
     }
 
     #[test]
-    fn digits_are_servers_and_nothing_else_is() {
+    fn only_single_digits_select_servers() {
         assert_eq!(command("9"), Some(Command::SelectServer(9)));
         assert_eq!(command("12"), None);
         assert_eq!(command("F5"), None);

@@ -1,30 +1,32 @@
 //! The sliders for network, timers and disks: their values, limits and stops.
 
-mod typing;
+mod number_input;
 
-pub use typing::InvalidNumber;
+pub use number_input::InvalidNumber;
 
 use raftglass_sim::{DialValue, Dials, Micros, Setup, Span};
 use raftglass_text::{self as text, Label};
 
-/// One slider with its number field. A range has two: its minimum and its width.
+/// A simulation setting that has a slider and a number field. A range has two knobs: its minimum and its
+/// width.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Knob {
+    /// Minimum latency of a message.
     Latency,
-    /// How much longer a message may take than another.
+    /// Width of the latency range.
     Jitter,
-    /// The share of messages that are lost.
+    /// Probability that a message is lost.
     Loss,
-    /// The share of messages that come twice.
+    /// Probability that a message is delivered twice.
     Duplication,
-    /// The shortest election timeout.
+    /// Minimum election timeout.
     ElectionTimeout,
-    /// By how much election timeouts differ at most.
+    /// Width of the election timeout range.
     ElectionRange,
     Heartbeat,
-    /// The shortest time of a write to disk.
+    /// Minimum latency of a disk write.
     Disk,
-    /// How much longer a write may take than another.
+    /// Width of the disk latency range.
     DiskRange,
 }
 
@@ -38,17 +40,17 @@ pub enum Unit {
 }
 
 /// The slider's stops for durations, in milliseconds.
-const LENGTHS: [u64; 24] =
+const DURATION_STOPS_MS: [u64; 24] =
     [0, 1, 2, 3, 5, 8, 10, 15, 20, 30, 40, 50, 75, 100, 150, 200, 250, 300, 400, 500, 750, 1000, 1500, 2000];
 
 /// The slider's stops for probabilities, in parts per million.
-const SHARES: [u64; 14] = [
+const PROBABILITY_STOPS_PPM: [u64; 14] = [
     0, 1_000, 5_000, 10_000, 20_000, 50_000, 100_000, 150_000, 200_000, 300_000, 400_000, 500_000, 750_000,
     1_000_000,
 ];
 
 impl Knob {
-    /// In the panel's order.
+    /// All knobs, in the order of the panel.
     pub const ALL: [Knob; 9] = [
         Knob::Latency,
         Knob::Jitter,
@@ -76,7 +78,7 @@ impl Knob {
         }
     }
 
-    /// The tooltip.
+    /// Returns the knob's tooltip.
     #[must_use]
     pub fn explained(self) -> Label {
         match self {
@@ -97,6 +99,7 @@ impl Knob {
         if matches!(self, Knob::Loss | Knob::Duplication) { Unit::Percent } else { Unit::Milliseconds }
     }
 
+    /// Returns the knob's current value, in microseconds or parts per million.
     #[must_use]
     pub fn value(self, dials: &Dials) -> u64 {
         let range = |span: Span| span.max.since(span.min).0;
@@ -113,36 +116,38 @@ impl Knob {
         }
     }
 
-    /// The setting that results from turning the knob to `value`, clamped to what a world accepts. A range that is moved keeps
-    /// its width as far as it can.
+    /// Returns the setting that results from turning the knob to `value`, clamped to the simulator's limits.
+    /// Moving the minimum of a range preserves its width where possible.
     #[must_use]
     pub fn turned(self, dials: &Dials, value: u64) -> DialValue {
-        let begins = |span: Span| {
+        let with_min = |span: Span| {
             let min = Micros(value.clamp(self.least(), Setup::MAX_DURATION.0));
             Span { min, max: min.plus(span.max.since(span.min)).min(Setup::MAX_DURATION) }
         };
-        let wide = |span: Span| Span { max: span.min.plus(Micros(value)).min(Setup::MAX_DURATION), ..span };
-        let share = |other: u32| u32::try_from(value).unwrap_or(u32::MAX).min(MILLION.saturating_sub(other));
+        let with_width =
+            |span: Span| Span { max: span.min.plus(Micros(value)).min(Setup::MAX_DURATION), ..span };
+        let probability =
+            |other: u32| u32::try_from(value).unwrap_or(u32::MAX).min(MILLION.saturating_sub(other));
         match self {
-            Knob::Latency => DialValue::Latency(begins(dials.latency)),
-            Knob::Jitter => DialValue::Latency(wide(dials.latency)),
-            Knob::Loss => DialValue::Loss(share(dials.duplicate_ppm)),
-            Knob::Duplication => DialValue::Duplication(share(dials.loss_ppm)),
-            Knob::ElectionTimeout => DialValue::ElectionTimeout(begins(dials.election_timeout)),
-            Knob::ElectionRange => DialValue::ElectionTimeout(wide(dials.election_timeout)),
+            Knob::Latency => DialValue::Latency(with_min(dials.latency)),
+            Knob::Jitter => DialValue::Latency(with_width(dials.latency)),
+            Knob::Loss => DialValue::Loss(probability(dials.duplicate_ppm)),
+            Knob::Duplication => DialValue::Duplication(probability(dials.loss_ppm)),
+            Knob::ElectionTimeout => DialValue::ElectionTimeout(with_min(dials.election_timeout)),
+            Knob::ElectionRange => DialValue::ElectionTimeout(with_width(dials.election_timeout)),
             Knob::Heartbeat => DialValue::Heartbeat(Micros(value.clamp(self.least(), Setup::MAX_DURATION.0))),
-            Knob::Disk => DialValue::Disk(begins(dials.disk)),
-            Knob::DiskRange => DialValue::Disk(wide(dials.disk)),
+            Knob::Disk => DialValue::Disk(with_min(dials.disk)),
+            Knob::DiskRange => DialValue::Disk(with_width(dials.disk)),
         }
     }
 
-    /// The minimum that a world accepts.
+    /// Returns the minimum value that the simulator accepts.
     #[must_use]
     pub fn least(self) -> u64 {
         if matches!(self, Knob::ElectionTimeout | Knob::Heartbeat) { Setup::MIN_TIMER.0 } else { 0 }
     }
 
-    /// The maximum that a world accepts.
+    /// Returns the maximum value that the simulator accepts.
     #[must_use]
     pub fn most(self) -> u64 {
         match self.unit() {
@@ -151,13 +156,13 @@ impl Knob {
         }
     }
 
-    /// The slider's last position; the first is 0.
+    /// Returns the slider's last position. The first is 0.
     #[must_use]
     pub fn last(self) -> usize {
         self.stops().len() - 1
     }
 
-    /// The value at a position of the slider, which is clamped to the last.
+    /// Returns the value at a slider position, which is clamped to the last position.
     #[must_use]
     pub fn at(self, position: usize) -> u64 {
         let stops = self.stops();
@@ -165,13 +170,13 @@ impl Knob {
         stops.get(position).or(stops.last()).map_or(0, |stop| scale * stop)
     }
 
-    /// The position that is the nearest to a value.
+    /// Returns the slider position nearest to `value`.
     #[must_use]
     pub fn position(self, value: u64) -> usize {
         (0..=self.last()).min_by_key(|position| self.at(*position).abs_diff(value)).unwrap_or_default()
     }
 
-    /// A value as a number in its unit: `12.5`.
+    /// Formats a value in the knob's unit, without the unit symbol: `12.5`.
     #[must_use]
     pub fn number(self, value: u64) -> String {
         match self.unit() {
@@ -180,7 +185,7 @@ impl Knob {
         }
     }
 
-    /// A value with its unit.
+    /// Formats a value with its unit symbol: `12.5 ms`.
     #[must_use]
     pub fn value_text(self, value: u64) -> String {
         format!("{} {}", self.number(value), self.unit().sign())
@@ -190,27 +195,28 @@ impl Knob {
     #[must_use]
     pub fn parse(self, number: &str) -> Option<u64> {
         // The cast saturates.
-        self.parts(number).ok().map(|parts| parts as u64)
+        self.parse_unbounded(number).ok().map(|parts| parts as u64)
     }
 
     fn stops(self) -> &'static [u64] {
         match self {
-            Knob::Loss | Knob::Duplication => &SHARES,
+            Knob::Loss | Knob::Duplication => &PROBABILITY_STOPS_PPM,
             // A timer of 0 would keep virtual time from advancing.
-            Knob::ElectionTimeout | Knob::Heartbeat => &LENGTHS[1..],
-            _ => &LENGTHS,
+            Knob::ElectionTimeout | Knob::Heartbeat => &DURATION_STOPS_MS[1..],
+            _ => &DURATION_STOPS_MS,
         }
     }
 }
 
-/// The settings that reset all dials to `beginning`. Of loss and duplication the one that falls comes first, since their sum
-/// is limited.
+/// Returns the settings that change the dials from `now` back to `beginning`. Of loss and duplication, the
+/// one that decreases comes first, since their sum is limited.
 #[must_use]
 pub fn reset_dials(now: &Dials, beginning: &Dials) -> Vec<DialValue> {
     let loss = (now.loss_ppm != beginning.loss_ppm).then_some(DialValue::Loss(beginning.loss_ppm));
-    let doubled = (now.duplicate_ppm != beginning.duplicate_ppm)
+    let duplication = (now.duplicate_ppm != beginning.duplicate_ppm)
         .then_some(DialValue::Duplication(beginning.duplicate_ppm));
-    let shares = if now.loss_ppm > beginning.loss_ppm { [loss, doubled] } else { [doubled, loss] };
+    let probabilities =
+        if now.loss_ppm > beginning.loss_ppm { [loss, duplication] } else { [duplication, loss] };
     let others = [
         (now.latency != beginning.latency).then_some(DialValue::Latency(beginning.latency)),
         (now.election_timeout != beginning.election_timeout)
@@ -218,10 +224,11 @@ pub fn reset_dials(now: &Dials, beginning: &Dials) -> Vec<DialValue> {
         (now.heartbeat != beginning.heartbeat).then_some(DialValue::Heartbeat(beginning.heartbeat)),
         (now.disk != beginning.disk).then_some(DialValue::Disk(beginning.disk)),
     ];
-    shares.into_iter().chain(others).flatten().collect()
+    probabilities.into_iter().chain(others).flatten().collect()
 }
 
 impl Unit {
+    /// Returns the unit's symbol.
     #[must_use]
     pub fn sign(self) -> &'static str {
         match self {
@@ -238,8 +245,8 @@ mod tests {
     use super::*;
     use raftglass_sim::{Action, World};
 
-    /// A world whose dials are turned.
-    fn turned(turns: &[(Knob, u64)]) -> Dials {
+    /// Returns the dials of a new cluster after the given knobs are turned.
+    fn dials_after(turns: &[(Knob, u64)]) -> Dials {
         let mut world = World::new(Setup::new(1, 3)).expect("a usual setup");
         for (knob, value) in turns {
             let dial = knob.turned(world.dials(), *value);
@@ -249,25 +256,28 @@ mod tests {
     }
 
     #[test]
-    fn every_stop_of_every_slider_is_taken_and_found_again() {
+    fn every_slider_stop_round_trips() {
         for knob in Knob::ALL {
             for position in 0..=knob.last() {
                 let value = knob.at(position);
                 assert_eq!(knob.position(value), position, "{knob:?}");
                 assert_eq!(knob.parse(&knob.number(value)), Some(value), "{knob:?}");
-                assert_eq!(knob.value(&turned(&[(knob, value)])), value, "{knob:?}");
+                assert_eq!(knob.value(&dials_after(&[(knob, value)])), value, "{knob:?}");
             }
             assert_eq!(knob.at(99), knob.at(knob.last()));
         }
     }
 
     #[test]
-    fn no_number_that_can_be_typed_is_refused() {
+    fn typed_numbers_are_clamped_to_valid_values() {
         for knob in Knob::ALL {
             for typed in ["-3", "0", "0.0001", "7,5", "100", "59999.9", "1e30"] {
                 let value = knob.parse(typed).expect("a number");
-                let found =
-                    knob.value(&turned(&[(Knob::Latency, 60_000_000), (Knob::Loss, 400_000), (knob, value)]));
+                let found = knob.value(&dials_after(&[
+                    (Knob::Latency, 60_000_000),
+                    (Knob::Loss, 400_000),
+                    (knob, value),
+                ]));
                 assert!((knob.least()..=knob.most()).contains(&found), "{knob:?} {typed}");
             }
             assert_eq!((knob.parse(""), knob.parse("x"), knob.parse("NaN")), (None, None, None));
@@ -276,25 +286,25 @@ mod tests {
 
     #[test]
     fn a_span_that_is_moved_keeps_its_width() {
-        let dials = turned(&[(Knob::ElectionTimeout, 400_000)]);
+        let dials = dials_after(&[(Knob::ElectionTimeout, 400_000)]);
         assert_eq!(dials.election_timeout, Span::millis(400, 550));
-        let dials = turned(&[(Knob::Latency, 100_000), (Knob::Jitter, 0)]);
+        let dials = dials_after(&[(Knob::Latency, 100_000), (Knob::Jitter, 0)]);
         assert_eq!(dials.latency, Span::millis(100, 100));
     }
 
     #[test]
-    fn messages_are_either_lost_or_doubled() {
-        let dials = turned(&[(Knob::Loss, 900_000), (Knob::Duplication, 500_000)]);
+    fn loss_and_duplication_sum_to_at_most_one() {
+        let dials = dials_after(&[(Knob::Loss, 900_000), (Knob::Duplication, 500_000)]);
         assert_eq!((dials.loss_ppm, dials.duplicate_ppm), (900_000, 100_000));
     }
 
     #[test]
-    fn dials_go_back_to_where_they_were_whatever_they_are_now() {
+    fn reset_restores_dials_from_any_state() {
         let turns = Knob::ALL.map(|knob| (knob, knob.at(knob.last() / 2)));
         let ends =
             [Vec::from(turns), vec![(Knob::Loss, 1_000_000)], vec![(Knob::Duplication, 1_000_000)], vec![]];
         for (one, other) in ends.iter().flat_map(|one| ends.iter().map(move |other| (one, other))) {
-            let beginning = turned(one);
+            let beginning = dials_after(one);
             let mut world = World::new(Setup { dials: beginning.clone(), ..Setup::new(1, 3) })
                 .expect("dials within bounds");
             for (knob, value) in other {
@@ -302,7 +312,7 @@ mod tests {
                 world.act(Action::Turn { dial }).expect("within bounds");
             }
             for dial in reset_dials(world.dials(), &beginning) {
-                world.act(Action::Turn { dial }).expect("the sum of the shares stays in bounds");
+                world.act(Action::Turn { dial }).expect("the sum of the probabilities stays in bounds");
             }
             assert_eq!(*world.dials(), beginning);
             assert_eq!(reset_dials(world.dials(), &beginning), []);
@@ -310,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_said_with_their_unit() {
+    fn values_are_formatted_with_their_unit() {
         assert_eq!(Knob::Latency.value_text(12_500), "12.5 ms");
         assert_eq!(Knob::Loss.value_text(1_000), "0.1 %");
         assert_eq!(Knob::Loss.value_text(1_000_000), "100 %");

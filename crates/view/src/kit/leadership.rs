@@ -1,19 +1,20 @@
-//! The cluster's status line: who leads, or why no leader can commit.
+//! The cluster's status line: the current leader, or the reason why no leader can commit.
 
 use super::views::{RoleView, ServerView, is_split_vote};
 use raftglass_raft::{ServerId, Term};
 use raftglass_text::{self as text, hints};
 
+/// The leadership status of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Leadership {
-    /// Too few servers run to elect a leader or to commit anything.
+    /// Too few servers are running to elect a leader or commit an entry.
     NoMajority {
         running: usize,
         servers: usize,
     },
-    /// A leader leads the latest term.
+    /// The latest term has a leader, and there is no other leader.
     Leads(ServerId, Term),
-    /// The leader of an earlier term has not yet heard of the new one.
+    /// The latest term has a leader, but the leader of an earlier term has not stepped down yet.
     TwoLeaders {
         new: (ServerId, Term),
         old: (ServerId, Term),
@@ -24,12 +25,12 @@ pub enum Leadership {
         servers: usize,
     },
     Election(Term),
-    /// The latest term has no leader, but an earlier one has.
+    /// The latest term has no leader, but the leader of an earlier term has not stepped down yet.
     NoLeaderIn(Term),
     NoLeader,
 }
 
-/// The leader of the later term, the first of two that lead the same.
+/// Returns the leader with the later term, or `one` if the terms are equal.
 fn later(one: (ServerId, Term), other: (ServerId, Term)) -> (ServerId, Term) {
     if other.1 > one.1 { other } else { one }
 }
@@ -47,11 +48,11 @@ impl Leadership {
                 .map(|server| (server.id, server.term))
         };
         let newest = leaders().reduce(later);
-        let before = leaders().filter(|leader| Some(*leader) != newest).reduce(later);
-        match (newest, before) {
+        let previous = leaders().filter(|leader| Some(*leader) != newest).reduce(later);
+        match (newest, previous) {
             _ if count < majority => Leadership::NoMajority { running: count, servers: servers.len() },
             (Some(new), Some(old)) if new.1 == term => Leadership::TwoLeaders { new, old },
-            (Some((leader, led)), None) if led == term => Leadership::Leads(leader, term),
+            (Some((leader, leader_term)), None) if leader_term == term => Leadership::Leads(leader, term),
             _ if is_split_vote(servers, term) => Leadership::SplitVote { majority, servers: servers.len() },
             _ if servers.iter().any(|server| server.is_candidate_in(term)) => Leadership::Election(term),
             (None, _) => Leadership::NoLeader,
@@ -59,6 +60,7 @@ impl Leadership {
         }
     }
 
+    /// Returns the text of the status line.
     #[must_use]
     pub fn name(self) -> String {
         match self {

@@ -5,7 +5,8 @@ use std::rc::Rc;
 /// Replaces `S1`, `S2` and so on in a sentence. It is a closure so that the code for traces stays in its lazily loaded part.
 type Replace = Rc<dyn Fn(&str) -> String>;
 
-/// The names of the servers that are shown; by default the page's own. Only clones are equal.
+/// Maps the page's server names (`S1`, `S2`, …) to the names to display. The default leaves them unchanged.
+/// Equality compares the mapping function by identity.
 #[derive(Clone, Default)]
 pub struct Names(Option<Replace>);
 

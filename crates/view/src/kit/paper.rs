@@ -1,27 +1,28 @@
 //! Links from citations such as `§5.2` to the pages of the Raft paper and the thesis.
 
-/// The extended paper, and its author's thesis.
+/// URL of the extended Raft paper, to be followed by a page number.
 const PAPER: &str = "https://raft.github.io/raft.pdf#page=";
 const THESIS: &str = "https://web.stanford.edu/~ouster/cgi-bin/papers/OngaroPhD.pdf";
 
-const BETWEEN: [char; 5] = [';', ',', '；', '，', '、'];
+const SEPARATORS: [char; 5] = [';', ',', '；', '，', '、'];
 
 /// Splits a citation such as `Figure 2, RequestVote 2; §5.4.1` into parts and separators, with a URL for each section or figure.
 pub fn references(text: &str) -> impl Iterator<Item = (&str, Option<String>)> {
     let mut in_figure = false;
-    text.split_inclusive(BETWEEN).flat_map(move |part| {
-        let word = part.trim_end_matches(BETWEEN);
+    text.split_inclusive(SEPARATORS).flat_map(move |part| {
+        let word = part.trim_end_matches(SEPARATORS);
         let (before, word) = word.split_at(word.len() - word.trim_start().len());
         let after = &part[before.len() + word.len()..];
-        // After a figure comes what is in it.
+        // The part after a figure names something within that figure.
         let section = word.contains('§');
-        let address = if section || !in_figure { address(word) } else { None };
-        in_figure |= !section && address.is_some();
-        [(before, None), (word, address), (after, None)].into_iter().filter(|(text, _)| !text.is_empty())
+        let url = if section || !in_figure { citation_url(word) } else { None };
+        in_figure |= !section && url.is_some();
+        [(before, None), (word, url), (after, None)].into_iter().filter(|(text, _)| !text.is_empty())
     })
 }
 
-fn address(word: &str) -> Option<String> {
+/// Returns the URL of a cited section or figure. Sections that are not in the paper link to the thesis.
+fn citation_url(word: &str) -> Option<String> {
     let page = match word.split_once('§') {
         Some((_, section)) => match section {
             "1" | "2" => 1,
@@ -53,12 +54,12 @@ mod tests {
     fn linked(text: &str) -> Vec<(&str, Option<String>)> {
         let parts: Vec<_> = references(text).collect();
         assert_eq!(parts.iter().map(|(text, _)| *text).collect::<String>(), text);
-        let short = |address: String| match address.strip_prefix(PAPER) {
+        let short = |url: String| match url.strip_prefix(PAPER) {
             Some(page) => page.to_owned(),
             None => "thesis".to_owned(),
         };
         let named = parts.into_iter().filter(|(text, _)| text.chars().count() > 1);
-        named.map(|(text, address)| (text, address.map(short))).collect()
+        named.map(|(text, url)| (text, url.map(short))).collect()
     }
 
     fn expected<'a>(parts: &[(&'a str, Option<&str>)]) -> Vec<(&'a str, Option<String>)> {
@@ -66,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn each_section_and_figure_leads_to_its_page() {
+    fn each_section_and_figure_links_to_its_page() {
         assert_eq!(linked("§5.2"), expected(&[("§5.2", Some("6"))]));
         assert_eq!(
             linked("§8; thesis §6.4"),

@@ -1,10 +1,11 @@
 //! The shortcuts of presenter mode, on a keyboard or a remote control.
 
+/// A command of presenter mode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Press {
-    /// Plays up to the next notable event; pauses if it is playing there already.
+    /// Plays up to the next notable event, or pauses if playback is already under way.
     Next,
-    /// Back to the one before.
+    /// Goes back to the previous notable event.
     Back,
     /// Blanks the screen until the next press.
     Blank,
@@ -12,7 +13,8 @@ pub enum Press {
     Leave,
 }
 
-/// `key` is a `KeyboardEvent.key`. Remote controls send PageDown, PageUp, `b` or a full stop, F5 and Escape.
+/// Returns the presenter command for a `KeyboardEvent.key`. Remote controls send PageDown, PageUp, `b` or a
+/// full stop, F5 and Escape.
 #[must_use]
 pub fn press(key: &str) -> Option<Press> {
     Some(match key {
@@ -30,8 +32,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn remote_controls_are_understood() {
-        for (key, does) in [
+    fn maps_remote_control_keys() {
+        for (key, expected) in [
             ("PageDown", Press::Next),
             ("PageUp", Press::Back),
             ("b", Press::Blank),
@@ -39,7 +41,7 @@ mod tests {
             ("F5", Press::FullScreen),
             ("Escape", Press::Leave),
         ] {
-            assert_eq!(press(key), Some(does), "{key}");
+            assert_eq!(press(key), Some(expected), "{key}");
         }
         assert_eq!(press("k"), None);
     }

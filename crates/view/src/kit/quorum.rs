@@ -3,62 +3,67 @@
 use super::views::LogView;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
 
-/// What a server has at the index of an entry.
+/// The presence of a given log entry on one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EntryPresence {
     OnDisk,
-    /// The entry, but not yet on disk.
+    /// The server has the entry, but not yet on disk.
     InMemory,
-    /// An entry of another term.
+    /// The server has an entry of another term at that index.
     Another,
+    /// The server's log ends before that index.
     Nothing,
 }
 
-/// An entry, and what each server has at its index.
+/// The replication status of a log entry across all servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Quorum {
     /// The server in whose log the entry was selected.
     pub server: ServerId,
     pub entry: EntryId,
+    /// The presence of the entry on each server.
     pub holds: Vec<(ServerId, EntryPresence)>,
-    /// How many disks have to hold it.
+    /// Number of servers that must have the entry on disk.
     pub majority: usize,
-    /// The servers that know that it is committed.
+    /// The servers that have the entry and whose commit index covers it.
     pub committed: ServerSet,
 }
 
 impl Quorum {
-    /// `None` if the server has no entry at this index.
+    /// Computes the replication status of the entry at `index` in the log of `server`. Returns `None` if
+    /// there is no such entry.
     #[must_use]
     pub fn of(logs: &[LogView], server: ServerId, index: Index) -> Option<Quorum> {
         let term = logs.iter().find(|view| view.id == server)?.log.get(index)?.term;
         let entry = EntryId { index, term };
-        // An entry is known by its index and its term (Log Matching, Figure 3).
+        // An entry is identified by its index and term (Log Matching, Figure 3).
         let holds = |view: &LogView| match view.log.get(index) {
             None => EntryPresence::Nothing,
-            Some(there) if there.term != term => EntryPresence::Another,
+            Some(found) if found.term != term => EntryPresence::Another,
             Some(_) if view.on_disk.is_some_and(|last| index <= last) => EntryPresence::OnDisk,
             Some(_) => EntryPresence::InMemory,
         };
         let holds = logs.iter().map(|view| (view.id, holds(view))).collect();
-        let has_it = |view: &LogView| view.log.get(index).is_some_and(|there| there.term == term);
-        let committed = logs.iter().filter(|view| view.commit_index >= index && has_it(view));
+        let has_entry = |view: &LogView| view.log.get(index).is_some_and(|found| found.term == term);
+        let committed = logs.iter().filter(|view| view.commit_index >= index && has_entry(view));
         let (committed, majority) = (committed.map(|view| view.id).collect(), logs.len() / 2 + 1);
         Some(Quorum { server, entry, holds, majority, committed })
     }
 
+    /// Returns the presence of the entry on `server`.
     #[must_use]
     pub fn at(&self, server: ServerId) -> EntryPresence {
         let found = self.holds.iter().find(|(holder, _)| *holder == server);
         found.map_or(EntryPresence::Nothing, |(_, holds)| *holds)
     }
 
+    /// Returns the servers on which the entry has the given presence.
     #[must_use]
-    pub fn holders(&self, what: EntryPresence) -> ServerSet {
-        self.holds.iter().filter(|(_, holds)| *holds == what).map(|(server, _)| *server).collect()
+    pub fn holders(&self, presence: EntryPresence) -> ServerSet {
+        self.holds.iter().filter(|(_, holds)| *holds == presence).map(|(server, _)| *server).collect()
     }
 
-    /// Whether a majority of disks hold it.
+    /// Returns whether a majority of the servers have the entry on disk.
     #[must_use]
     pub fn is_reached(&self) -> bool {
         self.holders(EntryPresence::OnDisk).len() >= self.majority
@@ -89,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quorum_is_counted_on_disks() {
+    fn quorum_counts_only_entries_on_disk() {
         let logs = [
             view(1, &[1, 2, 2], 3, 2),
             view(2, &[1, 2], 2, 1),
@@ -112,14 +117,14 @@ mod tests {
         assert_eq!((quorum.majority, quorum.is_reached()), (3, false));
         assert_eq!(quorum.committed, [id(1)].into_iter().collect());
         assert!(Quorum::of(&logs, id(1), Index(1)).is_some_and(|quorum| quorum.is_reached()));
-        // At the same index S4 has an entry of its own, which nobody else has.
+        // S4 has a different entry at the same index, which no other server has.
         let other = Quorum::of(&logs, id(4), Index(2)).expect("there is one");
         assert_eq!(other.holders(EntryPresence::OnDisk), [id(4)].into_iter().collect());
         assert_eq!(Quorum::of(&logs, id(5), Index(2)), None);
     }
 
     #[test]
-    fn what_is_not_the_leaders_conflicts() {
+    fn entries_that_differ_from_the_leaders_conflict() {
         let follower = LogView { agrees: Index(1), ..view(4, &[1, 1, 1], 3, 1) };
         let conflicts: Vec<bool> = (1..=4).map(|index| follower.conflicts(Index(index))).collect();
         assert_eq!(conflicts, [false, true, true, false]);

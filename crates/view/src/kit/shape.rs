@@ -4,7 +4,7 @@ use raftglass_text::markup;
 use std::borrow::Cow;
 use std::fmt;
 
-/// Colours come from the CSS class; lengths are in CSS pixels.
+/// An SVG shape. Colours come from the CSS class; lengths are in CSS pixels.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Shape {
     Circle {
@@ -42,7 +42,7 @@ pub enum Shape {
 }
 
 impl Shape {
-    /// A circle around the origin.
+    /// Creates a circle centered on the origin.
     #[must_use]
     pub fn circle(class: &'static str, radius: i32) -> Shape {
         Shape::Circle { class, at: (0, 0), radius }
@@ -53,19 +53,20 @@ impl Shape {
         Shape::Path { class: class.into(), d: d.into(), transform: None }
     }
 
+    /// Creates a line of text at the given position.
     #[must_use]
     pub fn words(class: &'static str, x: i32, y: i32, words: String) -> Shape {
         Shape::Words { class, at: (x, y), words }
     }
 
-    /// The offset of a halo's first gradient stop, in percent.
+    /// Returns the offset of the first gradient stop of a halo between the radii `from` and `to`, in percent.
     #[must_use]
     pub fn glow_begins(from: i32, to: i32) -> i32 {
         from * 100 / to.max(1)
     }
 }
 
-/// SVG markup.
+/// Formats the shape as SVG markup.
 impl fmt::Display for Shape {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -110,14 +111,15 @@ pub fn escaped(text: &str) -> String {
     markup::escaped(&allowed)
 }
 
-/// Word wrap, which SVG lacks. The font is unknown, so an ASCII character counts as 2 units of `room`, any other as 3.
+/// Wraps text into lines of at most `max_width` units, since SVG has no word wrap. The font is unknown, so an
+/// ASCII character counts as 2 units and any other as 3.
 #[must_use]
-pub fn lines_of(text: &str, room: usize) -> Vec<String> {
+pub fn lines_of(text: &str, max_width: usize) -> Vec<String> {
     let width = |text: &str| text.chars().map(|letter| if letter.is_ascii() { 2 } else { 3 }).sum::<usize>();
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_inclusive([' ', '，', '。', '：', '；']) {
         match lines.last_mut() {
-            Some(line) if width(line) + width(word.trim_end()) <= room => line.push_str(word),
+            Some(line) if width(line) + width(word.trim_end()) <= max_width => line.push_str(word),
             _ => lines.push(word.to_owned()),
         }
     }

@@ -1,8 +1,8 @@
 //! View models: small values that describe what the page shows, so that a component renders only when its value changes.
 
 mod changes;
+mod dry_run;
 mod entry_detail;
-mod expected;
 mod kv_view;
 mod link_view;
 mod log_view;
@@ -11,8 +11,8 @@ mod server_detail;
 mod server_view;
 
 pub use changes::Changes;
+pub use dry_run::Expected;
 pub use entry_detail::EntryDetail;
-pub use expected::Expected;
 pub use kv_view::KvView;
 pub use link_view::{LinkState, LinkView, SLOW};
 pub use log_view::{EntryState, LogView, Marks, common_prefix, term_colour};
@@ -23,7 +23,8 @@ pub use server_view::{RoleView, ServerView};
 use raftglass_raft::{Role, ServerId, ServerSet, Term};
 use raftglass_sim::{Server, World};
 
-/// The running leader with the latest term: one with an earlier term has been replaced and does not know it yet.
+/// Returns the running leader with the latest term, and that term. A leader of an earlier term has been
+/// replaced but has not stepped down yet.
 #[must_use]
 pub fn leader(world: &World) -> Option<(ServerId, Term)> {
     let leaders = world.servers().filter_map(|server| {
@@ -33,11 +34,12 @@ pub fn leader(world: &World) -> Option<(ServerId, Term)> {
     leaders.max_by_key(|(_, term)| *term)
 }
 
-/// The servers as the ring shows them: each follows a leader only while that leader's messages reach it.
+/// Returns the views of all servers for the ring. A server is shown as following its leader only while that
+/// leader's messages can reach it.
 pub fn on_the_ring(world: &World) -> impl Iterator<Item = ServerView> {
-    let (members, apart, cut_off) = (world.members(), world.disconnected(), cut_off(world));
+    let (members, disconnected, cut_off) = (world.members(), world.disconnected(), cut_off(world));
     world.servers().map(move |server| {
-        let view = ServerView::new(server, members, !apart.contains(server.id()));
+        let view = ServerView::new(server, members, !disconnected.contains(server.id()));
         ServerView {
             follows: view.follows.filter(|leader| hears(world, view.id, *leader)),
             cut_off: cut_off.contains(view.id),
@@ -46,27 +48,30 @@ pub fn on_the_ring(world: &World) -> impl Iterator<Item = ServerView> {
     })
 }
 
-/// Whether `from` runs and its messages reach `server`.
+/// Returns whether `from` is running and its messages can reach `server`.
 #[must_use]
 pub fn hears(world: &World, server: ServerId, from: ServerId) -> bool {
-    let apart = world.disconnected();
-    let runs = world.server(from).is_some_and(|from| from.raft().is_some());
-    runs && !world.cut(from, server) && !apart.contains(from) && !apart.contains(server)
+    let disconnected = world.disconnected();
+    let is_running = world.server(from).is_some_and(|from| from.raft().is_some());
+    is_running && !world.cut(from, server) && !disconnected.contains(from) && !disconnected.contains(server)
 }
 
-/// The servers that are isolated from all others in both directions.
+/// Returns the servers that are isolated from all others in both directions.
 #[must_use]
 pub fn cut_off(world: &World) -> ServerSet {
-    let (members, apart) = (world.members(), world.disconnected());
-    let parted = |one: ServerId, other: ServerId| {
-        apart.contains(other) || world.cut(one, other) && world.cut(other, one)
+    let (members, disconnected) = (world.members(), world.disconnected());
+    let separated = |one: ServerId, other: ServerId| {
+        disconnected.contains(other) || world.cut(one, other) && world.cut(other, one)
     };
-    let from_all = |server: ServerId| members.iter().all(|other| other == server || parted(server, other));
-    let alone = |server: &ServerId| apart.contains(*server) || members.len() > 1 && from_all(*server);
-    members.iter().filter(alone).collect()
+    let separated_from_all =
+        |server: ServerId| members.iter().all(|other| other == server || separated(server, other));
+    let isolated = |server: &ServerId| {
+        disconnected.contains(*server) || members.len() > 1 && separated_from_all(*server)
+    };
+    members.iter().filter(isolated).collect()
 }
 
-/// Whether several candidates of a term have split the votes so that none can win (§5.2).
+/// Returns whether several candidates of a term have split the votes so that none can win (§5.2).
 #[must_use]
 pub fn is_split_vote(servers: &[ServerView], term: Term) -> bool {
     let votes = |candidate: ServerId| {
@@ -82,7 +87,7 @@ pub fn is_split_vote(servers: &[ServerView], term: Term) -> bool {
         && candidates.all(|candidate| votes(candidate.id) + undecided < candidate.majority)
 }
 
-/// The latest term that any running server is in.
+/// Returns the latest term of any running server.
 #[must_use]
 pub fn latest_term(world: &World) -> Term {
     world.servers().filter_map(Server::raft).map(|raft| raft.term()).max().unwrap_or_default()

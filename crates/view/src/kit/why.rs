@@ -1,23 +1,25 @@
-//! The view model of the *Why?* card: the values that a server compared for a decision, and which of them settled it.
+//! The view model of the *Why?* card: the values that a server compared for a decision, and which comparison
+//! was decisive.
 
 use raftglass_raft::{Decision, EntryId, Index, Matched, ServerId, ServerSet, Term, VoteRefusal};
 use raftglass_sim::HappeningKind;
 use raftglass_text::{self as text, Label, Rule, why_name as name};
 
-/// A row of the card's table.
+/// A row of the *Why?* card: one comparison that a server made.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Compared {
-    /// What is compared, by the paper's name.
+    /// Name of the compared variable, as in the paper.
     pub name: String,
-    /// The left column; see [`text::why_sides`].
+    /// Value in the left column; see [`text::why_sides`].
     pub one: String,
     /// The operator between the columns; empty if there is only one value.
     pub sign: &'static str,
     pub other: String,
-    /// Whether this line settled it.
+    /// Whether this comparison determined the outcome.
     pub decides: bool,
 }
 
+/// The *Why?* card, which explains a server's decision by the rule and the compared values.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Card {
     pub server: ServerId,
@@ -30,17 +32,17 @@ pub struct Card {
 }
 
 impl Card {
-    /// The card for a decision or a refused vote; `None` for other happenings.
+    /// Returns the card for a decision or a refused vote, or `None` for other happenings.
     #[must_use]
-    pub fn of(what: &HappeningKind) -> Option<Card> {
-        match what {
+    pub fn of(kind: &HappeningKind) -> Option<Card> {
+        match kind {
             HappeningKind::Decided { server, decision } => Some(Card::new(*server, decision)),
             HappeningKind::VoteRefused { candidate, votes, majority, .. } => Some(Card {
                 server: *candidate,
                 rule: text::why_no_vote(),
                 sides: text::why_sides_of_a_count(),
-                compared: count(name::VOTES, *votes, *majority),
-                outcome: text::happening(what).sentence,
+                compared: majority_rows(name::VOTES, *votes, *majority),
+                outcome: text::happening(kind).sentence,
             }),
             _ => None,
         }
@@ -52,31 +54,31 @@ impl Card {
             server,
             rule: text::why_rule(decision),
             sides: text::why_sides(decision),
-            compared: compared(decision),
+            compared: decision_rows(decision),
             outcome: text::decision(server, decision).sentence,
         }
     }
 }
 
-fn line(name: impl ToString, one: impl ToString, sign: &'static str, other: impl ToString) -> Compared {
+fn row(name: impl ToString, one: impl ToString, sign: &'static str, other: impl ToString) -> Compared {
     Compared { name: name.to_string(), one: one.to_string(), sign, other: other.to_string(), decides: false }
 }
 
-fn alone(name: impl ToString, one: impl ToString) -> Compared {
-    line(name, one, "", "")
+fn value_row(name: impl ToString, one: impl ToString) -> Compared {
+    row(name, one, "", "")
 }
 
 impl Compared {
-    fn decides(self) -> Compared {
-        self.decides_if(true)
+    fn decisive(self) -> Compared {
+        self.decisive_if(true)
     }
 
-    fn decides_if(self, decides: bool) -> Compared {
+    fn decisive_if(self, decides: bool) -> Compared {
         Compared { decides, ..self }
     }
 }
 
-fn sign<T: Ord>(one: T, other: T) -> &'static str {
+fn comparison_sign<T: Ord>(one: T, other: T) -> &'static str {
     match one.cmp(&other) {
         std::cmp::Ordering::Less => "<",
         std::cmp::Ordering::Equal => "=",
@@ -84,109 +86,121 @@ fn sign<T: Ord>(one: T, other: T) -> &'static str {
     }
 }
 
-fn numbers<T: Ord + Copy + ToString>(name: impl ToString, one: T, other: T) -> Compared {
-    line(name, one, sign(one, other), other)
+fn comparison_row<T: Ord + Copy + ToString>(name: impl ToString, one: T, other: T) -> Compared {
+    row(name, one, comparison_sign(one, other), other)
 }
 
-/// The number of servers against the majority, and who they are.
-fn count(name: Label, servers: ServerSet, majority: usize) -> Vec<Compared> {
+/// Returns rows that compare the number of `servers` with the majority and list them.
+fn majority_rows(name: Label, servers: ServerSet, majority: usize) -> Vec<Compared> {
     let sign = if servers.len() >= majority { "≥" } else { "<" };
-    vec![line(name, servers.len(), sign, majority).decides(), alone(name::VOTERS, text::why_servers(servers))]
+    vec![
+        row(name, servers.len(), sign, majority).decisive(),
+        value_row(name::VOTERS, text::why_servers(servers)),
+    ]
 }
 
-fn compared(decision: &Decision) -> Vec<Compared> {
+fn decision_rows(decision: &Decision) -> Vec<Compared> {
     match *decision {
         Decision::Campaign { term, majority, .. } => vec![
-            line("currentTerm", Term(term.0.saturating_sub(1)), "→", term).decides(),
-            alone(name::VOTES, format!("0 / {majority}")),
+            row("currentTerm", Term(term.0.saturating_sub(1)), "→", term).decisive(),
+            value_row(name::VOTES, format!("0 / {majority}")),
         ],
         Decision::AskBeforeCampaign { term, majority } => {
-            vec![line("currentTerm", term, "=", term), alone(name::VOTES, format!("0 / {majority}"))]
+            vec![row("currentTerm", term, "=", term), value_row(name::VOTES, format!("0 / {majority}"))]
         }
         Decision::GrantVote { candidate, mine, theirs, voted_for, .. } => {
             let sign = if voted_for.is_none() { "" } else { "=" };
-            let vote = line("votedFor", candidate, sign, text::why_vote(voted_for));
-            [vec![vote], last_entries(theirs, mine)].concat()
+            let vote = row("votedFor", candidate, sign, text::why_vote(voted_for));
+            [vec![vote], up_to_date_rows(theirs, mine)].concat()
         }
-        Decision::GrantPreVote { mine, theirs, .. } => last_entries(theirs, mine),
+        Decision::GrantPreVote { mine, theirs, .. } => up_to_date_rows(theirs, mine),
         Decision::RefuseVote { because: VoteRefusal::NewerLog { mine, theirs }, .. } => {
-            last_entries(theirs, mine)
+            up_to_date_rows(theirs, mine)
         }
         Decision::RefuseVote { candidate, because: VoteRefusal::AlreadyVoted { voted_for, term } } => {
-            vec![line("term", term, "=", term), line("votedFor", candidate, "≠", voted_for).decides()]
+            vec![row("term", term, "=", term), row("votedFor", candidate, "≠", voted_for).decisive()]
         }
-        Decision::CountVote { votes, majority, .. } => count(name::VOTES, votes, majority),
-        // The election is won with the vote that makes the majority.
-        Decision::BecomeLeader { votes, .. } => count(name::VOTES, votes, votes.len()),
-        Decision::AdoptTerm { from, to, .. } => vec![numbers("term", to, from).decides()],
-        Decision::AcceptLeader { term, .. } => vec![line("term", term, "=", term).decides()],
-        Decision::RefuseStaleTerm { theirs, mine, .. } => vec![numbers("term", theirs, mine).decides()],
-        Decision::LoseQuorum { heard, majority } => count(name::HEARD, heard, majority),
+        Decision::CountVote { votes, majority, .. } => majority_rows(name::VOTES, votes, majority),
+        // The election is won by the vote that completes the majority.
+        Decision::BecomeLeader { votes, .. } => majority_rows(name::VOTES, votes, votes.len()),
+        Decision::AdoptTerm { from, to, .. } => vec![comparison_row("term", to, from).decisive()],
+        Decision::AcceptLeader { term, .. } => vec![row("term", term, "=", term).decisive()],
+        Decision::RefuseStaleTerm { theirs, mine, .. } => {
+            vec![comparison_row("term", theirs, mine).decisive()]
+        }
+        Decision::LoseQuorum { heard, majority } => majority_rows(name::HEARD, heard, majority),
         Decision::ServeRead { index, confirmed_by } => {
-            vec![alone("readIndex", index), alone(name::VOTERS, text::why_servers(confirmed_by)).decides()]
+            vec![
+                value_row("readIndex", index),
+                value_row(name::VOTERS, text::why_servers(confirmed_by)).decisive(),
+            ]
         }
         Decision::HandOver { .. } | Decision::KeepLeadership { .. } | Decision::Ignore { .. } => Vec::new(),
         Decision::AcceptEntries { prev_log, matched, new_entries, .. } => vec![
-            line("prevLogIndex", prev_log.index, "=", prev_log.index),
-            line("prevLogTerm", prev_log.term, "=", prev_log.term).decides(),
-            alone(name::NEW_ENTRIES, new_entries),
-            alone("matchIndex", matched),
+            row("prevLogIndex", prev_log.index, "=", prev_log.index),
+            row("prevLogTerm", prev_log.term, "=", prev_log.term).decisive(),
+            value_row(name::NEW_ENTRIES, new_entries),
+            value_row("matchIndex", matched),
         ],
         Decision::Truncate { from, to, mine, theirs } => vec![
-            line(text::why_term_at(from), theirs, "≠", mine).decides(),
-            line(name::DELETED, "", "", text::why_indexes(from, to)),
+            row(text::why_term_at(from), theirs, "≠", mine).decisive(),
+            row(name::DELETED, "", "", text::why_indexes(from, to)),
         ],
         Decision::RefuseEntries { prev_log, mine, last, .. } => {
-            let there = mine.map_or_else(|| text::why_ends(last), |term| term.to_string());
+            let actual = mine.map_or_else(|| text::why_ends(last), |term| term.to_string());
             vec![
-                line("prevLogIndex", prev_log.index, sign(prev_log.index, last.index), last.index)
-                    .decides_if(mine.is_none()),
-                line("prevLogTerm", prev_log.term, "≠", there).decides_if(mine.is_some()),
+                row("prevLogIndex", prev_log.index, comparison_sign(prev_log.index, last.index), last.index)
+                    .decisive_if(mine.is_none()),
+                row("prevLogTerm", prev_log.term, "≠", actual).decisive_if(mine.is_some()),
             ]
         }
         Decision::BackUp { from, to, prev_log_index, conflict_term, .. } => vec![
-            alone("prevLogIndex", prev_log_index),
-            alone(name::CONFLICT_TERM, text::why_term(conflict_term)),
-            line("nextIndex", from, "→", to).decides(),
+            value_row("prevLogIndex", prev_log_index),
+            value_row(name::CONFLICT_TERM, text::why_term(conflict_term)),
+            row("nextIndex", from, "→", to).decisive(),
         ],
         Decision::Commit { from, to, term, current, matched, .. } => {
-            committed(matched, from, to, term, current)
+            commit_rows(matched, from, to, term, current)
         }
         Decision::WaitForOwnTerm { index, term, current, stored_on } => vec![
-            alone("N", index),
-            alone(name::STORED_ON, text::why_servers(stored_on)),
-            line(name::ENTRY_TERM, term, "≠", current).decides(),
+            value_row("N", index),
+            value_row(name::STORED_ON, text::why_servers(stored_on)),
+            row(name::ENTRY_TERM, term, "≠", current).decisive(),
         ],
         Decision::FollowCommit { from, to, leader_commit, matched } => vec![
-            numbers("leaderCommit", leader_commit, from).decides_if(leader_commit <= matched),
-            line(name::LAST_NEW, "", "", matched).decides_if(leader_commit > matched),
-            line("commitIndex", from, "→", to),
+            comparison_row("leaderCommit", leader_commit, from).decisive_if(leader_commit <= matched),
+            row(name::LAST_NEW, "", "", matched).decisive_if(leader_commit > matched),
+            row("commitIndex", from, "→", to),
         ],
     }
 }
 
-/// The later last term is more up-to-date; if both are of the same, the longer log (§5.4.1).
-fn last_entries(theirs: EntryId, mine: EntryId) -> Vec<Compared> {
+/// Returns rows that compare which log is more up-to-date: the one with the later last term or, if the terms
+/// are equal, the longer one (§5.4.1).
+fn up_to_date_rows(theirs: EntryId, mine: EntryId) -> Vec<Compared> {
     let by_term = theirs.term != mine.term;
     vec![
-        numbers("lastLogTerm", theirs.term, mine.term).decides_if(by_term),
-        numbers("lastLogIndex", theirs.index, mine.index).decides_if(!by_term),
+        comparison_row("lastLogTerm", theirs.term, mine.term).decisive_if(by_term),
+        comparison_row("lastLogIndex", theirs.index, mine.index).decisive_if(!by_term),
     ]
 }
 
-/// The servers' matchIndex, highest first: the value at the majority's position is stored on a majority.
-fn committed(matched: Matched, from: Index, to: Index, term: Term, current: Term) -> Vec<Compared> {
+/// Returns the rows for a commit, with each server's matchIndex in descending order. The index at the
+/// majority's position is stored on a majority.
+fn commit_rows(matched: Matched, from: Index, to: Index, term: Term, current: Term) -> Vec<Compared> {
     let mut servers: Vec<(ServerId, Index)> = matched.iter().collect();
     servers.sort_by_key(|(server, index)| (std::cmp::Reverse(*index), *server));
     let majority = matched.majority();
-    let places = servers.iter().enumerate().map(|(place, (server, index))| {
-        let at_majority = place + 1 == majority;
+    let match_rows = servers.iter().enumerate().map(|(rank, (server, index))| {
+        let at_majority = rank + 1 == majority;
         let other = if at_majority { text::why_majority(majority, servers.len()) } else { String::new() };
-        line(format!("matchIndex {server}"), index, "", other).decides_if(at_majority)
+        row(format!("matchIndex {server}"), index, "", other).decisive_if(at_majority)
     });
-    let rest =
-        [line(name::ENTRY_TERM, term, sign(term, current), current), line("commitIndex", from, "→", to)];
-    places.chain(rest).collect()
+    let rest = [
+        row(name::ENTRY_TERM, term, comparison_sign(term, current), current),
+        row("commitIndex", from, "→", to),
+    ];
+    match_rows.chain(rest).collect()
 }
 
 #[cfg(test)]
@@ -207,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_logs_the_later_last_term_decides_and_else_the_length() {
+    fn last_term_decides_before_log_length() {
         let grant = |theirs, mine| {
             let (candidate, term) = (id(2), Term(5));
             Card::new(id(1), &Decision::GrantVote { candidate, term, mine, theirs, voted_for: None })
@@ -222,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_majority_holds_stands_at_the_majoritys_place() {
+    fn match_index_at_majority_position_decides_commit() {
         let holds = [7, 3, 6, 6, 2];
         let matched = Matched::new(ServerSet::up_to(5), |server| Index(holds[server.position()]));
         let (from, to) = (Index(4), Index(6));
@@ -232,14 +246,14 @@ mod tests {
         let order: Vec<_> =
             card.compared.iter().map(|line| (line.name.as_str(), line.one.as_str())).collect();
         let names = ["S1", "S3", "S4", "S2", "S5"].map(|server| format!("matchIndex {server}"));
-        for (place, (name, index)) in names.iter().zip(["7", "6", "6", "3", "2"]).enumerate() {
-            assert_eq!(order[place], (name.as_str(), index));
+        for (rank, (name, index)) in names.iter().zip(["7", "6", "6", "3", "2"]).enumerate() {
+            assert_eq!(order[rank], (name.as_str(), index));
         }
         assert_eq!(deciding(&card), [("matchIndex S4", "6", "", "majority: 3 of 5")]);
     }
 
     #[test]
-    fn a_follower_commits_the_smaller_of_two() {
+    fn follower_commits_minimum_of_leader_commit_and_last_new_entry() {
         let follow = |leader_commit: u64, matched: u64| {
             let to = Index(leader_commit.min(matched));
             let (leader_commit, matched) = (Index(leader_commit), Index(matched));

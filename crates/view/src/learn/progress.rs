@@ -1,4 +1,5 @@
-//! The stored formats of learning: a learner's progress, its link for another browser, and the task note beside a run.
+//! Text formats for a learner's progress: the stored progress, the link that transfers it to another browser,
+//! and the task note saved with a run.
 
 use crate::kit::bookmark::{self, Bookmark};
 use raftglass_practice::{Learner, Series};
@@ -8,12 +9,12 @@ use raftglass_text::hints;
 use raftglass_text::lessons::Lesson;
 use std::fmt;
 
-/// Which lessons were read to their end, where the last one was left, and which challenges were solved.
+/// A learner's completed lessons, position in the last lesson, and solved challenges.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Progress {
     done: Vec<&'static str>,
     last: Option<Bookmark>,
-    /// Each with the fewest actions that it took.
+    /// Solved challenges, each with the lowest number of actions used.
     solved: Vec<(&'static str, usize)>,
 }
 
@@ -36,7 +37,7 @@ impl Progress {
         progress
     }
 
-    /// Adds the progress from another browser. Nothing of this one is lost.
+    /// Merges in the progress from another browser, keeping all existing progress.
     pub fn merge(&mut self, other: &Progress) {
         for name in &other.done {
             if !self.done.contains(name) {
@@ -49,7 +50,7 @@ impl Progress {
         self.last = self.last.take().or_else(|| other.last.clone());
     }
 
-    /// Records that a lesson was read up to a step, or to its `end`.
+    /// Records that a lesson was read up to the bookmark, or to its end if `end` is set.
     pub fn read_to(&mut self, mark: Bookmark, end: bool) {
         let lesson = mark.lesson;
         self.last = (!end).then_some(mark);
@@ -58,19 +59,21 @@ impl Progress {
         }
     }
 
+    /// Records that a challenge was solved with `actions` actions, keeping the best result.
     pub fn solve(&mut self, card: &ChallengeCard, actions: usize) {
         match self.solved.iter_mut().find(|(name, _)| *name == card.name) {
-            Some((_, fewest)) => *fewest = actions.min(*fewest),
+            Some((_, best)) => *best = actions.min(*best),
             None => self.solved.push((card.name, actions)),
         }
     }
 
-    /// The fewest actions with which a challenge was solved, if it was.
+    /// Returns the lowest number of actions with which a challenge was solved, or `None` if it is unsolved.
     #[must_use]
     pub fn solved_with(&self, card: &ChallengeCard) -> Option<usize> {
         self.solved.iter().find(|(name, _)| *name == card.name).map(|(_, actions)| *actions)
     }
 
+    /// Returns the number of solved challenges.
     #[must_use]
     pub fn solved(&self) -> usize {
         self.solved.len()
@@ -81,19 +84,21 @@ impl Progress {
         self.done.contains(&lesson.name)
     }
 
+    /// Returns the number of completed lessons.
     #[must_use]
     pub fn done(&self) -> usize {
         self.done.len()
     }
 
-    /// Each lesson that was begun, with its last step; `usize::MAX` means the end.
+    /// Returns a bookmark for each completed lesson, with the step `usize::MAX`, and one for the lesson in
+    /// progress.
     #[must_use]
     pub fn read_so_far(&self) -> Vec<Bookmark> {
         let done = self.done.iter().filter_map(|name| Some(Bookmark::at(Lesson::named(name)?, usize::MAX)));
         done.chain(self.last.clone()).collect()
     }
 
-    /// Where a lesson was left, if it is the last one and has begun.
+    /// Returns the bookmark of `lesson` if it is the lesson in progress and is past its first step.
     #[must_use]
     pub fn left_at(&self, lesson: &Lesson) -> Option<&Bookmark> {
         self.last.as_ref().filter(|last| last.lesson == lesson && last.step > 1)
@@ -101,7 +106,7 @@ impl Progress {
 }
 
 impl fmt::Display for Progress {
-    /// `first-election split-vote elect-s3*2 figure-8@4-2-0-1`
+    /// Formats the progress as in `first-election split-vote elect-s3*2 figure-8@4-2-0-1`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.done.join(" "))?;
         self.solved.iter().try_for_each(|(name, actions)| write!(f, " {name}*{actions}"))?;
@@ -111,7 +116,7 @@ impl fmt::Display for Progress {
 
 const LINK_PREFIX: &str = "learned=";
 
-/// The link that takes progress to another browser: `#learned=first-election.elect-s3*2.elected~2~110`.
+/// A link that transfers progress to another browser: `#learned=first-election.elect-s3*2.elected~2~110`.
 #[derive(PartialEq, Eq, Debug)]
 pub struct ProgressLink {
     pub progress: Progress,
@@ -121,12 +126,13 @@ pub struct ProgressLink {
 }
 
 impl ProgressLink {
-    /// Parses a URL fragment, also one that a mail or chat program has encoded; `None` if it is no progress link.
+    /// Parses a URL fragment, even if a mail or chat program has percent-encoded it. Returns `None` if it is
+    /// not a progress link.
     #[must_use]
     pub fn read(fragment: &str) -> Option<ProgressLink> {
         let fragment = undo_transport_encoding(fragment);
         let words =
-            fragment.strip_prefix(LINK_PREFIX)?.trim_end_matches(|sign: char| !sign.is_ascii_alphanumeric());
+            fragment.strip_prefix(LINK_PREFIX)?.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
         let is_unknown = |word: &str| {
             Progress::read(word) == Progress::default() && Learner::read(word) == Learner::default()
         };
@@ -136,14 +142,15 @@ impl ProgressLink {
     }
 }
 
-/// The URL fragment of a [`ProgressLink`], without `#`.
+/// Returns the URL fragment of a [`ProgressLink`], without `#`.
 #[must_use]
 pub fn link_fragment(progress: &Progress, learner: &Learner) -> String {
     let words = format!("{progress} {learner}");
     format!("{LINK_PREFIX}{}", words.split_whitespace().collect::<Vec<_>>().join("."))
 }
 
-/// The note beside a saved run: which task is open in it and how far it is, so that the task can resume.
+/// A note saved with a run that records its open task and the position in it, so that the task can be
+/// resumed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TaskNote {
     Lesson(Bookmark),
@@ -157,8 +164,8 @@ pub enum TaskNote {
 impl TaskNote {
     #[must_use]
     pub fn read(text: &str) -> Option<TaskNote> {
-        if let Some(read) = text.strip_prefix('@') {
-            let (step, answers) = bookmark::read_numbers(read)?;
+        if let Some(numbers) = text.strip_prefix('@') {
+            let (step, answers) = bookmark::read_numbers(numbers)?;
             return Some(TaskNote::OwnLesson(step, answers));
         }
         let listed = Bookmark::read(text).map(TaskNote::Lesson);
@@ -171,7 +178,7 @@ impl TaskNote {
         })
     }
 
-    /// The run's title in the list of saved runs, for a built-in lesson or challenge.
+    /// Returns the run's title for the list of saved runs, if the task is a built-in lesson or challenge.
     #[must_use]
     pub fn title(&self) -> Option<String> {
         match self {
@@ -183,7 +190,8 @@ impl TaskNote {
 }
 
 impl fmt::Display for TaskNote {
-    /// `figure-8@4-2-0-1`, `@4-2-0-1`, `elect-s3` or `elected-2-71~1.3,committed-1-5*10`
+    /// Formats the note as in `figure-8@4-2-0-1`, `@4-2-0-1`, `elect-s3` or
+    /// `elected-2-71~1.3,committed-1-5*10`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             TaskNote::Lesson(mark) => mark.fmt(f),
@@ -201,7 +209,7 @@ mod tests {
     use raftglass_text::lessons::LESSONS;
 
     #[test]
-    fn what_was_reached_is_remembered() {
+    fn lesson_progress_round_trips() {
         let [first, second, ..] = LESSONS else { panic!("there are lessons") };
         let mut progress = Progress::read("");
         progress.read_to(Bookmark::at(first, 9), true);
@@ -215,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn the_fewest_actions_of_a_challenge_are_remembered() {
+    fn keeps_best_challenge_result() {
         let [first, second, ..] = CHALLENGES else { panic!("there are challenges") };
         let mut progress = Progress::default();
         progress.solve(first, 4);
@@ -227,15 +235,15 @@ mod tests {
     }
 
     #[test]
-    fn what_was_reached_in_two_browsers_is_put_together() {
-        let mut here = Progress::read("first-election elect-s3*2 behind*9 figure-8@4-1");
-        let there = Progress::read("split-vote first-election elect-s3*3 behind*3 figure-7@2");
-        here.merge(&there);
-        assert_eq!(here.to_string(), "first-election split-vote elect-s3*2 behind*3 figure-8@4-1");
+    fn merges_progress_from_two_browsers() {
+        let mut local = Progress::read("first-election elect-s3*2 behind*9 figure-8@4-1");
+        let remote = Progress::read("split-vote first-election elect-s3*3 behind*3 figure-7@2");
+        local.merge(&remote);
+        assert_eq!(local.to_string(), "first-election split-vote elect-s3*2 behind*3 figure-8@4-1");
     }
 
     #[test]
-    fn words_that_nobody_knows_are_left_out() {
+    fn skips_unknown_words() {
         assert_eq!(
             Progress::read("nothing figure-99@3 first-election@x first-election@2- @ @@ * elect-s3* x*3"),
             Progress::default()
@@ -245,26 +253,26 @@ mod tests {
     const LINK: &str = "learned=first-election.elect-s3*2.figure-8@4-1.elected~2~110";
 
     #[test]
-    fn a_link_is_read_as_programs_pass_it_on() {
+    fn parses_encoded_and_punctuated_links() {
         let whole = ProgressLink::read(LINK).expect("a link");
         assert_eq!((link_fragment(&whole.progress, &whole.learner).as_str(), whole.is_cut), (LINK, false));
         let encoded = LINK.replace('=', "%3D").replace('*', "%2A").replace('@', "%40").replace('~', "%7E");
-        for passed_on in [encoded.replace('%', "%25"), encoded, format!("{LINK})."), format!("{LINK}%3E")] {
-            assert_eq!(ProgressLink::read(&passed_on).as_ref(), Some(&whole), "{passed_on}");
+        for mangled in [encoded.replace('%', "%25"), encoded, format!("{LINK})."), format!("{LINK}%3E")] {
+            assert_eq!(ProgressLink::read(&mangled).as_ref(), Some(&whole), "{mangled}");
         }
         assert_eq!(ProgressLink::read("learned=elect-s3*2)").map(|link| link.progress.solved()), Some(1));
         assert_eq!(ProgressLink::read("run=1.0"), None);
     }
 
     #[test]
-    fn a_link_that_ends_within_a_word_brings_the_rest() {
+    fn truncated_link_keeps_complete_words() {
         let cut = ProgressLink::read("learned=first-election.elect-s").expect("a link");
         assert_eq!((cut.progress.done(), cut.is_cut), (1, true));
         assert_eq!(ProgressLink::read("learned=").map(|link| link.is_cut), Some(false));
     }
 
     #[test]
-    fn each_task_is_read_as_it_was_noted() {
+    fn task_notes_round_trip() {
         let challenges = CHALLENGES.iter().map(|card| card.name.to_owned());
         let lessons = LESSONS.iter().map(|lesson| format!("{}@3-0-2", lesson.name));
         let others = ["@1", "@4-2-0-1", "elected-2-71~1.3,committed-1-5*10", "applied-1-7:3*1"];
@@ -275,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_goes_on_that_there_is_not() {
+    fn rejects_invalid_task_notes() {
         for text in ["", "@", "@x", "figure-99@3", "no-such-thing", "*", "elected-2-71~0*3"] {
             assert_eq!(TaskNote::read(text), None, "{text}");
         }

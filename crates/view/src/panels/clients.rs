@@ -1,8 +1,8 @@
 //! The clients panel's view model: requests, clients' commands, and each server's key-value store.
 
-mod paths;
+mod command_path;
 
-pub use paths::{CommandEntries, CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
+pub use command_path::{CommandEntries, CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
 
 use raftglass_node::kv::{KvStore, RequestTag};
 use raftglass_raft::ServerId;
@@ -11,10 +11,11 @@ use raftglass_text::{self as text, CommandState, clients as words};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// A column of the key-value table, for one server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Column {
     pub id: ServerId,
-    /// `lastApplied`; `None` for a stopped server.
+    /// The server's `lastApplied`; `None` for a stopped server.
     pub applied: Option<u64>,
 }
 
@@ -22,33 +23,34 @@ pub struct Column {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct KeyRow {
     pub key: String,
-    /// In the order of the columns.
+    /// The key's value on each server, in column order.
     pub values: Vec<Option<String>>,
     /// Whether the running servers disagree.
     pub differs: bool,
 }
 
-/// A request, as its client knows it.
+/// A client request and its status from the client's point of view.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientRequest {
     pub number: u64,
-    /// When the server accepted it, in microseconds.
+    /// Virtual time at which the server accepted the request, in microseconds.
     pub at: u64,
     pub state: CommandState,
     pub sentence: String,
     pub entry: CommandEntry,
 }
 
+/// The view model of the clients panel.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Clients {
     pub columns: Vec<Column>,
-    /// The first keys in sorted order.
+    /// Rows for the first keys, in sorted order.
     pub pairs: Vec<KeyRow>,
-    /// How many keys are left out.
+    /// Number of keys omitted from `pairs`.
     pub more_pairs: usize,
-    /// The last requests, the newest first.
+    /// The most recent requests, newest first.
     pub requests: Vec<Rc<ClientRequest>>,
-    /// The last commands of clients that retry until they are answered, the newest first.
+    /// The most recent commands of the simulated clients, which retry until they get a reply; newest first.
     pub paths: Vec<Rc<CommandPath>>,
     /// The messages in flight between clients and servers.
     pub messages: Vec<String>,
@@ -58,14 +60,14 @@ pub struct Clients {
 
 impl Clients {
     const MAX_KEYS: usize = 40;
-    /// The limit for requests, and for clients' commands.
+    /// Maximum number of requests shown, and likewise of client commands.
     const MAX_ROWS: usize = 30;
 
     #[must_use]
     pub fn of(world: &World) -> Clients {
-        let (pairs, more_pairs) = pairs(world);
-        let copies = CommandEntries::of(world);
-        let request = |request| Rc::new(client_request(request, &copies));
+        let (pairs, more_pairs) = key_rows(world);
+        let entries = CommandEntries::of(world);
+        let request = |request| Rc::new(client_request(request, &entries));
         let column =
             |server: &Server| Column { id: server.id(), applied: server.kv().map(|kv| kv.last_applied().0) };
         Clients {
@@ -77,7 +79,7 @@ impl Clients {
                 .journeys()
                 .rev()
                 .take(Clients::MAX_ROWS)
-                .map(|journey| Rc::new(copies.path(journey)))
+                .map(|journey| Rc::new(entries.path(journey)))
                 .collect(),
             messages: world.client_messages().iter().map(message).collect(),
             duplicates: world
@@ -87,7 +89,7 @@ impl Clients {
         }
     }
 
-    /// Whether all servers that run have applied equally many entries.
+    /// Returns whether all running servers have applied the same number of entries.
     #[must_use]
     pub fn all_applied_equally(&self) -> bool {
         let mut applied = self.columns.iter().filter_map(|column| column.applied);
@@ -96,30 +98,30 @@ impl Clients {
     }
 }
 
-fn pairs(world: &World) -> (Vec<KeyRow>, usize) {
+fn key_rows(world: &World) -> (Vec<KeyRow>, usize) {
     let mut keys: BTreeMap<&str, ()> = BTreeMap::new();
     for kv in world.servers().filter_map(Server::kv) {
         keys.extend(kv.pairs().take(Clients::MAX_KEYS + 1).map(|(key, _)| (key, ())));
     }
-    let most = world.servers().filter_map(Server::kv).map(|kv| kv.pairs().len()).max().unwrap_or(0);
-    let shown: Vec<KeyRow> = keys.keys().take(Clients::MAX_KEYS).map(|key| pair(world, key)).collect();
-    let more = most.max(keys.len()).saturating_sub(shown.len());
+    let max_len = world.servers().filter_map(Server::kv).map(|kv| kv.pairs().len()).max().unwrap_or(0);
+    let shown: Vec<KeyRow> = keys.keys().take(Clients::MAX_KEYS).map(|key| key_row(world, key)).collect();
+    let more = max_len.max(keys.len()).saturating_sub(shown.len());
     (shown, more)
 }
 
-fn pair(world: &World, key: &str) -> KeyRow {
-    let held = |server: &Server| server.kv().map(|kv| kv.get(key).map(str::to_string));
-    let running: Vec<Option<String>> = world.servers().filter_map(held).collect();
+fn key_row(world: &World, key: &str) -> KeyRow {
+    let value_on = |server: &Server| server.kv().map(|kv| kv.get(key).map(str::to_string));
+    let running: Vec<Option<String>> = world.servers().filter_map(value_on).collect();
     KeyRow {
         key: key.to_string(),
-        values: world.servers().map(|server| held(server).flatten()).collect(),
+        values: world.servers().map(|server| value_on(server).flatten()).collect(),
         differs: running.windows(2).any(|two| two[0] != two[1]),
     }
 }
 
-fn client_request(request: &Request, copies: &CommandEntries) -> ClientRequest {
+fn client_request(request: &Request, entries: &CommandEntries) -> ClientRequest {
     let (state, sentence) = text::request(request);
-    let entry = copies.of_request(request);
+    let entry = entries.of_request(request);
     ClientRequest { number: request.id.0, at: request.at.0, state, sentence, entry }
 }
 
@@ -150,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn services_differ_until_all_have_applied() {
+    fn stores_differ_until_all_servers_have_applied() {
         let (mut world, server) = world_with_leader();
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
         assert_eq!(Clients::of(&world).requests[0].state, CommandState::Waiting);
@@ -170,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stopped_server_holds_nothing_and_differs_from_nobody() {
+    fn stopped_server_has_no_values_and_is_not_compared() {
         let (mut world, server) = world_with_leader();
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
         world.advance_to(Micros::from_millis(1_300));
@@ -183,26 +185,26 @@ mod tests {
     }
 
     #[test]
-    fn a_client_that_asks_the_wrong_server_is_sent_elsewhere_and_remembered() {
+    fn client_is_redirected_and_recorded_in_duplicate_table() {
         let (mut world, _) = world_with_leader();
         let client = ClientId(1);
-        let mut sent_elsewhere = 0;
+        let mut redirect_count = 0;
         for round in 0..6 {
-            world.act(Action::Ask { client, command: format!("set x {round}") }).expect("it is free");
+            world.act(Action::Ask { client, command: format!("set x {round}") }).expect("the client is idle");
             let end = world.now().plus(Micros::from_millis(400));
             while world.next_event_at().is_some_and(|at| at <= end) {
                 world.step();
                 let redirects =
                     Clients::of(&world).messages.iter().filter(|message| message.contains("leader")).count();
-                sent_elsewhere += redirects;
+                redirect_count += redirects;
             }
         }
         let clients = Clients::of(&world);
         assert!(!clients.paths.is_empty());
-        let sent_on =
+        let was_redirected =
             |path: &Rc<CommandPath>| path.deliveries.iter().any(|one| one.reason == WhyAsked::SentOn);
-        assert!(clients.paths.iter().any(sent_on), "and goes where it is sent");
-        assert!(sent_elsewhere > 0, "it begins with any server");
+        assert!(clients.paths.iter().any(was_redirected), "the client follows a redirect");
+        assert!(redirect_count > 0, "the client starts with an arbitrary server");
         let (_, table) = &clients.duplicates[0];
         assert_eq!(table.iter().map(|(tag, _)| tag.to_string()).collect::<Vec<_>>(), ["c1#6"]);
     }

@@ -2,12 +2,12 @@
 //!
 //! Only the visible time range and a margin are kept in memory. Earlier parts are replayed when they are needed.
 //!
-//! | to read | look into |
+//! | topic | file |
 //! |---|---|
 //! | the model: lanes, arrows, marks | `chart.rs` |
-//! | how it is built from events, and replayed | `chart_builder.rs`, `chart_cache.rs` |
+//! | building the model from events, and replay | `chart_builder.rs`, `chart_cache.rs` |
 //! | zoom, pan, follow | `viewport.rs` |
-//! | which items are drawn, and their coordinates | `visible_items.rs`, `drawing_area.rs` |
+//! | selection of the drawn items, and their coordinates | `visible_items.rs`, `drawing_area.rs` |
 //! | hit testing, keyboard order | `hit_test.rs` |
 //! | the zoomed-out overview | `overview.rs`, `draw_overview.rs` |
 //! | one interface for chart and overview | `diagram_view.rs` |

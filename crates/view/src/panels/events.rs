@@ -1,6 +1,7 @@
-//! The event list, with filter and search. It holds a window of the run's events, which grows as the user scrolls.
+//! The event list, with filter and search. Holds a window of the run's events, which grows as the user
+//! scrolls.
 //!
-//! | to read | look into |
+//! | topic | file |
 //! |---|---|
 //! | the categories of events | `kinds.rs` |
 //! | filter and search | `filter.rs` |

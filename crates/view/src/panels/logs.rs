@@ -1,4 +1,5 @@
-//! The logs of all servers, side by side: `cell.rs` draws an entry, `window.rs` scrolls, `walk.rs` has the arrow keys.
+//! View models of the logs panel, which shows the logs of all servers side by side: entry cells, scrolling
+//! and keyboard navigation.
 
 pub mod cell;
 pub mod walk;

@@ -1,4 +1,4 @@
-//! The network panel: partitions, links, timing and faults.
+//! View models of the network panel: partitions and timing warnings.
 
 pub mod partition;
 pub mod timing;

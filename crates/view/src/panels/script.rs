@@ -1,4 +1,4 @@
-//! The script panel: its editor, the record of the run, and the lines of a script as it plays.
+//! View models of the script panel: the editor, and the listing of a record or a playing script.
 
 pub mod editing;
 

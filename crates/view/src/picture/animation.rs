@@ -1,22 +1,24 @@
-//! CSS keyframe animations for the moving picture.
+//! CSS keyframe animations for the animated SVG.
 //!
-//! All start together and last as long as the picture. Without them the elements show the still frame.
+//! All animations start together and last as long as the picture. If animations are disabled, the elements
+//! show the still frame.
 
 use std::fmt::Write as _;
 use std::iter;
 use std::ops::Range;
 
+/// Collects the CSS keyframe animations of one picture.
 pub struct Animations {
-    last: usize,
+    last_frame: usize,
     /// The number of frames, including the pause at the end.
     frames: usize,
-    /// See `Recording::still`.
+    /// Index of the still frame; see `Recording::still`.
     still: usize,
     /// The keyframes of each animation, without duplicates: many elements share one.
     keyframes: Vec<String>,
 }
 
-/// Pieces of SVG, each visible in some ranges of frames.
+/// SVG fragments, each visible in some ranges of frames.
 #[derive(Default)]
 pub struct Layer(Vec<LayerPart>);
 
@@ -27,7 +29,7 @@ struct LayerPart {
 }
 
 impl Layer {
-    /// Makes a piece visible in a frame. Call it with ascending frames.
+    /// Makes an SVG fragment visible in a frame. Frames must be passed in ascending order.
     pub fn show(&mut self, frame: usize, class: &str, svg: String) {
         let Some(known) = self.0.iter_mut().find(|part| part.class == class && part.svg == svg) else {
             let frames = iter::once(frame..frame + 1).collect();
@@ -41,11 +43,11 @@ impl Layer {
 }
 
 impl Animations {
-    pub fn new(last: usize, pause: usize, still: usize) -> Animations {
-        Animations { last, frames: last + pause, still, keyframes: Vec::new() }
+    pub fn new(last_frame: usize, pause: usize, still: usize) -> Animations {
+        Animations { last_frame, frames: last_frame + pause, still, keyframes: Vec::new() }
     }
 
-    /// A layer as SVG. The last frame stays visible during the pause.
+    /// Renders a layer as SVG. The last frame stays visible during the final pause.
     pub fn layer(&mut self, layer: &Layer) -> String {
         let mut svg = String::new();
         for LayerPart { class, svg: inside, frames } in &layer.0 {
@@ -56,9 +58,9 @@ impl Animations {
         svg
     }
 
-    /// The `class` and `style` attributes of a piece that is visible in these frames.
+    /// Returns the `class` and `style` attributes of a fragment that is visible in the given frames.
     fn visibility(&mut self, class: &str, frames: &[Range<usize>]) -> (String, String) {
-        if matches!(frames, [only] if *only == (0..self.last + 1)) {
+        if matches!(frames, [only] if *only == (0..self.last_frame + 1)) {
             let class = if class.is_empty() { String::new() } else { format!(" class=\"{class}\"") };
             return (class, String::new());
         }
@@ -68,28 +70,29 @@ impl Animations {
         }
         for Range { start, end } in frames {
             let _ = write!(keyframes, "{}{{visibility:visible}}", self.percent(*start));
-            if *end <= self.last {
+            if *end <= self.last_frame {
                 let _ = write!(keyframes, "{}{{visibility:hidden}}", self.percent(*end));
             }
         }
-        let now = if frames.iter().any(|frames| frames.contains(&self.still)) { " s" } else { "" };
+        let still_class = if frames.iter().any(|frames| frames.contains(&self.still)) { " s" } else { "" };
         let space = if class.is_empty() { "" } else { " " };
-        (format!(" class=\"{class}{space}k{now}\""), self.animation(keyframes))
+        (format!(" class=\"{class}{space}k{still_class}\""), self.animation(keyframes))
     }
 
-    /// The `style` attribute that animates a value, given for each frame. `declaration` makes CSS of a value.
+    /// Returns the `style` attribute that animates a property through `values`, one per frame. `declaration`
+    /// formats a value as CSS.
     pub fn curve(&mut self, values: &[f64], tolerance: f64, declaration: fn(f64) -> String) -> String {
         let keyframe = |frame: usize| {
             // The last value holds during the pause.
-            let hold = if frame == self.last { ",100%" } else { "" };
+            let hold = if frame == self.last_frame { ",100%" } else { "" };
             let value = values.get(frame).copied().unwrap_or_default();
             format!("{}{hold}{{{}}}", self.percent(frame), declaration(value))
         };
-        let keyframes = bends(values, tolerance).into_iter().map(keyframe).collect();
+        let keyframes = simplify_curve(values, tolerance).into_iter().map(keyframe).collect();
         self.animation(keyframes)
     }
 
-    /// The `style` attribute that gives an element these keyframes.
+    /// Registers the keyframes, and returns the `style` attribute that applies them to an element.
     pub fn animation(&mut self, keyframes: String) -> String {
         let known = self.keyframes.iter().position(|known| *known == keyframes);
         let number = known.unwrap_or_else(|| {
@@ -99,12 +102,12 @@ impl Animations {
         format!(" style=\"animation-name:a{number}\"")
     }
 
-    /// A frame's keyframe selector, with at most two decimals.
+    /// Returns a frame's keyframe selector, as a percentage with at most two decimals.
     pub fn percent(&self, frame: usize) -> String {
         self.percent_plus(frame, 0)
     }
 
-    /// The same, moved by `offset` hundredths of a percent.
+    /// Returns a frame's keyframe selector, shifted by `offset` hundredths of a percent.
     pub fn percent_plus(&self, frame: usize, offset: isize) -> String {
         let hundredths = (frame * 10_000 / self.frames.max(1)).saturating_add_signed(offset);
         match (hundredths / 100, hundredths % 100) {
@@ -114,7 +117,7 @@ impl Animations {
         }
     }
 
-    /// The CSS of all animations.
+    /// Returns the CSS for all animations, with a loop length of `millis` milliseconds.
     pub fn rules(&self, millis: u64) -> String {
         let mut rules = format!(
             "@media(prefers-reduced-motion:no-preference){{.k,.m{{animation:{millis}ms step-end infinite}}\
@@ -127,9 +130,9 @@ impl Animations {
     }
 }
 
-/// Simplifies a curve: the indexes between which it is straight within `tolerance`.
-pub fn bends(values: &[f64], tolerance: f64) -> Vec<usize> {
-    let mut bends = vec![0];
+/// Approximates a curve by line segments within `tolerance`, and returns the indexes of their end points.
+pub fn simplify_curve(values: &[f64], tolerance: f64) -> Vec<usize> {
+    let mut corners = vec![0];
     let mut from = 0;
     let at = |index: usize| values.get(index).copied().unwrap_or_default();
     for to in 2..values.len() {
@@ -138,11 +141,11 @@ pub fn bends(values: &[f64], tolerance: f64) -> Vec<usize> {
             .all(|index| (at(from) + slope * (index - from) as f64 - at(index)).abs() <= tolerance);
         if !straight {
             from = to - 1;
-            bends.push(from);
+            corners.push(from);
         }
     }
     if values.len() > 1 {
-        bends.push(values.len() - 1);
+        corners.push(values.len() - 1);
     }
-    bends
+    corners
 }

@@ -1,4 +1,4 @@
-//! The time range and speed of a moving picture.
+//! The time range and speed of an animated SVG.
 
 use raftglass_embed::Speed;
 use raftglass_sim::{Micros, ReplayError};
@@ -7,24 +7,25 @@ use raftglass_text::picture as words;
 /// Frames per second.
 pub const FPS: u64 = 50;
 
-/// The maximum playing time, in seconds.
-pub const LONGEST: u64 = 30;
+/// Maximum playing time of an animated SVG, in seconds.
+pub const MAX_SECONDS: u64 = 30;
 
+/// The part of a run to export as an animated SVG, with its playback speed and title.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Clip {
     pub from: Micros,
     pub to: Micros,
     pub speed: Speed,
-    /// `None` for a generated title.
+    /// The picture's title; `None` to generate one.
     pub title: Option<String>,
 }
 
-/// Why there is no picture.
+/// The reason why a clip cannot be rendered.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Refusal {
-    /// It would end before it begins.
+    /// The clip does not end after it begins.
     Backwards,
-    /// The playing time in seconds, which is above [`LONGEST`].
+    /// The playing time, given in seconds, exceeds [`MAX_SECONDS`].
     TooLong(u64),
     Replay(ReplayError),
 }
@@ -34,17 +35,17 @@ impl Refusal {
     pub fn message(&self) -> String {
         match self {
             Refusal::Backwards => words::BACKWARDS.to_string(),
-            Refusal::TooLong(seconds) => words::too_long(*seconds, LONGEST),
+            Refusal::TooLong(seconds) => words::too_long(*seconds, MAX_SECONDS),
             Refusal::Replay(error) => words::not_replayed(error),
         }
     }
 }
 
 impl Clip {
-    /// The simulated time of each frame.
+    /// Returns the virtual time of each frame.
     ///
     /// # Errors
-    /// [`Refusal`] if there are none, or too many.
+    /// Returns a [`Refusal`] if the clip is empty or too long.
     pub fn frames(&self) -> Result<Vec<Micros>, Refusal> {
         if self.from >= self.to {
             return Err(Refusal::Backwards);
@@ -53,7 +54,7 @@ impl Clip {
         let length = self.to.since(self.from).0;
         // Saturates only for runs that are too long to replay.
         let frames = length.saturating_mul(FPS).div_ceil(speed);
-        if frames > LONGEST * FPS {
+        if frames > MAX_SECONDS * FPS {
             return Err(Refusal::TooLong(frames.div_ceil(FPS)));
         }
         Ok((0..=frames).map(|frame| self.from.plus(Micros(frame * speed / FPS)).min(self.to)).collect())

@@ -9,18 +9,20 @@ use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
 
+/// The view models of all frames of a clip.
 pub struct Recording {
     pub frames: Vec<Frame>,
     /// The messages, in the order in which they were sent.
     pub flights: Vec<Flight>,
-    /// The frame for `prefers-reduced-motion`: the one in which the most important sentence appears.
+    /// Index of the frame shown for `prefers-reduced-motion`: the one in which the most important sentence
+    /// appears.
     pub still: usize,
 }
 
-/// Everything but the messages.
+/// The view models of one frame, except for the messages in flight.
 pub struct Frame {
     pub servers: Vec<ServerView>,
-    /// The remaining time of each server's timer, in parts of [`moving::WHOLE`].
+    /// The remaining time of each server's timer, as a fraction of [`moving::WHOLE`].
     pub timers: Vec<u64>,
     pub logs: Vec<LogView>,
     pub leader: Option<(ServerId, Term)>,
@@ -28,31 +30,33 @@ pub struct Frame {
     pub sentence: Option<Sentence>,
 }
 
+/// A message's movement across the frames of a clip.
 pub struct Flight {
     id: MessageId,
     pub glyph: Glyph,
     /// The positions of sender and receiver on the ring.
     pub ends: (usize, usize),
+    /// Label for the number of entries that the message carries.
     pub weight: Option<String>,
-    /// The first frame in which it is visible.
+    /// Index of the first frame in which the message is visible.
     pub first: usize,
-    /// For each frame from `first` on: its progress from 0 to 1, and its opacity in tenths.
+    /// For each frame from `first` on: the message's progress from 0 to 1, and its opacity in tenths.
     pub steps: Vec<(f64, u8)>,
 }
 
 impl Recording {
-    pub fn new(mut world: World, record: &Record, cut: &Clip) -> Result<Recording, Refusal> {
+    pub fn new(mut world: World, record: &Record, clip: &Clip) -> Result<Recording, Refusal> {
         let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
         let (mut narrator, mut best, mut before) = (Narrator::default(), None, None);
-        for (number, moment) in cut.frames()?.into_iter().enumerate() {
+        for (number, moment) in clip.frames()?.into_iter().enumerate() {
             record.advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
             let known = narrator.current().map(|current| current.number);
             narrator.listen(1_000.0 / FPS as f64, true, world.notable());
             let current = narrator.current();
             if let Some(current) = current.filter(|current| known != Some(current.number)) {
                 // Prefer a sentence that appears at once: after a delay the cluster may look different.
-                let prompt = before.is_none_or(|before| before < current.at);
-                let score: (Weight, bool) = (weight(&current.what), prompt);
+                let immediate = before.is_none_or(|before| before < current.at);
+                let score: (Weight, bool) = (weight(&current.what), immediate);
                 if best.is_none_or(|best| score >= best) {
                     (best, recording.still) = (Some(score), number);
                 }
@@ -76,7 +80,7 @@ impl Recording {
 
     fn record_flight(&mut self, flight: &InFlight, frame: usize, now: Micros) {
         let step = (moving::share(flight, now), moving::opacity(flight, now));
-        // The latest ones are at the end.
+        // Search backward, since recent messages are at the end.
         match self.flights.iter_mut().rev().find(|known| known.id == flight.id) {
             Some(known) => known.steps.push(step),
             None => self.flights.push(Flight {

@@ -1,7 +1,7 @@
-//! Lays out the moving picture and writes its SVG: the sentence, the ring, the logs, and a progress bar.
+//! Lays out the animated picture and writes its SVG: the narration, the ring, the logs, and a progress bar.
 
 use super::Picture;
-use super::animation::{Animations, Layer, bends};
+use super::animation::{Animations, Layer, simplify_curve};
 use super::clip::{Clip, FPS};
 use super::recording::{Flight, Frame, Recording};
 use crate::kit::geometry::Ring;
@@ -20,55 +20,59 @@ use std::fmt::Write as _;
 
 const STYLE: &str = include_str!("picture.css");
 
-/// The picture's width in CSS pixels, and the room at its sides.
+/// The picture's width and its side margins, in CSS pixels.
 const WIDTH: i32 = 640;
-const SIDE: i32 = 20;
-/// The heights of its parts.
-const SENTENCE: i32 = 60;
-const STAGE: i32 = 290;
-/// With more than five servers.
-const LARGE_STAGE: i32 = 340;
-const INDEXES: i32 = 22;
-const ROW: i32 = 24;
+const SIDE_MARGIN: i32 = 20;
+/// Heights of the picture's parts, in CSS pixels.
+const SENTENCE_HEIGHT: i32 = 60;
+const STAGE_HEIGHT: i32 = 290;
+/// Height of the stage with more than five servers.
+const LARGE_STAGE_HEIGHT: i32 = 340;
+const HEADER_HEIGHT: i32 = 22;
+const ROW_HEIGHT: i32 = 24;
 const CELL: Cell = Cell { column: COLUMN, height: 21, letter: cell::LETTER };
-const TIME: i32 = 34;
+const PROGRESS_HEIGHT: i32 = 34;
 /// The width of the servers' names beside their logs.
-const NAMES: i32 = 36;
-/// The width of a line of the sentence, in halves of a square letter.
-const LINE: usize = 152;
-/// The pause at the end, in frames: time to read the last sentence.
-const PAUSE: usize = 100;
+const NAMES_WIDTH: i32 = 36;
+/// Maximum width of a line of narration, in the units of `lines_of`.
+const MAX_LINE_WIDTH: usize = 152;
+/// Length of the pause at the end, in frames, which leaves time to read the last sentence.
+const PAUSE_FRAMES: usize = 100;
 
-pub fn draw(recording: &Recording, cut: &Clip) -> Picture {
+pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
     let servers = recording.frames.first().map_or(0, |frame| frame.servers.len());
     let last = recording.frames.len().saturating_sub(1);
-    let stage = if servers > 5 { LARGE_STAGE } else { STAGE };
-    let logs = INDEXES + ROW * i32::try_from(servers).unwrap_or_default();
+    let stage = if servers > 5 { LARGE_STAGE_HEIGHT } else { STAGE_HEIGHT };
+    let logs = HEADER_HEIGHT + ROW_HEIGHT * i32::try_from(servers).unwrap_or_default();
     let mut writer = SvgWriter {
         recording,
         last,
         ring: Ring::new(servers, f64::from(WIDTH), f64::from(stage)),
-        animations: Animations::new(last, PAUSE, recording.still),
+        animations: Animations::new(last, PAUSE_FRAMES, recording.still),
     };
     let parts = [
         writer.sentence(),
-        // A message comes out from under its sender, and goes in under its receiver.
+        // Servers are drawn last, so that messages pass beneath their sender and receiver.
         format!(
-            "<g transform=\"translate(0 {SENTENCE})\">{}{}{}</g>",
+            "<g transform=\"translate(0 {SENTENCE_HEIGHT})\">{}{}{}</g>",
             writer.lines(),
             writer.flights(),
             writer.servers()
         ),
-        format!("<g transform=\"translate({SIDE} {})\">{}</g>", SENTENCE + stage, writer.logs(logs)),
         format!(
-            "<g transform=\"translate({SIDE} {})\">{}</g>",
-            SENTENCE + stage + logs,
-            writer.progress_bar(cut)
+            "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
+            SENTENCE_HEIGHT + stage,
+            writer.logs(logs)
+        ),
+        format!(
+            "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
+            SENTENCE_HEIGHT + stage + logs,
+            writer.progress_bar(clip)
         ),
     ];
-    let height = SENTENCE + stage + logs + TIME;
-    let millis = (last + PAUSE) as u64 * 1_000 / FPS;
-    let title = cut.title.clone().unwrap_or_else(|| words::title(servers, cut.from, cut.to));
+    let height = SENTENCE_HEIGHT + stage + logs + PROGRESS_HEIGHT;
+    let millis = (last + PAUSE_FRAMES) as u64 * 1_000 / FPS;
+    let title = clip.title.clone().unwrap_or_else(|| words::title(servers, clip.from, clip.to));
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{height}\" viewBox=\"0 0 {WIDTH} {height}\" \
          role=\"img\" lang=\"{}\"><title>{}</title><desc>{}</desc><style>{STYLE}{}</style>{}{}{}</svg>\n",
@@ -83,7 +87,7 @@ pub fn draw(recording: &Recording, cut: &Clip) -> Picture {
     Picture { svg, title, millis }
 }
 
-/// All sentences in order, for the `<desc>`.
+/// Returns all sentences of the narration in order, for the `<desc>` element.
 fn description(recording: &Recording) -> String {
     let mut sentences: Vec<&str> =
         recording.frames.iter().filter_map(|frame| Some(&*frame.sentence.as_ref()?.sentence)).collect();
@@ -92,17 +96,17 @@ fn description(recording: &Recording) -> String {
 }
 
 fn background(height: i32, stage: i32) -> String {
-    let (width, below) = (WIDTH - 1, SENTENCE + stage);
+    let (width, below) = (WIDTH - 1, SENTENCE_HEIGHT + stage);
     format!(
         "<rect class=\"sheet\" x=\".5\" y=\".5\" width=\"{width}\" height=\"{}\" rx=\"10\"/>\
-         <rect fill=\"url(#stage)\" x=\"1\" y=\"{SENTENCE}\" width=\"{}\" height=\"{stage}\"/>\
-         <path class=\"row-line\" d=\"M1 {SENTENCE}.5H{width}M1 {below}.5H{width}\"/>",
+         <rect fill=\"url(#stage)\" x=\"1\" y=\"{SENTENCE_HEIGHT}\" width=\"{}\" height=\"{stage}\"/>\
+         <path class=\"row-line\" d=\"M1 {SENTENCE_HEIGHT}.5H{width}M1 {below}.5H{width}\"/>",
         height - 1,
         width - 1
     )
 }
 
-/// The `<defs>`: gradients, and the glyphs of the messages that occur.
+/// Returns the `<defs>` element, with the gradients and the icons of the messages that occur.
 fn definitions(recording: &Recording) -> String {
     let mut definitions = String::from(
         "<defs><radialGradient id=\"stage\" cy=\".45\" r=\".75\"><stop class=\"stage-middle\"/>\
@@ -134,7 +138,8 @@ struct SvgWriter<'a> {
 }
 
 impl SvgWriter<'_> {
-    /// Builds a layer: `show` gets each frame, and a function that takes a class and a piece of SVG.
+    /// Builds and renders a layer. `show` is called for each frame, with a callback that takes a class and an
+    /// SVG fragment.
     fn layer(&mut self, show: impl Fn(&Frame, &mut dyn FnMut(&str, String))) -> String {
         let mut layer = Layer::default();
         for (number, frame) in self.recording.frames.iter().enumerate() {
@@ -186,12 +191,13 @@ impl SvgWriter<'_> {
         svg
     }
 
-    /// The attributes of the arc of a server's timer.
+    /// Returns the attributes that animate the arc of a server's timer.
     fn timer(&mut self, server: usize) -> String {
-        let left = |frame: &Frame| frame.timers.get(server).copied().unwrap_or_default();
-        let gone: Vec<f64> = self.recording.frames.iter().map(|frame| (WHOLE - left(frame)) as f64).collect();
-        let still = gone.get(self.recording.still).copied().unwrap_or_default();
-        let style = self.animations.curve(&gone, 4.0, |value| format!("stroke-dashoffset:{value}"));
+        let remaining = |frame: &Frame| frame.timers.get(server).copied().unwrap_or_default();
+        let elapsed: Vec<f64> =
+            self.recording.frames.iter().map(|frame| (WHOLE - remaining(frame)) as f64).collect();
+        let still = elapsed.get(self.recording.still).copied().unwrap_or_default();
+        let style = self.animations.curve(&elapsed, 4.0, |value| format!("stroke-dashoffset:{value}"));
         format!(" stroke-dashoffset=\"{still}\"{style}")
     }
 
@@ -203,28 +209,28 @@ impl SvgWriter<'_> {
     fn flight(&mut self, flight: &Flight) -> Option<String> {
         let (from, to) = flight.ends;
         let end = flight.first + flight.steps.len();
-        let mut shares: Vec<f64> = flight.steps.iter().map(|(share, _)| *share).collect();
+        let mut progress: Vec<f64> = flight.steps.iter().map(|(share, _)| *share).collect();
         if end <= self.last {
-            // Extrapolate to the first frame in which it is gone.
-            let step = match shares[..] {
+            // Extrapolate to the first frame in which the message is gone.
+            let step = match progress[..] {
                 [.., before, last] => last - before,
                 _ => 0.0,
             };
-            shares.push((shares.last()? + step).min(1.0));
+            progress.push((progress.last()? + step).min(1.0));
         }
-        let place = |frame: usize| {
-            let at = self.ring.on_the_way(from, to, *shares.get(frame)?)?;
+        let position = |frame: usize| {
+            let at = self.ring.on_the_way(from, to, *progress.get(frame)?)?;
             Some((at.x, at.y))
         };
         let opacities: Vec<f64> = flight.steps.iter().map(|(_, opacity)| f64::from(*opacity)).collect();
         let fades = opacities.iter().any(|opacity| *opacity < 10.0);
         let opacity = |frame: usize| match opacities.get(frame).or(opacities.last()) {
-            Some(opacity) if fades => format!(";opacity:{}", tenths(opacity / 10.0)),
+            Some(opacity) if fades => format!(";opacity:{}", one_decimal(opacity / 10.0)),
             _ => String::new(),
         };
-        let mut corners = bends(&shares, 0.002);
+        let mut corners = simplify_curve(&progress, 0.002);
         if fades {
-            corners.extend(bends(&opacities, 0.9));
+            corners.extend(simplify_curve(&opacities, 0.9));
             corners.sort_unstable();
             corners.dedup();
         }
@@ -236,15 +242,15 @@ impl SvgWriter<'_> {
         let (first, last) = (corners.first().copied(), corners.last().copied());
         for corner in corners {
             let visible = if [first, last].contains(&Some(corner)) { "visibility:visible;" } else { "" };
-            let (x, y) = place(corner)?;
+            let (x, y) = position(corner)?;
             // A message in flight at the end stays in place during the pause.
             let rest = if flight.first + corner >= self.last { ",100%" } else { "" };
             let _ = write!(
                 keyframes,
                 "{}{rest}{{{visible}transform:translate({}px,{}px){}}}",
                 self.animations.percent((flight.first + corner).min(self.last)),
-                tenths(x),
-                tenths(y),
+                one_decimal(x),
+                one_decimal(y),
                 opacity(corner)
             );
         }
@@ -253,35 +259,37 @@ impl SvgWriter<'_> {
         }
         let still =
             self.recording.still.checked_sub(flight.first).filter(|frame| *frame < flight.steps.len());
-        let (class, at) = match still.and_then(place) {
-            Some((x, y)) => ("m", format!(" transform=\"translate({} {})\"", tenths(x), tenths(y))),
+        let (class, at) = match still.and_then(position) {
+            Some((x, y)) => ("m", format!(" transform=\"translate({} {})\"", one_decimal(x), one_decimal(y))),
             None => ("m h", String::new()),
         };
         let number = Glyph::ALL.iter().position(|glyph| *glyph == flight.glyph)?;
-        let turn = self.ring.direction(from, to)?.to_degrees().round();
+        let angle = self.ring.direction(from, to)?.to_degrees().round();
         let count =
             flight.weight.as_ref().map(|count| Shape::words("count", 13, -7, count.clone()).to_string());
         Some(format!(
-            "<g class=\"{class}\"{at}{}><use href=\"#w{number}\" transform=\"rotate({turn})\"/><use href=\"#g{number}\"/>{}</g>",
+            "<g class=\"{class}\"{at}{}><use href=\"#w{number}\" transform=\"rotate({angle})\"/><use href=\"#g{number}\"/>{}</g>",
             self.animations.animation(keyframes),
             count.unwrap_or_default()
         ))
     }
 
     fn logs(&mut self, height: i32) -> String {
-        let width = WIDTH - 2 * SIDE - NAMES;
+        let width = WIDTH - 2 * SIDE_MARGIN - NAMES_WIDTH;
         let window_of = |frame: &Frame| window(&frame.logs, width);
         let mut svg = String::new();
         let servers = self.recording.frames.first().map_or(&[][..], |frame| &frame.logs[..]);
         for (row, log) in servers.iter().enumerate() {
-            let y = INDEXES + ROW * row as i32 + 15;
+            let y = HEADER_HEIGHT + ROW_HEIGHT * row as i32 + 15;
             let _ = write!(svg, "<text class=\"log-owner\" y=\"{y}\">{}</text>", log.id);
         }
-        let offsets: Vec<f64> = self.recording.frames.iter().map(|frame| -shift(&window_of(frame))).collect();
+        let offsets: Vec<f64> =
+            self.recording.frames.iter().map(|frame| -scroll_offset(&window_of(frame))).collect();
         let shifted = if offsets.iter().any(|x| *x < 0.0) {
-            let still = tenths(offsets.get(self.recording.still).copied().unwrap_or_default());
-            let style =
-                self.animations.curve(&offsets, 0.1, |x| format!("transform:translate({}px,0)", tenths(x)));
+            let still = one_decimal(offsets.get(self.recording.still).copied().unwrap_or_default());
+            let style = self
+                .animations
+                .curve(&offsets, 0.1, |x| format!("transform:translate({}px,0)", one_decimal(x)));
             format!(" class=\"m\" transform=\"translate({still} 0)\"{style}")
         } else {
             String::new()
@@ -295,7 +303,7 @@ impl SvgWriter<'_> {
                 for (row, log) in frame.logs.iter().enumerate() {
                     let Some(entry) = log.log.get(index) else { continue };
                     let shapes = cell::shapes(entry, log.conflicts(index), CELL);
-                    let y = INDEXES + ROW * row as i32;
+                    let y = HEADER_HEIGHT + ROW_HEIGHT * row as i32;
                     let inside: String = shapes.iter().map(Shape::to_string).collect();
                     let cell = format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>");
                     show(&cell::class(log, index, entry), cell);
@@ -304,21 +312,21 @@ impl SvgWriter<'_> {
         });
         let _ = write!(
             svg,
-            "<rect class=\"lanes\" x=\"{NAMES}\" y=\"{}\" width=\"{width}\" height=\"{}\" rx=\"4\"/>\
-             <svg x=\"{NAMES}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>",
-            INDEXES - 1,
-            height - INDEXES
+            "<rect class=\"lanes\" x=\"{NAMES_WIDTH}\" y=\"{}\" width=\"{width}\" height=\"{}\" rx=\"4\"/>\
+             <svg x=\"{NAMES_WIDTH}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>",
+            HEADER_HEIGHT - 1,
+            height - HEADER_HEIGHT
         );
         svg
     }
 
-    /// The progress bar, coloured by the leader's term.
-    fn progress_bar(&mut self, cut: &Clip) -> String {
-        let width = WIDTH - 2 * SIDE;
+    /// Renders the progress bar, coloured by the leader's term.
+    fn progress_bar(&mut self, clip: &Clip) -> String {
+        let width = WIDTH - 2 * SIDE_MARGIN;
         let x = |frame: usize| frame as i32 * width / (self.last.max(1) as i32);
         let mut svg = format!("<path class=\"time\" d=\"M0 12H{width}\"/>");
-        let led = |frame: &Frame| frame.leader.map(|(_, term)| term);
-        let terms: Vec<Option<Term>> = self.recording.frames.iter().map(led).collect();
+        let leader_term = |frame: &Frame| frame.leader.map(|(_, term)| term);
+        let terms: Vec<Option<Term>> = self.recording.frames.iter().map(leader_term).collect();
         let mut from = 0;
         for stretch in terms.chunk_by(|one, other| one == other) {
             if let Some(Some(term)) = stretch.first() {
@@ -336,28 +344,28 @@ impl SvgWriter<'_> {
             svg,
             "<g class=\"m\" transform=\"translate({still} 0)\"{style}><circle class=\"now\" cy=\"12\" r=\"5\"/></g>\
              <text class=\"moment\" y=\"28\">{}</text><text class=\"moment end\" x=\"{width}\" y=\"28\">{}</text>",
-            text::seconds(cut.from.0),
-            text::seconds(cut.to.0)
+            text::seconds(clip.from.0),
+            text::seconds(clip.to.0)
         );
         svg
     }
 }
 
-/// The visible columns of the logs: those with the newest entries.
+/// Returns the visible columns of the logs, scrolled to the newest entries.
 fn window(logs: &[LogView], width: i32) -> Window {
     let last_index = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
     let extent = Extent { view: f64::from(width), last_index, column: COLUMN };
     extent.window(extent.end())
 }
 
-/// How far the logs are scrolled for a window, in pixels.
-fn shift(window: &Window) -> f64 {
+/// Returns the scroll offset of the logs for a window, in pixels.
+fn scroll_offset(window: &Window) -> f64 {
     (window.first as f64 - 1.0) * COLUMN + window.cut
 }
 
-/// The sentence in one line or two, and the section of the paper.
+/// Renders a sentence and its citation of the paper, wrapped to the picture's width.
 fn sentence(text: &Sentence) -> String {
-    let lines = lines_of(&format!("{} {}", text.sentence, text.section), LINE);
+    let lines = lines_of(&format!("{} {}", text.sentence, text.section), MAX_LINE_WIDTH);
     let first = if lines.len() > 1 { 26 } else { 36 };
     let mut svg = String::new();
     for (number, line) in lines.iter().enumerate() {
@@ -368,13 +376,13 @@ fn sentence(text: &Sentence) -> String {
             }
             _ => (&**line, String::new()),
         };
-        let _ = write!(svg, "<text x=\"{SIDE}\" y=\"{y}\">{}{section}</text>", escaped(line));
+        let _ = write!(svg, "<text x=\"{SIDE_MARGIN}\" y=\"{y}\">{}{section}</text>", escaped(line));
     }
     svg
 }
 
-/// A number with one decimal place at most.
-fn tenths(number: f64) -> String {
+/// Formats a number with at most one decimal place.
+fn one_decimal(number: f64) -> String {
     let tenths = (number * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     match (tenths.abs() / 10, tenths.abs() % 10) {

@@ -1,12 +1,13 @@
-use super::animation::bends;
+use super::animation::simplify_curve;
 use super::*;
 use raftglass_embed::Speed;
 use raftglass_script::script::{self, Script};
 use raftglass_sim::Micros;
 use std::collections::BTreeMap;
 
-/// Ten seconds of the page at its usual speed: an election, commands, a crash, and another election.
-const BUSY: &str = "raftglass seed=7
+/// A script that plays for ten seconds at the default speed: an election, commands, a crash, and another
+/// election.
+const BUSY_SCRIPT: &str = "raftglass seed=7
 elect S2
 propose S2 \"set x 5\"
 propose S2 \"incr x\"
@@ -17,39 +18,39 @@ propose S4 \"set name <b>&amp;\"
 disconnect S1
 wait until S4 commit 5";
 
-fn drawn(lines: &str, from: u64, to: u64) -> Picture {
+fn render(lines: &str, from: u64, to: u64) -> Picture {
     let script = Script::parse(lines).expect("a script");
     let end = script::run(&script).expect("it can be played");
-    let cut = Clip { from: Micros(from), to: Micros(to), speed: Speed::START, title: None };
-    picture(World::new(script.setup()).expect("a world"), end.record(), &cut).expect("a picture")
+    let clip = Clip { from: Micros(from), to: Micros(to), speed: Speed::START, title: None };
+    picture(World::new(script.setup()).expect("a world"), end.record(), &clip).expect("a picture")
 }
 
 #[test]
-fn ten_seconds_of_the_page_are_a_small_file_that_needs_nothing_else() {
-    let Picture { svg, millis, .. } = drawn(BUSY, 0, 200_000);
-    assert_eq!(millis, 12_000, "it rests for two seconds");
+fn ten_second_clip_is_small_and_self_contained() {
+    let Picture { svg, millis, .. } = render(BUSY_SCRIPT, 0, 200_000);
+    assert_eq!(millis, 12_000, "includes the final pause of two seconds");
     assert!(svg.len() < 200_000, "{} bytes", svg.len());
     let document = roxmltree::Document::parse(&svg).expect("it is XML");
     for node in document.descendants().filter(roxmltree::Node::is_element) {
         assert!(!["script", "image", "foreignObject", "a"].contains(&node.tag_name().name()));
         assert!(node.attributes().all(|attribute| !attribute.name().starts_with("on")));
-        let leads = node.attribute("href").is_none_or(|target| target.starts_with('#'));
-        assert!(leads, "it fetches something");
+        let is_local = node.attribute("href").is_none_or(|target| target.starts_with('#'));
+        assert!(is_local, "the picture has an external reference");
     }
     assert!(!svg.contains("@import") && !svg.contains("@font-face") && !svg.contains("url(http"));
-    assert_eq!(svg, drawn(BUSY, 0, 200_000).svg, "the same run gives the same bytes");
+    assert_eq!(svg, render(BUSY_SCRIPT, 0, 200_000).svg, "the same run gives the same bytes");
 }
 
 #[test]
-fn what_is_written_into_it_stays_text() {
-    let svg = drawn(BUSY, 0, 200_000).svg;
+fn commands_and_title_are_escaped() {
+    let svg = render(BUSY_SCRIPT, 0, 200_000).svg;
     assert!(!svg.contains("<b>"));
     let script = Script::parse("elect S1").expect("a script");
     let end = script::run(&script).expect("it can be played");
     let title = Some("</title><script>\u{1}&".to_owned());
-    let cut = Clip { from: Micros::ZERO, to: end.now(), speed: Speed::START, title };
+    let clip = Clip { from: Micros::ZERO, to: end.now(), speed: Speed::START, title };
     let begin = World::new(script.setup()).expect("a world");
-    let picture = picture(begin, end.record(), &cut).expect("a picture");
+    let picture = picture(begin, end.record(), &clip).expect("a picture");
     let document = roxmltree::Document::parse(&picture.svg).expect("it is XML");
     let title = document.descendants().find(|node| node.has_tag_name("title")).and_then(|node| node.text());
     assert_eq!(title, Some("</title><script>&"));
@@ -61,8 +62,8 @@ fn has_class(node: &roxmltree::Node, class: &str) -> bool {
 
 /// With reduced motion one sentence is visible, and the servers agree with it.
 #[test]
-fn without_motion_it_shows_what_its_sentence_says() {
-    let svg = drawn("raftglass seed=7\nelect S2\nwait 20ms", 0, 60_000).svg;
+fn still_frame_matches_its_sentence() {
+    let svg = render("raftglass seed=7\nelect S2\nwait 20ms", 0, 60_000).svg;
     let document = roxmltree::Document::parse(&svg).expect("it is XML");
     let inside = |node: &roxmltree::Node, class: &str| node.ancestors().any(|node| has_class(&node, class));
     let hidden =
@@ -82,44 +83,45 @@ fn without_motion_it_shows_what_its_sentence_says() {
 }
 
 #[test]
-fn a_part_has_a_length() {
-    let cut = |from, to, speed| Clip { from: Micros(from), to: Micros(to), speed, title: None }.frames();
-    assert_eq!(cut(5, 5, Speed::START), Err(Refusal::Backwards));
-    assert_eq!(cut(0, 700_000, Speed::START), Err(Refusal::TooLong(35)));
-    assert_eq!(cut(0, u64::MAX, Speed::MIN).map(|frames| frames.len()).ok(), None);
-    let frames = cut(100, 1_200, Speed::START).expect("three frames and the rest of one");
+fn clip_length_is_validated() {
+    let clip = |from, to, speed| Clip { from: Micros(from), to: Micros(to), speed, title: None }.frames();
+    assert_eq!(clip(5, 5, Speed::START), Err(Refusal::Backwards));
+    assert_eq!(clip(0, 700_000, Speed::START), Err(Refusal::TooLong(35)));
+    assert_eq!(clip(0, u64::MAX, Speed::MIN).map(|frames| frames.len()).ok(), None);
+    let frames = clip(100, 1_200, Speed::START).expect("three frames and the rest of one");
     assert_eq!(frames, [100, 500, 900, 1_200].map(Micros));
 }
 
 #[test]
-fn a_curve_is_as_few_straight_pieces_as_can_be() {
+fn curve_is_simplified_to_its_corners() {
     let values = [0.0, 1.0, 2.0, 3.0, 0.0, 0.0, 0.0];
-    assert_eq!(bends(&values, 0.1), [0, 3, 4, 6]);
-    assert_eq!(bends(&[1.0], 0.1), [0]);
+    assert_eq!(simplify_curve(&values, 0.1), [0, 3, 4, 6]);
+    assert_eq!(simplify_curve(&[1.0], 0.1), [0]);
 }
 
-/// The rules of a style sheet: each selector with its declarations, those of later rules last.
+/// Parses a style sheet into the declarations of each selector. Later rules override earlier ones.
 fn rules(sheet: &str) -> BTreeMap<String, BTreeMap<String, String>> {
     let mut rules: BTreeMap<String, BTreeMap<String, String>> = BTreeMap::new();
     let plain: String =
         sheet.split("/*").map(|part| part.split_once("*/").map_or(part, |(_, after)| after)).collect();
     for rule in plain.split('}') {
         let Some((selectors, declarations)) = rule.rsplit_once('{') else { continue };
-        let squeezed = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ").replace(", ", ",");
-        let selectors = squeezed(selectors.rsplit('{').next().unwrap_or_default());
-        // A comma between brackets parts no selectors.
-        let parted = if selectors.contains('(') { vec![&*selectors] } else { selectors.split(',').collect() };
-        for selector in parted {
+        let normalized =
+            |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ").replace(", ", ",");
+        let selectors = normalized(selectors.rsplit('{').next().unwrap_or_default());
+        // A comma inside parentheses does not separate selectors.
+        let split = if selectors.contains('(') { vec![&*selectors] } else { selectors.split(',').collect() };
+        for selector in split {
             let known = rules.entry(selector.to_owned()).or_default();
             let pairs = declarations.split(';').filter_map(|declaration| declaration.split_once(':'));
-            known.extend(pairs.map(|(name, value)| (squeezed(name), squeezed(value))));
+            known.extend(pairs.map(|(name, value)| (normalized(name), normalized(value))));
         }
     }
     rules
 }
 
 #[test]
-fn it_has_the_colours_and_rules_of_the_page() {
+fn style_sheet_matches_the_page() {
     let base = include_str!("../../../../www/base.css");
     let own = include_str!("picture.css");
     let block = |sheet: &str, start: &str| -> BTreeMap<String, String> {

@@ -1,37 +1,39 @@
-//! Follows the events of a run for a host page: each once and in order, also across time travel and branches.
+//! Reports the events of a run to a host page, each once and in order, even across time travel and branches.
 //!
-//! Events that are replayed in the past are not reported again. Of a branch, only the events after its fork
-//! are reported.
+//! Events that are replayed in the past are not reported again. For a new branch, only the events after its
+//! fork are reported.
 
 use raftglass_sim::{BranchId, Happening, History, Journal, Progress, ReplayEnd, Source, Violation, World};
 use std::collections::BTreeMap;
 
+/// A happening or a safety violation, as reported to a host page.
 #[derive(Clone, Copy, Debug)]
 pub enum FollowedEvent<'a> {
     Happened(&'a Happening),
     Broken(&'a Violation),
 }
 
-/// How much of a branch has been reported.
+/// The point up to which a branch has been reported.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct Position {
-    /// The number of the last happening.
+    /// Number of the last reported happening.
     number: u64,
     violations: usize,
 }
 
+/// Tracks which events of each branch have been reported to the host page.
 #[derive(Clone, Debug)]
 pub struct EventFollower {
     reported: BTreeMap<BranchId, Position>,
-    /// The branch of the last `listen`; `None` before the first.
+    /// The branch passed to the last call of `listen`; `None` before the first call.
     branch: Option<BranchId>,
-    /// Where the first `listen` begins.
+    /// The position at which the first call of `listen` starts reporting.
     start: Position,
-    knows_branches: bool,
+    branches_registered: bool,
 }
 
 impl EventFollower {
-    /// Skips everything that has happened so far.
+    /// Creates a follower that skips all events that have already occurred.
     #[must_use]
     pub fn from_now_on(world: &World) -> EventFollower {
         EventFollower { start: Position::end_of(world), ..EventFollower::from_the_beginning() }
@@ -43,11 +45,12 @@ impl EventFollower {
             reported: BTreeMap::new(),
             branch: None,
             start: Position::default(),
-            knows_branches: false,
+            branches_registered: false,
         }
     }
 
-    /// Reports the new events. Call it after each change of the run, but not while its past is shown.
+    /// Calls `report` for each new event. Call this after each change of the run, but not while its past is
+    /// shown.
     pub fn listen(
         &mut self,
         journal: &mut Journal,
@@ -62,10 +65,12 @@ impl EventFollower {
             known.unwrap_or_else(|| fork_position(history, branch, head));
         self.reported.insert(branch, Position::end_of(head));
         self.branch = Some(branch);
-        let mut broken = head.violations().iter().skip(violations).peekable();
+        let mut violations_left = head.violations().iter().skip(violations).peekable();
         while number < journal.last() {
             for happening in journal.since(number) {
-                while let Some(violation) = broken.next_if(|violation| violation.event < happening.event) {
+                while let Some(violation) =
+                    violations_left.next_if(|violation| violation.event < happening.event)
+                {
                     report(FollowedEvent::Broken(violation));
                 }
                 number = happening.number;
@@ -76,16 +81,17 @@ impl EventFollower {
                 number = number.max(journal.first() - 1);
             }
         }
-        broken.for_each(|violation| report(FollowedEvent::Broken(violation)));
+        violations_left.for_each(|violation| report(FollowedEvent::Broken(violation)));
     }
 
-    /// When the history first appears, its other branches count as reported.
+    /// Registers the branches when the history first becomes available. All but the current branch count as
+    /// already reported.
     fn register_branches(&mut self, history: Option<&History>, branch: BranchId) {
         if self.branch.is_none() {
             self.reported.insert(branch, self.start);
         }
-        let Some(history) = history.filter(|_| !self.knows_branches) else { return };
-        self.knows_branches = true;
+        let Some(history) = history.filter(|_| !self.branches_registered) else { return };
+        self.branches_registered = true;
         if let Some(before) = self.branch.filter(|before| *before != branch) {
             let reported = self.reported.remove(&before).unwrap_or_default();
             self.reported.insert(branch, reported);
@@ -102,20 +108,20 @@ impl Position {
     }
 }
 
-/// The end of what a branch shares with its parent.
+/// Returns the position at which a branch forks from its parent.
 fn fork_position(history: Option<&History>, branch: BranchId, live: &World) -> Position {
     let shared = || {
         let history = history?;
-        let (parent, leaves) = history.branch(branch)?.parent()?;
+        let (parent, fork) = history.branch(branch)?.parent()?;
         let actions = history.branch(parent)?.record().actions();
-        let done = live.record().actions();
-        let number = actions.first_difference(done).unwrap_or(actions.len().min(done.len()));
-        let until = ReplayEnd::Steps { events: leaves.events, actions: number };
+        let live_actions = live.record().actions();
+        let number = actions.first_difference(live_actions).unwrap_or(actions.len().min(live_actions.len()));
+        let until = ReplayEnd::Steps { events: fork.events, actions: number };
         let mut replay = history.seek(parent, until)?;
         while !replay.advance(u64::MAX).ok()? {}
         Some(Position::end_of(replay.world()))
     };
-    // Without a known parent, only its future events are reported.
+    // If the parent is unknown, report only future events.
     shared().unwrap_or_else(|| Position::end_of(live))
 }
 

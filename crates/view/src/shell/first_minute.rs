@@ -1,4 +1,5 @@
-//! The introduction of a first visit: which step its card shows, and the playback speed meanwhile.
+//! The guided introduction of a first visit: the step that its card shows, and the playback speed during that
+//! step.
 
 use crate::kit::views;
 use raftglass_raft::{Body, Decision, ServerId, ServerSet, Term};
@@ -6,46 +7,49 @@ use raftglass_sim::{Action, HappeningKind, InFlight, Micros, World};
 use raftglass_text::COMMAND_HINT;
 use raftglass_text::first_minute::Moment;
 
+/// The state of the guided introduction.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct FirstMinute {
     moment: Moment,
-    /// In milliseconds of real time.
+    /// Time for which the current step has been shown, in milliseconds of real time.
     shown_for: f64,
-    /// The next step, once it has happened in the run.
+    /// The next step, once it has occurred in the run.
     next: Option<Moment>,
-    /// Whether the sentence came without a press of *Next*.
-    by_itself: bool,
+    /// Whether the current step was reached automatically, without a press of *Next*.
+    automatic: bool,
     /// Whether the reader has pressed *Next*.
     read: bool,
 }
 
-/// What a frame does.
+/// The instruction for one animation frame of the introduction.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Pace {
-    /// The sentence has been there for long enough.
+    /// The current sentence has been read, so continue with the next step or its action.
     GoOn,
-    /// Time passes, at so many millionths of real time.
+    /// Advance virtual time at this speed, in millionths of real time.
     Pass(u32),
 }
 
-/// A message takes one to three seconds at this speed.
+/// Playback speed while messages are in flight, in millionths of real time. A message then takes one to three
+/// seconds.
 pub const FOLLOWED_BY_EYE: u32 = 5_000;
-/// While timers run and disks write.
+/// Playback speed while only timers and disk writes are pending.
 const SPEED_BETWEEN_MESSAGES: u32 = 40_000;
-/// While the sentence is still being read, and the next step has happened already.
+/// Playback speed while the sentence is still being read, although the next step has already occurred.
 const SPEED_WHILE_READING: u32 = 1_000;
-/// How long after a decision it can be seen, and messages have left the server.
+/// Delay after a decision until its effect is visible and its messages have left the server.
 const VISIBLE_AFTER: Micros = Micros(1_500);
-/// How long before the first election the introduction begins: two and a half seconds.
+/// Virtual time by which the introduction starts ahead of the first election: two and a half seconds of
+/// playback.
 pub const LEAD: Micros = Micros(100_000);
 
-/// The time to notice a new sentence.
+/// Time allowed for noticing a new sentence.
 const NOTICE_MS: f64 = 1_000.0;
-/// A Chinese character has three bytes.
+/// Reading time per UTF-8 byte of a sentence. A Chinese character has three bytes.
 const READ_MS_PER_BYTE: f64 = 50.0;
-/// The time to answer a question.
+/// Time allowed for answering a question.
 const THINK_MS: f64 = 8_000.0;
-/// A press of *Next* this soon after a sentence has come by itself was meant for the one before.
+/// A press of *Next* within this time after an automatic step is attributed to the previous step.
 const REACTION_MS: f64 = 700.0;
 
 impl Default for FirstMinute {
@@ -55,9 +59,11 @@ impl Default for FirstMinute {
 }
 
 impl FirstMinute {
+    /// Starts the introduction at the step `moment`, which was reached either automatically or by a press of
+    /// *Next*.
     #[must_use]
-    pub fn at(moment: Moment, by_itself: bool) -> FirstMinute {
-        FirstMinute { moment, shown_for: 0.0, next: None, by_itself, read: false }
+    pub fn at(moment: Moment, automatic: bool) -> FirstMinute {
+        FirstMinute { moment, shown_for: 0.0, next: None, automatic, read: false }
     }
 
     #[must_use]
@@ -65,20 +71,21 @@ impl FirstMinute {
         self.moment
     }
 
-    /// Whether the sentence is too new for a press of a button to be about it.
+    /// Returns whether the current sentence is too new for a button press to be a reaction to it.
     #[must_use]
     pub fn is_unseen(&self) -> bool {
-        self.shown_for < REACTION_MS && (self.by_itself || matches!(self.moment, Moment::Committed(..)))
+        self.shown_for < REACTION_MS && (self.automatic || matches!(self.moment, Moment::Committed(..)))
     }
 
-    /// The reader has pressed *Next*; `false` if not for the first time in this step.
+    /// Records a press of *Next*, which marks the sentence as read. Returns `false` if it was already marked.
     pub fn hurry(&mut self) -> bool {
         !std::mem::replace(&mut self.read, true)
     }
 
-    /// Counts `passed` milliseconds of real time. With `calm` (reduced motion), nothing moves while a sentence is read.
-    pub fn pass(&mut self, passed: f64, world: &World, calm: bool) -> Pace {
-        self.shown_for += passed;
+    /// Accounts for `elapsed_ms` of real time, and returns what this frame should do. With `reduced_motion`,
+    /// the run pauses instead of slowing down once the next step has occurred.
+    pub fn pass(&mut self, elapsed_ms: f64, world: &World, reduced_motion: bool) -> Pace {
+        self.shown_for += elapsed_ms;
         let think = if matches!(self.moment, Moment::Committed(..)) { THINK_MS } else { 0.0 };
         let read = self.read
             || self.shown_for >= NOTICE_MS + READ_MS_PER_BYTE * self.moment.says().len() as f64 + think;
@@ -87,14 +94,14 @@ impl FirstMinute {
             return Pace::GoOn;
         }
         Pace::Pass(match (self.next, world.in_flight().next()) {
-            (Some(_), _) if calm => 0,
+            (Some(_), _) if reduced_motion => 0,
             (Some(_), _) => SPEED_WHILE_READING,
             (None, Some(_)) => FOLLOWED_BY_EYE,
             (None, None) => SPEED_BETWEEN_MESSAGES,
         })
     }
 
-    /// What has to be done for the next moment to come, unless it was done.
+    /// Returns the action needed to reach the next step, unless it has already been applied.
     #[must_use]
     pub fn action(&self, world: &World) -> Option<Action> {
         match self.moment {
@@ -108,14 +115,15 @@ impl FirstMinute {
         }
     }
 
-    /// Checks whether the next step has happened.
+    /// Checks whether the next step has occurred in the run.
     pub fn refresh(&mut self, world: &World) {
         self.next = self.next.or_else(|| self.next_moment(world));
     }
 
-    /// Goes to the next step, `by_itself` or because *Next* was pressed; `false` if it has not happened yet.
-    pub fn tell(&mut self, by_itself: bool) -> bool {
-        let next = self.next.map(|moment| FirstMinute::at(moment, by_itself));
+    /// Advances to the next step, either automatically or because *Next* was pressed. Returns `false` if that
+    /// step has not occurred yet.
+    pub fn advance(&mut self, automatic: bool) -> bool {
+        let next = self.next.map(|moment| FirstMinute::at(moment, automatic));
         *self = next.unwrap_or(*self);
         next.is_some()
     }
@@ -138,11 +146,11 @@ impl FirstMinute {
                     }
                     _ => false,
                 };
-                halfway(world, carries).map(|message| Moment::Copies(message.message.from))
+                message_past_halfway(world, carries).map(|message| Moment::Copies(message.message.from))
             }
             Moment::Copies(leader) => {
                 let entry = world.requests().last()?.entry;
-                decided(world, |_, decision| match decision {
+                find_decision(world, |_, decision| match decision {
                     Decision::Commit { to, stored_on, .. } if *to >= entry.index => {
                         Some(Moment::Committed(leader, *stored_on))
                     }
@@ -158,38 +166,50 @@ impl FirstMinute {
     }
 }
 
-/// A server has won an election, and leads.
+/// Returns the current leader and the servers that voted for it, once its election is visible.
 fn elected(world: &World) -> Option<(ServerId, ServerSet)> {
     let (leader, _) = views::leader(world)?;
-    decided(world, |server, decision| match decision {
+    find_decision(world, |server, decision| match decision {
         Decision::BecomeLeader { votes, .. } if server == leader => Some((leader, *votes)),
         _ => None,
     })
 }
 
-/// A candidate of a term after this one asks for votes.
+/// Returns the election step for the first candidate with a term later than `after`, once a vote request is
+/// halfway to its receiver.
 fn election(world: &World, after: Term) -> Option<Moment> {
-    let asks = |body: &Body| matches!(body, Body::RequestVote { .. });
-    halfway(world, asks)?;
-    let requests =
-        world.in_flight().filter(|flight| asks(&flight.message.body) && flight.message.term > after);
+    let is_vote_request = |body: &Body| matches!(body, Body::RequestVote { .. });
+    message_past_halfway(world, is_vote_request)?;
+    let requests = world
+        .in_flight()
+        .filter(|flight| is_vote_request(&flight.message.body) && flight.message.term > after);
     let first = &requests.min_by_key(|flight| flight.sent)?.message;
     Some(Moment::Election(first.from, first.term))
 }
 
-/// The latest decision of this kind.
-fn decided<T>(world: &World, kind: impl Fn(ServerId, &Decision) -> Option<T>) -> Option<T> {
-    let mut seen = world.notable().rev().filter(|happening| world.now().since(happening.at) >= VISIBLE_AFTER);
-    seen.find_map(|happening| match &happening.what {
-        HappeningKind::Decided { server, decision } => kind(*server, decision),
+/// Returns the first result of `select` over the visible decisions, newest first.
+fn find_decision<T>(world: &World, select: impl Fn(ServerId, &Decision) -> Option<T>) -> Option<T> {
+    let mut visible =
+        world.notable().rev().filter(|happening| world.now().since(happening.at) >= VISIBLE_AFTER);
+    visible.find_map(|happening| match &happening.what {
+        HappeningKind::Decided { server, decision } => select(*server, decision),
         _ => None,
     })
 }
 
-/// A message of this kind that is well on its way, where it can be seen.
-fn halfway(world: &World, kind: impl Fn(&Body) -> bool) -> Option<&InFlight> {
-    let far = |message: &&InFlight| world.now().since(message.sent) >= message.arrives.since(world.now());
-    world.in_flight().filter(|message| kind(&message.message.body)).find(far)
+/// Returns a message that satisfies `predicate` and has covered at least half of its flight.
+fn message_past_halfway(world: &World, predicate: impl Fn(&Body) -> bool) -> Option<&InFlight> {
+    let past_halfway =
+        |message: &&InFlight| world.now().since(message.sent) >= message.arrives.since(world.now());
+    world.in_flight().filter(|message| predicate(&message.message.body)).find(past_halfway)
+}
+
+// Names from earlier releases.
+impl FirstMinute {
+    #[doc(hidden)]
+    pub fn tell(&mut self, automatic: bool) -> bool {
+        self.advance(automatic)
+    }
 }
 
 #[cfg(test)]
@@ -197,37 +217,42 @@ mod tests {
     use super::*;
     use raftglass_sim::Setup;
 
-    /// A frame, in milliseconds.
-    const FRAME: f64 = 50.0;
+    /// Length of a frame, in milliseconds.
+    const FRAME_MS: f64 = 50.0;
 
-    /// All moments of a run that nobody touches, each with how long it was told, in milliseconds; and the run.
+    /// Plays the introduction without user input. Returns each step with its display time in milliseconds,
+    /// and the final cluster.
     fn moments(seed: u64) -> (Vec<(Moment, f64)>, World) {
         let mut world = World::new(Setup::new(seed, 5)).expect("a cluster");
         world.advance_to(world.next_event_at().expect("a timer").since(LEAD));
-        let mut minute = FirstMinute::default();
-        let mut moments = vec![(minute.moment(), 0.0)];
+        let mut introduction = FirstMinute::default();
+        let mut moments = vec![(introduction.moment(), 0.0)];
         let mut left_over = 0.0;
         loop {
-            moments.last_mut().expect("one").1 += FRAME;
-            match minute.pass(FRAME, &world, false) {
+            moments.last_mut().expect("one").1 += FRAME_MS;
+            match introduction.pass(FRAME_MS, &world, false) {
                 Pace::Pass(speed) => {
-                    let micros = left_over + FRAME * f64::from(speed) / 1_000.0;
+                    let micros = left_over + FRAME_MS * f64::from(speed) / 1_000.0;
                     left_over = micros.fract();
                     world.advance_to(world.now().plus(Micros(micros as u64)));
-                    minute.refresh(&world);
+                    introduction.refresh(&world);
                 }
-                Pace::GoOn if minute.tell(true) => moments.push((minute.moment(), 0.0)),
-                Pace::GoOn => match minute.action(&world) {
+                Pace::GoOn if introduction.advance(true) => moments.push((introduction.moment(), 0.0)),
+                Pace::GoOn => match introduction.action(&world) {
                     Some(action) => drop(world.act(action).expect("possible")),
                     None => return (moments, world),
                 },
             }
-            assert!(moments.last().expect("one").1 < 60_000.0, "seed {seed} stays at {:?}", minute.moment());
+            assert!(
+                moments.last().expect("one").1 < 60_000.0,
+                "seed {seed} stays at {:?}",
+                introduction.moment()
+            );
         }
     }
 
     #[test]
-    fn every_run_comes_to_a_leader_that_still_has_the_command() {
+    fn every_seed_ends_with_a_leader_that_has_the_command() {
         let mut split = 0;
         for seed in 0..200 {
             let (moments, world) = moments(seed);
@@ -252,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn who_won_is_who_the_sentence_names() {
+    fn sentence_names_the_elected_leader() {
         for seed in 0..20 {
             for (moment, _) in moments(seed).0 {
                 if let Moment::Leader(leader, votes) = moment {
@@ -263,37 +288,44 @@ mod tests {
         }
     }
 
-    /// The first request for a vote leaves after three seconds at most, and from then on nothing stands still.
+    /// The first vote request is sent within three seconds, and virtual time advances in every frame.
     #[test]
     fn time_passes_from_the_first_frame_on() {
         for seed in 0..50 {
             let mut world = World::new(Setup::new(seed, 5)).expect("a cluster");
             world.advance_to(world.next_event_at().expect("a timer").since(LEAD));
-            let mut minute = FirstMinute::default();
-            let mut asked = None;
+            let mut introduction = FirstMinute::default();
+            let mut first_request_ms = None;
             for frame in 0..200 {
                 let before = world.now();
-                if let Pace::Pass(speed) = minute.pass(FRAME, &world, false) {
+                if let Pace::Pass(speed) = introduction.pass(FRAME_MS, &world, false) {
                     world.advance_to(before.plus(Micros(u64::from(speed) * 50 / 1_000)));
-                    minute.refresh(&world);
+                    introduction.refresh(&world);
                     assert!(world.now() > before, "seed {seed} stands still in frame {frame}");
                 } else {
-                    minute.tell(true);
+                    introduction.advance(true);
                 }
-                asked = asked.or_else(|| world.in_flight().next().map(|_| f64::from(frame) * FRAME));
+                first_request_ms = first_request_ms
+                    .or_else(|| world.in_flight().next().map(|_| f64::from(frame) * FRAME_MS));
             }
-            assert!(asked.is_some_and(|asked| asked <= 3_000.0), "seed {seed}: {asked:?}");
+            assert!(
+                first_request_ms.is_some_and(|first_request_ms| first_request_ms <= 3_000.0),
+                "seed {seed}: {first_request_ms:?}"
+            );
         }
     }
 
     #[test]
-    fn a_press_just_after_a_sentence_has_come_is_about_the_one_before() {
+    fn press_right_after_an_automatic_step_is_ignored() {
         let world = World::new(Setup::new(1, 5)).expect("a cluster");
-        let mut minute =
+        let mut introduction =
             FirstMinute::at(Moment::Election(ServerId::new(1).expect("a server"), Term(1)), true);
-        assert!(minute.is_unseen());
-        minute.pass(1_000.0, &world, false);
-        assert!(!minute.is_unseen());
-        assert!(!FirstMinute::at(minute.moment(), false).is_unseen(), "it was asked for");
+        assert!(introduction.is_unseen());
+        introduction.pass(1_000.0, &world, false);
+        assert!(!introduction.is_unseen());
+        assert!(
+            !FirstMinute::at(introduction.moment(), false).is_unseen(),
+            "the step was requested with Next"
+        );
     }
 }

@@ -1,7 +1,7 @@
-//! The state of the command palette: its input line, autocompletion, history, and what each key does.
+//! The state of the command palette: its input line, autocompletion, history and key handling.
 //!
-//! A script line is completed word by word and run when it is whole; a client's command is sent. The page's commands,
-//! lessons and answers are found by a fuzzy search, and opened at once.
+//! A script line is completed word by word and run once it is complete; a client's command is sent. The
+//! page's commands, lessons and answers are found by a fuzzy search, and opened at once.
 
 mod search;
 
@@ -15,9 +15,10 @@ use raftglass_text::palette_synonyms;
 use search::{Index, MIN_PREFIX, QUESTION_WORDS, matches_all_words};
 use std::rc::Rc;
 
+/// A row in the command palette's list of suggestions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Row {
-    /// A completion, which goes into the line.
+    /// A completion to insert into the input line.
     Offer(Offer),
     /// A command of the page, by its index in the names given to [`Palette::new`].
     Page(usize),
@@ -34,7 +35,7 @@ pub struct CommandName {
 }
 
 impl CommandName {
-    /// With no description and no synonyms.
+    /// Creates a command name with no description and no synonyms.
     #[must_use]
     pub fn new(name: String) -> CommandName {
         CommandName { name, about: String::new(), synonyms: "" }
@@ -57,29 +58,31 @@ impl From<&Question> for CommandName {
     }
 }
 
-/// What the view has to do after a key.
+/// The follow-up that the component must perform after the palette has handled a key.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum KeyResult {
     /// Only render again.
     Nothing,
     /// Write the changed line into the `input`.
     Changed,
+    /// Run this script line or client command.
     Run(String),
     /// Run the page's command with this index.
     Page(usize),
 }
 
+/// The state of the command palette.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Palette {
     line: String,
-    /// In bytes.
+    /// Byte offset of the cursor in `line`.
     cursor: usize,
     rows: Vec<Row>,
     active: Option<usize>,
     error: Option<ScriptError>,
-    /// Whether nothing matches, and the rows are only related to what was typed.
+    /// Whether there is no match, so that the rows are only related to the input.
     related: bool,
-    whole: bool,
+    complete: bool,
     index: Rc<Index>,
     history: Vec<String>,
     /// The line's index in the history, if it was recalled from there.
@@ -90,7 +93,7 @@ const HISTORY_LIMIT: usize = 50;
 
 impl Palette {
     #[must_use]
-    pub fn new(names: &[CommandName], history: Vec<String>, around: &CompletionContext) -> Palette {
+    pub fn new(names: &[CommandName], history: Vec<String>, surroundings: &CompletionContext) -> Palette {
         let mut palette = Palette {
             line: String::new(),
             cursor: 0,
@@ -98,16 +101,16 @@ impl Palette {
             active: None,
             error: None,
             related: false,
-            whole: false,
+            complete: false,
             index: Rc::new(Index::new(names)),
             history,
             recalled: None,
         };
-        palette.refresh(around);
+        palette.refresh(surroundings);
         palette
     }
 
-    /// The line, and the cursor's byte offset in it.
+    /// Returns the input line and the cursor's byte offset in it.
     #[must_use]
     pub fn line(&self) -> (&str, usize) {
         (&self.line, self.cursor)
@@ -118,85 +121,89 @@ impl Palette {
         &self.rows
     }
 
-    /// The row that Enter chooses; `None` where it runs the line.
+    /// Returns the index of the row that Enter selects, or `None` if no row is active and Enter runs the
+    /// line.
     #[must_use]
     pub fn active(&self) -> Option<usize> {
         self.active
     }
 
-    /// Whether the line can be run as it is.
+    /// Returns whether the line is a complete script line or client command, and so can be run.
     #[must_use]
     pub fn is_whole(&self) -> bool {
-        self.whole
+        self.complete
     }
 
-    /// What is wrong with a line that nothing can be added to.
+    /// Returns the line's parse error, unless there are suggestions to show instead.
     #[must_use]
     pub fn error(&self) -> Option<&ScriptError> {
         self.error.as_ref().filter(|_| self.rows.is_empty())
     }
 
-    /// Whether the line begins with no verb of the script language, so that it is a search or a question.
+    /// Returns whether the input is a search or a question, that is, does not begin with a script verb or a
+    /// typo of one.
     #[must_use]
-    pub fn is_no_line(&self) -> bool {
+    pub fn is_search_query(&self) -> bool {
         // “what” looks like a typo of `wait`.
         let first = self.line.split_whitespace().next().unwrap_or_default().to_lowercase();
-        let asks = QUESTION_WORDS.contains(&first.as_str());
+        let is_question = QUESTION_WORDS.contains(&first.as_str());
         self.error
             .as_ref()
-            .is_some_and(|error| error.error.column == 1 && (asks || error.error.nearest().is_none()))
+            .is_some_and(|error| error.error.column == 1 && (is_question || error.error.nearest().is_none()))
     }
 
-    /// The lines that were run, oldest first.
+    /// Returns the lines that were run, oldest first.
     #[must_use]
     pub fn history(&self) -> &[String] {
         &self.history
     }
 
-    /// Whether the line can be run, or has matches.
+    /// Returns whether the line can be run or has matches.
     #[must_use]
     pub fn has_found(&self) -> bool {
-        self.whole || !self.rows.is_empty() && !self.related
+        self.complete || !self.rows.is_empty() && !self.related
     }
 
-    pub fn typed(&mut self, line: String, cursor: usize, around: &CompletionContext) {
+    /// Updates the palette after the user has edited the line. `cursor` is a byte offset.
+    pub fn typed(&mut self, line: String, cursor: usize, surroundings: &CompletionContext) {
         self.recalled = None;
-        self.set_line(line, cursor, around);
+        self.set_line(line, cursor, surroundings);
     }
 
-    /// Parses the line and lists its rows again, for a world that may have changed. Keeps the active row.
-    pub fn refresh(&mut self, around: &CompletionContext) {
+    /// Parses the line and rebuilds the rows, since the cluster may have changed. Keeps the active row.
+    pub fn refresh(&mut self, surroundings: &CompletionContext) {
         let chosen = self.active.and_then(|active| self.rows.get(active)).cloned();
-        self.whole = false;
+        self.complete = false;
         self.error = None;
         match Script::parse(&self.line) {
-            Ok(script) => self.whole = !matches!(script.lines[..], [] | [Line::Empty]),
-            Err(_) if self.line.parse::<kv::Proposal>().is_ok() => self.whole = true,
+            Ok(script) => self.complete = !matches!(script.lines[..], [] | [Line::Empty]),
+            Err(_) if self.line.parse::<kv::Proposal>().is_ok() => self.complete = true,
             Err(errors) => self.error = errors.into_iter().next(),
         }
-        self.update_rows(around);
+        self.update_rows(surroundings);
         let kept = chosen.and_then(|chosen| self.rows.iter().position(|row| *row == chosen));
         self.active = kept.or(self.default_row());
     }
 
-    fn set_line(&mut self, line: String, cursor: usize, around: &CompletionContext) {
+    fn set_line(&mut self, line: String, cursor: usize, surroundings: &CompletionContext) {
         (self.line, self.cursor, self.active) = (line, cursor, None);
-        self.refresh(around);
+        self.refresh(surroundings);
     }
 
-    fn update_rows(&mut self, around: &CompletionContext) {
+    fn update_rows(&mut self, surroundings: &CompletionContext) {
         let query = self.line.trim();
         let found = self.index.find(query);
-        let offers = complete(&self.line, self.cursor, around);
-        let by_meaning = if offers.is_empty() { self.verbs_by_meaning(query, around) } else { Vec::new() };
-        // A few letters may still become a line.
+        let offers = complete(&self.line, self.cursor, surroundings);
+        let by_synonym =
+            if offers.is_empty() { self.verbs_by_synonym(query, surroundings) } else { Vec::new() };
+        // A short prefix may still become a script line, so completions come first.
         let long_enough = query.is_empty() || query.chars().count() >= MIN_PREFIX;
         let (first, later) =
-            if long_enough { (found.begins, Vec::new()) } else { (Vec::new(), found.begins) };
+            if long_enough { (found.prefix_matches, Vec::new()) } else { (Vec::new(), found.prefix_matches) };
         let pages = |numbers: Vec<usize>| numbers.into_iter().map(Row::Page);
         let offered = offers.into_iter().map(Row::Offer);
-        let rows = pages(first).chain(offered).chain(pages(later)).chain(pages(found.fits));
-        self.rows = rows.chain(by_meaning.into_iter().map(Row::Offer)).collect();
+        let rows = pages(first).chain(offered).chain(pages(later)).chain(pages(found.full_matches));
+        self.rows = rows.chain(by_synonym.into_iter().map(Row::Offer)).collect();
         // “log replication” is a question, although “log” looks like a typo of `slow`.
         self.related =
             self.rows.is_empty() && self.error.as_ref().is_some_and(|error| error.error.column == 1);
@@ -205,8 +212,8 @@ impl Palette {
         }
     }
 
-    /// Script verbs found by their descriptions and synonyms: “kill” and “kill S1” find `crash`.
-    fn verbs_by_meaning(&self, query: &str, around: &CompletionContext) -> Vec<Offer> {
+    /// Finds script verbs by their descriptions and synonyms: “kill” and “kill S1” find `crash`.
+    fn verbs_by_synonym(&self, query: &str, surroundings: &CompletionContext) -> Vec<Offer> {
         let (query, end) = match query.split_once(' ') {
             Some((first, server)) if is_server(server) => (first, first.len()),
             _ => (query, self.line.len()),
@@ -215,71 +222,73 @@ impl Palette {
             let OfferKind::Command(word) = offer.sort else { return false };
             matches_all_words(query, [word, palette_synonyms::for_line(word), command_explained(word)])
         };
-        let all = complete("", 0, around).into_iter().filter(matches);
+        let all = complete("", 0, surroundings).into_iter().filter(matches);
         all.map(|offer| Offer { place: 0..end, ..offer }).collect()
     }
 
-    /// One row down, or to a newer line of the history.
-    pub fn down(&mut self, around: &CompletionContext) -> KeyResult {
+    /// Handles the down arrow: moves one row down, or to a newer line of the history.
+    pub fn down(&mut self, surroundings: &CompletionContext) -> KeyResult {
         if let Some(recalled) = self.recalled {
-            let younger = (recalled + 1 < self.history.len()).then_some(recalled + 1);
-            return self.recall(younger, around);
+            let newer = (recalled + 1 < self.history.len()).then_some(recalled + 1);
+            return self.recall(newer, surroundings);
         }
         let next = self.active.map_or(0, |active| active + 1);
         self.active = if next < self.rows.len() { Some(next) } else { self.default_row() };
         KeyResult::Nothing
     }
 
-    /// One row up, or to an older line: the history begins above an empty line.
-    pub fn up(&mut self, around: &CompletionContext) -> KeyResult {
+    /// Handles the up arrow: moves one row up, or to an older line of the history, which is entered from an
+    /// empty line.
+    pub fn up(&mut self, surroundings: &CompletionContext) -> KeyResult {
         self.active = match (self.recalled, self.active) {
             (Some(0), _) => return KeyResult::Nothing,
-            (Some(recalled), _) => return self.recall(Some(recalled - 1), around),
+            (Some(recalled), _) => return self.recall(Some(recalled - 1), surroundings),
             (None, None | Some(0)) if self.line.is_empty() && !self.history.is_empty() => {
-                return self.recall(Some(self.history.len() - 1), around);
+                return self.recall(Some(self.history.len() - 1), surroundings);
             }
-            (None, Some(0)) if self.whole => None,
+            (None, Some(0)) if self.complete => None,
             (None, None | Some(0)) => self.rows.len().checked_sub(1),
             (None, Some(active)) => Some(active - 1),
         };
         KeyResult::Nothing
     }
 
-    /// The row that is active until the user picks one.
+    /// Returns the row that is active until the user picks one.
     fn default_row(&self) -> Option<usize> {
-        (!self.whole && !self.rows.is_empty()).then_some(0)
+        (!self.complete && !self.rows.is_empty()).then_some(0)
     }
 
-    fn recall(&mut self, place: Option<usize>, around: &CompletionContext) -> KeyResult {
-        let line = place.and_then(|place| self.history.get(place)).cloned().unwrap_or_default();
+    fn recall(&mut self, index: Option<usize>, surroundings: &CompletionContext) -> KeyResult {
+        let line = index.and_then(|index| self.history.get(index)).cloned().unwrap_or_default();
         let end = line.len();
-        self.set_line(line, end, around);
-        self.recalled = place;
+        self.set_line(line, end, surroundings);
+        self.recalled = index;
         KeyResult::Changed
     }
 
-    /// Takes the active row, or runs the line.
-    pub fn enter(&mut self, around: &CompletionContext) -> KeyResult {
+    /// Handles Enter: accepts the active row, or runs the line.
+    pub fn enter(&mut self, surroundings: &CompletionContext) -> KeyResult {
         match self.active {
-            Some(row) => self.take(row, around),
-            None if self.whole => {
+            Some(row) => self.take(row, surroundings),
+            None if self.complete => {
                 let line = self.line.trim().to_owned();
                 self.history.retain(|known| *known != line);
                 self.history.push(line.clone());
-                let forgotten = self.history.len().saturating_sub(HISTORY_LIMIT);
-                self.history.drain(..forgotten);
+                let excess = self.history.len().saturating_sub(HISTORY_LIMIT);
+                self.history.drain(..excess);
                 KeyResult::Run(line)
             }
             None => KeyResult::Nothing,
         }
     }
 
-    /// Takes the active row, or the first one.
-    pub fn tab(&mut self, around: &CompletionContext) -> KeyResult {
-        self.take(self.active.unwrap_or(0), around)
+    /// Handles Tab: accepts the active row, or else the first one.
+    pub fn tab(&mut self, surroundings: &CompletionContext) -> KeyResult {
+        self.take(self.active.unwrap_or(0), surroundings)
     }
 
-    pub fn take(&mut self, row: usize, around: &CompletionContext) -> KeyResult {
+    /// Accepts a row: inserts its completion into the line, or selects its page command.
+    pub fn take(&mut self, row: usize, surroundings: &CompletionContext) -> KeyResult {
         match self.rows.get(row).cloned() {
             None => KeyResult::Nothing,
             Some(Row::Page(number)) => KeyResult::Page(number),
@@ -290,7 +299,7 @@ impl Palette {
                 let after = self.line.get(place.end..).unwrap_or_default().trim_start();
                 let cursor = before.len() + text.len() + space.len();
                 self.recalled = None;
-                self.set_line(format!("{before}{text}{space}{after}"), cursor, around);
+                self.set_line(format!("{before}{text}{space}{after}"), cursor, surroundings);
                 KeyResult::Changed
             }
         }
@@ -301,13 +310,13 @@ fn is_server(word: &str) -> bool {
     word.strip_prefix(['S', 's']).is_some_and(|number| number.parse::<u8>().is_ok())
 }
 
-/// Converts an offset in UTF-16 units, as browsers count, to one in bytes.
+/// Converts an offset in UTF-16 code units, as browsers use them, to a byte offset.
 #[must_use]
 pub fn byte_at(text: &str, units: usize) -> usize {
-    let mut left = units;
+    let mut remaining = units;
     let before = text.chars().take_while(|character| {
-        let fits = left >= character.len_utf16();
-        left = left.saturating_sub(character.len_utf16());
+        let fits = remaining >= character.len_utf16();
+        remaining = remaining.saturating_sub(character.len_utf16());
         fits
     });
     before.map(char::len_utf8).sum()
@@ -315,3 +324,11 @@ pub fn byte_at(text: &str, units: usize) -> usize {
 
 #[cfg(test)]
 mod tests;
+
+// Names from earlier releases.
+impl Palette {
+    #[doc(hidden)]
+    pub fn is_no_line(&self) -> bool {
+        self.is_search_query()
+    }
+}

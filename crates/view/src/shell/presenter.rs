@@ -9,7 +9,7 @@ mod tests {
     use raftglass_script::script::{Script, run};
 
     #[test]
-    fn it_stops_for_votes_elections_and_commits_and_for_no_heartbeat() {
+    fn stops_at_votes_elections_and_commits_but_not_heartbeats() {
         let script = Script::parse("raftglass servers=3\nelect S1").expect("a script");
         let mut world = run(&script).expect("a run");
         let notable = |world: &raftglass_sim::World| {
@@ -21,7 +21,8 @@ mod tests {
         for _ in 0..40 {
             world.step();
         }
-        let since = world.since(newest.unwrap_or(0)).filter(|it| is_worth_telling(&it.what)).count();
+        let since =
+            world.since(newest.unwrap_or(0)).filter(|happening| is_worth_telling(&happening.what)).count();
         assert!(since <= 2, "the no-op is committed, and then nothing: {since}");
     }
 }

@@ -1,25 +1,25 @@
-//! Throttles the announcements for screen readers. Events that change the cluster and come faster than they can be
-//! spoken are summed up, never dropped.
+//! Throttles announcements for screen readers. Events that change the cluster faster than they can be
+//! announced are summarized, never dropped.
 
 use crate::stage::narration::{LATELY, weightiest};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet, Term};
 use raftglass_sim::{Happening, HappeningKind, Journal};
 use std::mem;
 
-/// The least time between announcements while the run plays, in milliseconds of real time: as long as it takes to
-/// hear one.
+/// Minimum interval between announcements during playback, in milliseconds of real time. It is about the time
+/// needed to read one aloud.
 pub const EVERY: f64 = 4_000.0;
 
 /// A summary of the events since the last announcement.
 #[derive(Clone, Debug, Default)]
 pub struct EventSummary {
-    /// How many elections were won.
+    /// Number of elections won.
     pub elections: u32,
-    /// The winner of the last one, and its term.
+    /// The winner of the last election, and its term.
     pub leader: Option<(ServerId, Term)>,
-    /// How many servers have become candidates since then.
+    /// Number of candidacies since the last election was won.
     pub candidates: u32,
-    /// The term of the last of them.
+    /// Term of the latest candidacy.
     pub candidacy: Term,
     /// Servers that have crashed, or stopped by themselves.
     pub stopped: ServerSet,
@@ -37,8 +37,8 @@ pub struct EventSummary {
 impl EventSummary {
     fn is_empty(&self) -> bool {
         let servers = [self.stopped, self.started, self.cut, self.connected];
-        let nobody = self.elections == 0 && self.candidates == 0;
-        nobody
+        let no_elections = self.elections == 0 && self.candidates == 0;
+        no_elections
             && self.committed.is_none()
             && self.done.is_none()
             && servers.into_iter().all(ServerSet::is_empty)
@@ -78,61 +78,70 @@ impl EventSummary {
     }
 }
 
+/// An announcement for screen readers.
 #[derive(Clone, Debug)]
 pub enum Utterance {
     /// A single event, while the run is paused.
     One(Happening),
-    /// The events that came while it played.
+    /// A summary of the events that occurred during playback.
     Several(EventSummary),
 }
 
+/// Decides which events to announce to screen readers, and when.
 #[derive(Clone, Debug)]
 pub struct Speaker {
     last_happening: u64,
-    /// In milliseconds of real time.
-    silent_for: f64,
+    /// Playback time since the last announcement, in milliseconds of real time.
+    since_announcement_ms: f64,
     /// Whether the run has played since the last `speak`.
-    ran: bool,
-    gathered: EventSummary,
+    has_played: bool,
+    summary: EventSummary,
 }
 
 impl Default for Speaker {
     fn default() -> Speaker {
-        Speaker { last_happening: 0, silent_for: EVERY, ran: false, gathered: EventSummary::default() }
+        Speaker {
+            last_happening: 0,
+            since_announcement_ms: EVERY,
+            has_played: false,
+            summary: EventSummary::default(),
+        }
     }
 }
 
 impl Speaker {
-    /// The run has played for `passed` milliseconds of real time.
-    pub fn pass(&mut self, passed: f64) {
-        self.silent_for += passed;
-        self.ran = true;
+    /// Records that the run has played for `elapsed_ms` milliseconds of real time.
+    pub fn pass(&mut self, elapsed_ms: f64) {
+        self.since_announcement_ms += elapsed_ms;
+        self.has_played = true;
     }
 
-    /// Reads the happenings up to the number `now`, and returns an announcement if one is due.
-    /// A pause announces the summary at once. Going back in time discards it.
+    /// Processes the happenings up to the number `now`, and returns an announcement if one is due. Pausing
+    /// announces the pending summary at once; going back in time discards it.
     pub fn speak(&mut self, running: bool, journal: &Journal, now: u64) -> Option<Utterance> {
         let last_happening = mem::replace(&mut self.last_happening, now);
         if now < last_happening {
-            self.gathered = EventSummary::default();
+            self.summary = EventSummary::default();
         }
-        let fresh = journal.before(now + 1).take_while(|happening| happening.number > last_happening);
-        let fresh: Vec<&Happening> = fresh.filter(|happening| happening.is_notable()).collect();
-        let mut one = None;
-        if mem::take(&mut self.ran) || running || !self.gathered.is_empty() {
-            fresh.into_iter().rev().for_each(|happening| self.gathered.add(happening));
+        let new_happenings =
+            journal.before(now + 1).take_while(|happening| happening.number > last_happening);
+        let new_happenings: Vec<&Happening> =
+            new_happenings.filter(|happening| happening.is_notable()).collect();
+        let mut single = None;
+        if mem::take(&mut self.has_played) || running || !self.summary.is_empty() {
+            new_happenings.into_iter().rev().for_each(|happening| self.summary.add(happening));
         } else {
-            one = weightiest(fresh.into_iter(), LATELY);
+            single = weightiest(new_happenings.into_iter(), LATELY);
         }
-        if running && self.silent_for < EVERY {
+        if running && self.since_announcement_ms < EVERY {
             return None;
         }
-        let utterance = if self.gathered.is_empty() {
-            Utterance::One(one?.clone())
+        let utterance = if self.summary.is_empty() {
+            Utterance::One(single?.clone())
         } else {
-            Utterance::Several(mem::take(&mut self.gathered))
+            Utterance::Several(mem::take(&mut self.summary))
         };
-        self.silent_for = 0.0;
+        self.since_announcement_ms = 0.0;
         Some(utterance)
     }
 }
@@ -144,7 +153,7 @@ mod tests {
     use raftglass_script::script::{self, Script};
     use raftglass_sim::{Action, BranchId, Micros, Source, World};
 
-    /// A run with its journal, as the page has them.
+    /// A run with its journal and speaker, as on the page.
     struct Run {
         world: World,
         journal: Journal,
@@ -165,10 +174,10 @@ mod tests {
             self.speaker.speak(running, &self.journal, self.world.happening_count())
         }
 
-        /// A frame: so many milliseconds of real time, and as much virtual time.
-        fn frame(&mut self, passed: u32) -> Option<Utterance> {
-            self.world.advance_to(self.world.now().plus(Micros::from_millis(passed.into())));
-            self.speaker.pass(passed.into());
+        /// Plays one frame, advancing real and virtual time by `elapsed_ms` each.
+        fn frame(&mut self, elapsed_ms: u32) -> Option<Utterance> {
+            self.world.advance_to(self.world.now().plus(Micros::from_millis(elapsed_ms.into())));
+            self.speaker.pass(elapsed_ms.into());
             self.speak(true)
         }
 
@@ -177,9 +186,9 @@ mod tests {
         }
     }
 
-    fn several(utterance: Option<Utterance>) -> EventSummary {
+    fn expect_summary(utterance: Option<Utterance>) -> EventSummary {
         match utterance {
-            Some(Utterance::Several(gathered)) => gathered,
+            Some(Utterance::Several(summary)) => summary,
             other => panic!("{other:?}"),
         }
     }
@@ -189,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn what_comes_faster_than_it_can_be_said_is_counted() {
+    fn fast_events_are_summarized_without_loss() {
         let mut run = Run::new("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1");
         let (mut utterances, mut elections) = (0, 0);
         let before = run.world.happening_count();
@@ -200,32 +209,32 @@ mod tests {
             for _ in 0..25 {
                 if let Some(spoken) = run.frame(20) {
                     utterances += 1;
-                    elections += several(Some(spoken)).elections;
+                    elections += expect_summary(Some(spoken)).elections;
                 }
             }
         }
         assert!((2..=3).contains(&utterances), "{utterances} times in 10 s");
         run.act(Action::Crash { server: server(3) });
-        let left = several(run.speak(false));
-        assert!(left.stopped.contains(server(3)), "{left:?}");
-        let won = |what: &HappeningKind| {
-            matches!(what, HappeningKind::Decided { decision: Decision::BecomeLeader { .. }, .. })
+        let remaining = expect_summary(run.speak(false));
+        assert!(remaining.stopped.contains(server(3)), "{remaining:?}");
+        let won = |kind: &HappeningKind| {
+            matches!(kind, HappeningKind::Decided { decision: Decision::BecomeLeader { .. }, .. })
         };
         let all = run.journal.since(before).filter(|happening| won(&happening.what)).count();
-        assert!(all > 10 && all == (elections + left.elections) as usize, "{all} elections");
+        assert!(all > 10 && all == (elections + remaining.elections) as usize, "{all} elections");
         assert!(run.speak(false).is_none());
     }
 
     #[test]
-    fn when_the_world_stands_still_each_step_is_told() {
+    fn each_step_is_announced_while_paused() {
         let mut run = Run::new("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1");
         let before = run.world.clone();
         let crash = Action::Crash { server: server(3) };
         run.act(crash.clone());
-        let is_crash = |utterance| matches!(utterance, Some(Utterance::One(one)) if matches!(one.what, HappeningKind::Crashed { .. }));
+        let is_crash = |utterance| matches!(utterance, Some(Utterance::One(single)) if matches!(single.what, HappeningKind::Crashed { .. }));
         assert!(is_crash(run.speak(false)));
         assert!(run.speak(false).is_none());
-        // Back, and on again.
+        // Go back in time, then forward again.
         let after = mem::replace(&mut run.world, before);
         assert!(run.speak(false).is_none());
         run.world = after;

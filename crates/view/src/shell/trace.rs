@@ -1,20 +1,20 @@
 //! View models for the trace of another Raft. This file has the tables and the lesson that explain a fault.
 //!
-//! | to read | look into |
+//! | topic | file |
 //! |---|---|
-//! | the servers at one event, and the event list | `moment.rs` |
-//! | the timeline of a test, and the message diagram | `test_timeline.rs`, `happenings.rs` |
-//! | the same run on the page's own cluster | `retry.rs`, `actions.rs` |
+//! | the servers at one event, and the event list | `event_view.rs` |
+//! | the timeline of a test, and the message diagram | `timeline_svg.rs`, `happenings.rs` |
+//! | the same run on the simulated cluster | `replay.rs`, `actions.rs` |
 
 mod actions;
+mod event_view;
 mod happenings;
-mod moment;
-mod retry;
-mod test_timeline;
+mod replay;
+mod timeline_svg;
 
-pub use moment::{Moment, is_listed, message_fields};
-pub use retry::{Divergence, ReplayScript, first_renamed, members, names_on_page};
-pub use test_timeline::{MessageDiagram, TestTimeline};
+pub use event_view::{Moment, is_listed, message_fields};
+pub use replay::{Divergence, ReplayScript, first_renamed, members, names_on_page};
+pub use timeline_svg::{MessageDiagram, TestTimeline};
 
 use crate::kit::why::{Card, Compared};
 use raftglass_raft::{Decision, VoteRefusal};
@@ -30,34 +30,35 @@ pub struct Comparison {
     pub lines: Vec<Compared>,
 }
 
-/// The tables that show a fault: the reply beside the right one, and the values that decide. Servers have the trace's names.
+/// Returns the tables that explain a fault: the actual reply beside the correct one, and the values that
+/// determine it. Servers have their names from the trace.
 #[must_use]
 pub fn comparisons(trace: &Trace, fault: &Fault) -> Vec<Comparison> {
     let (server, why) = match fault {
         Fault::Answer { server, why, .. } | Fault::NotCommitted { server, why, .. } => (*server, why),
         Fault::NotElected { votes, majority, .. } => {
-            let votes = line(&text::why_name::VOTES, votes.len(), *majority);
+            let votes = row(&text::why_name::VOTES, votes.len(), *majority);
             return vec![Comparison { sides: text::why_sides_of_a_count(), lines: vec![votes] }];
         }
         _ => return Vec::new(),
     };
     let reason = why.as_ref().map(|why| Card::new(server, why));
     let reason = reason.map(|card| Comparison { sides: card.sides, lines: card.compared });
-    let all = answer(fault).into_iter().chain(reason.filter(|reason| !reason.lines.is_empty()));
+    let all = reply_comparison(fault).into_iter().chain(reason.filter(|reason| !reason.lines.is_empty()));
     all.map(|comparison| comparison.renamed(trace)).collect()
 }
 
-/// The server's reply beside the one that Figure 2 requires.
-fn answer(fault: &Fault) -> Option<Comparison> {
-    let Fault::Answer { server, vote, said, right, .. } = fault else { return None };
+/// Returns a table of the server's reply beside the one that Figure 2 requires.
+fn reply_comparison(fault: &Fault) -> Option<Comparison> {
+    let Fault::Answer { server, vote, said: actual, right: expected, .. } = fault else { return None };
     let agreed = if *vote { "voteGranted" } else { "success" };
     let sides = (words::said_by(*server), words::FIGURE_2_SAYS.to_string());
-    let lines = vec![line("term", said.term, right.term), line(agreed, said.agreed, right.agreed)];
+    let lines = vec![row("term", actual.term, expected.term), row(agreed, actual.agreed, expected.agreed)];
     Some(Comparison { sides, lines })
 }
 
-/// A row that is highlighted if its values differ.
-fn line<T: PartialOrd + ToString>(name: &str, one: T, other: T) -> Compared {
+/// Returns a row that is highlighted if its values differ.
+fn row<T: PartialOrd + ToString>(name: &str, one: T, other: T) -> Compared {
     let sign = if one == other { "=" } else { "≠" };
     Compared {
         name: name.to_owned(),
@@ -83,17 +84,19 @@ impl Comparison {
     }
 }
 
-/// The lesson that shows the consequences of a fault.
+/// Returns the lesson that shows the consequences of a fault, if there is one.
 #[must_use]
 pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
     Lesson::named(match fault {
-        Fault::Answer { said, right, why, .. } if said.term == right.term => match why.as_ref()? {
-            Decision::RefuseVote { because: VoteRefusal::NewerLog { .. }, .. }
-            | Decision::GrantVote { .. } => "election-restriction",
-            Decision::RefuseVote { .. } => "forgotten-vote",
-            Decision::RefuseEntries { .. } => "heartbeat",
-            _ => return None,
-        },
+        Fault::Answer { said: actual, right: expected, why, .. } if actual.term == expected.term => {
+            match why.as_ref()? {
+                Decision::RefuseVote { because: VoteRefusal::NewerLog { .. }, .. }
+                | Decision::GrantVote { .. } => "election-restriction",
+                Decision::RefuseVote { .. } => "forgotten-vote",
+                Decision::RefuseEntries { .. } => "heartbeat",
+                _ => return None,
+            }
+        }
         Fault::NotSaved { entry: Some(_), .. } => "saved-too-late",
         Fault::NotSaved { .. } | Fault::SecondVote { .. } => "forgotten-vote",
         Fault::NotElected { .. } => "old-reply",
@@ -112,7 +115,7 @@ mod tests {
 {"t":9,"us":2,"at":1,"rpc":"RequestVote","args":{"Term":1,"CandidateId":2,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}}"#;
 
     #[test]
-    fn a_wrong_answer_stands_beside_the_right_one_and_its_reason() {
+    fn wrong_reply_is_compared_with_the_correct_one_and_explained() {
         let trace = Trace::read(TWO_VOTES.as_bytes()).expect("a trace");
         let judgement = trace.tests[0].judge();
         let (_, fault) = judgement.fault().expect("a fault");

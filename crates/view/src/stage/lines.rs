@@ -1,30 +1,29 @@
-//! The lines between the servers, behind everything else.
+//! The lines drawn between the servers on the ring: network links, and lines from followers to their leaders.
 
 use crate::kit::geometry::{Point, Ring};
 use crate::kit::shape::Shape;
 use crate::kit::views::{ServerView, term_colour};
 
-/// The links; those of a server that is cut off from all others are dotted.
+/// Returns a line for each pair of servers. The lines of a server that is cut off from all others are dotted.
 #[must_use]
 pub fn links(ring: &Ring, servers: &[ServerView]) -> Vec<Shape> {
     let ends: Vec<(&ServerView, &Point)> = servers.iter().zip(&ring.servers).collect();
     let pairs =
-        ends.iter().enumerate().flat_map(|(place, one)| ends[..place].iter().map(move |other| (one, other)));
+        ends.iter().enumerate().flat_map(|(index, one)| ends[..index].iter().map(move |other| (one, other)));
     pairs
-        .map(|((one, here), (other, there))| {
+        .map(|((one, from), (other, to))| {
             let class = if !one.cut_off && !other.cut_off { "link" } else { "link cut" };
-            Shape::path(class, straight(here, there))
+            Shape::path(class, straight(from, to))
         })
         .collect()
 }
 
-/// A line from each server to the one that it follows: whom it takes for the leader of its term.
+/// Returns a line from each server to the leader that it follows, in the colour of its term.
 #[must_use]
 pub fn following(ring: &Ring, servers: &[ServerView]) -> Vec<Shape> {
     let line = |view: &ServerView| {
-        let (here, there) =
-            (ring.servers.get(view.id.position())?, ring.servers.get(view.follows?.position())?);
-        Some(Shape::path(format!("follows term-{}", term_colour(view.term)), straight(here, there)))
+        let (from, to) = (ring.servers.get(view.id.position())?, ring.servers.get(view.follows?.position())?);
+        Some(Shape::path(format!("follows term-{}", term_colour(view.term)), straight(from, to)))
     };
     servers.iter().filter_map(line).collect()
 }

@@ -1,25 +1,27 @@
-//! Animation between two events: the progress of messages, and the remainder of timers.
+//! Values that are animated between two events: the progress of messages, and the remaining time of timers.
 
 use raftglass_raft::{Body, Message, ServerId};
 use raftglass_sim::{Armed, Dials, InFlight, Micros, Setup, World};
 
-/// The length of the whole arc of a timer, as its `pathLength` has it.
+/// The `pathLength` of a timer's full arc.
 pub const WHOLE: u64 = 1000;
 
-/// A message's progress along its link, 0 to 1. A held message stays where it is.
+/// Returns a message's progress along its link, from 0 to 1. A held message does not move.
 #[must_use]
 pub fn share(flight: &InFlight, now: Micros) -> f64 {
-    passed(flight.sent, flight.arrives, flight.held.unwrap_or(now))
+    elapsed_fraction(flight.sent, flight.arrives, flight.held.unwrap_or(now))
 }
 
-/// A message's opacity, in tenths: one that the network will lose fades during the second half of its flight.
+/// Returns a message's opacity, in tenths. A message that the network will lose fades out during the second
+/// half of its flight.
 #[must_use]
 pub fn opacity(flight: &InFlight, now: Micros) -> u8 {
-    let lived = flight.doomed.map_or(0.0, |doom| passed(flight.sent, doom.at, flight.held.unwrap_or(now)));
-    if lived < 0.5 { 10 } else { ((1.0 - lived) * 20.0) as u8 }
+    let progress_to_loss =
+        flight.doomed.map_or(0.0, |loss| elapsed_fraction(flight.sent, loss.at, flight.held.unwrap_or(now)));
+    if progress_to_loss < 0.5 { 10 } else { ((1.0 - progress_to_loss) * 20.0) as u8 }
 }
 
-/// How many entries a message carries, if more than one.
+/// Returns a label such as `×3` for a message that carries more than one entry.
 #[must_use]
 pub fn weight(message: &Message) -> Option<String> {
     match &message.body {
@@ -28,32 +30,34 @@ pub fn weight(message: &Message) -> Option<String> {
     }
 }
 
-/// What is left of the timer of a server that runs, in parts of [`WHOLE`]. Those of elections have one scale, so that the
-/// shortest arc is the timer that runs out first.
+/// Returns the remaining time of a server's timer, as an arc length from 0 to [`WHOLE`]. All election timers
+/// share one scale, so the shortest arc belongs to the timer that expires first.
 #[must_use]
 pub fn timer(world: &World, server: ServerId) -> u64 {
     let Some(server) = world.server(server) else { return 0 };
     let now = server.frozen().unwrap_or(world.now());
-    let election = server.election_timer().map(|armed| left(armed, now, longest(world.dials())));
-    let heartbeat = || server.heartbeat_timer().map(|armed| left(armed, now, armed.fires.since(armed.since)));
+    let election =
+        server.election_timer().map(|armed| remaining_arc(armed, now, full_arc_duration(world.dials())));
+    let heartbeat =
+        || server.heartbeat_timer().map(|armed| remaining_arc(armed, now, armed.fires.since(armed.since)));
     election.or_else(heartbeat).unwrap_or(0)
 }
 
-/// The time that a whole arc of an election timer stands for. With automatic timeouts off it is the default timeout, so that a
-/// timer set by hand has a usual arc; the others stay full.
-fn longest(dials: &Dials) -> Micros {
+/// Returns the duration that a full election timer arc represents. With automatic timeouts off, this is the
+/// default maximum timeout, so that a manually set timer has a normal arc while the others stay full.
+fn full_arc_duration(dials: &Dials) -> Micros {
     let timeout = dials.election_timeout;
     if timeout.min >= Setup::MAX_DURATION { Dials::default().election_timeout.max } else { timeout.max }
 }
 
-fn left(armed: Armed, now: Micros, whole: Micros) -> u64 {
-    (armed.fires.since(now).0 * WHOLE / whole.0.max(1)).min(WHOLE)
+fn remaining_arc(armed: Armed, now: Micros, total: Micros) -> u64 {
+    (armed.fires.since(now).0 * WHOLE / total.0.max(1)).min(WHOLE)
 }
 
-/// The elapsed share of the time from `start` to `end`, 0 to 1.
-fn passed(start: Micros, end: Micros, now: Micros) -> f64 {
-    let whole = end.since(start).0.max(1);
-    (now.since(start).0 as f64 / whole as f64).min(1.0)
+/// Returns the elapsed fraction of the time from `start` to `end`, from 0 to 1.
+fn elapsed_fraction(start: Micros, end: Micros, now: Micros) -> f64 {
+    let total = end.since(start).0.max(1);
+    (now.since(start).0 as f64 / total as f64).min(1.0)
 }
 
 #[cfg(test)]
@@ -66,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn a_timer_that_was_set_by_hand_has_an_arc_where_nothing_happens_by_itself() {
+    fn manual_timer_has_an_arc_when_automatic_timeouts_are_off() {
         let mut setup = Setup::new(7, 3);
         setup.dials.election_timeout =
             raftglass_sim::Span { min: Setup::MAX_DURATION, max: Setup::MAX_DURATION };

@@ -1,47 +1,49 @@
-//! Chooses the happening that the narration shows: the most important one, for long enough to be read.
+//! Chooses the happening that the narration shows: the most important recent one, for long enough to be read.
 
 use raftglass_raft::Decision;
 use raftglass_sim::{Happening, HappeningKind, Micros, World};
 pub use raftglass_sim::{Weight, weight};
 
-/// Whether somebody who explains the run would stop here: at elections and their votes, crashes, commits, and what was
-/// done from outside.
+/// Returns whether stepping through the run should stop at a happening: an election, a vote, a crash, a
+/// commit, or an action from outside.
 #[must_use]
-pub fn is_worth_telling(what: &HappeningKind) -> bool {
+pub fn is_worth_telling(kind: &HappeningKind) -> bool {
     let vote = matches!(
-        what,
+        kind,
         HappeningKind::Decided { decision: Decision::GrantVote { .. } | Decision::RefuseVote { .. }, .. }
     );
-    vote || weight(what) >= Weight::News
+    vote || weight(kind) >= Weight::News
 }
 
-/// The weightiest of some happenings, the latest of those. They come newest first; what is older than the newest by more
-/// than `lately` does not count.
+/// Returns the most important of the given happenings, preferring the newest on a tie. Ignores those that are
+/// more than `max_age` older than the newest.
 #[must_use]
 pub fn weightiest<'a>(
     mut newest_first: impl Iterator<Item = &'a Happening>,
-    lately: Micros,
+    max_age: Micros,
 ) -> Option<&'a Happening> {
     let newest = newest_first.next()?;
-    let others = newest_first.take_while(|other| newest.at.since(other.at) <= lately);
+    let others = newest_first.take_while(|other| newest.at.since(other.at) <= max_age);
     Some(others.fold(newest, |one, other| if weight(&other.what) > weight(&one.what) { other } else { one }))
 }
 
+/// Selects the happening to narrate above the ring, and keeps it for long enough to be read.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
     last_number: u64,
     current: Option<Happening>,
-    /// The weightiest happening since the current one, the latest of those.
+    /// The most important happening since the current one; the newest on a tie.
     next: Option<Happening>,
-    /// How long the current one has been shown, in real time.
+    /// Time for which the current happening has been shown, in milliseconds of real time.
     shown_ms: f64,
 }
 
-/// How long a sentence stays before an equally weighty one may take its place, in milliseconds.
-const DWELL: f64 = 900.0;
+/// Time for which a sentence is shown before one of equal or lower importance may replace it, in
+/// milliseconds.
+const MIN_DISPLAY_MS: f64 = 900.0;
 
-/// After a jump in time, a weightier happening replaces the last one only if it is at most this much older: the world
-/// also remembers events of long ago.
+/// Maximum age, relative to the newest happening, of a more important one that is narrated instead after a
+/// jump in time. The cluster also retains much older notable happenings.
 pub const LATELY: Micros = Micros::from_millis(100);
 
 impl Narrator {
@@ -55,34 +57,38 @@ impl Narrator {
         (self.current, self.next) = (None, None);
     }
 
-    /// Keeps the current sentence until something new happens.
+    /// Keeps the current sentence until a new happening occurs.
     pub fn stay(&mut self) {
         self.next = None;
     }
 
-    /// Real time passes, in milliseconds, and these are the happenings so far that are no routine, oldest first. While the
-    /// world runs, a sentence stays for a moment unless something weightier happens; when it stands still, the last one
-    /// counts.
+    /// Updates the narration after `elapsed_ms` of real time. `notable` yields the non-routine happenings so
+    /// far, oldest first.
+    ///
+    /// During playback, a sentence stays for a minimum time unless a more important happening occurs. While
+    /// paused, a new happening replaces it at once.
     pub fn listen<'a>(
         &mut self,
-        passed: f64,
+        elapsed_ms: f64,
         running: bool,
         notable: impl DoubleEndedIterator<Item = &'a Happening>,
     ) {
-        self.shown_ms += passed;
+        self.shown_ms += elapsed_ms;
         let last_number = self.last_number;
         let fresh = notable.rev().take_while(|happening| happening.number > last_number);
         let fresh = fresh.inspect(|happening| self.last_number = self.last_number.max(happening.number));
-        let lately = if last_number == 0 { LATELY } else { Micros(u64::MAX) };
+        let max_age = if last_number == 0 { LATELY } else { Micros(u64::MAX) };
         let weight_of = |happening: &Happening| weight(&happening.what);
-        if let Some(fresh) = weightiest(fresh, lately)
+        if let Some(fresh) = weightiest(fresh, max_age)
             && (!running || self.next.as_ref().is_none_or(|next| weight_of(fresh) >= weight_of(next)))
         {
             self.next = Some(fresh.clone());
         }
         let may_change = |next: &Happening| {
             let current = self.current.as_ref().map(weight_of);
-            !running || self.shown_ms >= DWELL || current.is_none_or(|current| weight_of(next) > current)
+            !running
+                || self.shown_ms >= MIN_DISPLAY_MS
+                || current.is_none_or(|current| weight_of(next) > current)
         };
         if let Some(next) = self.next.take_if(|next| may_change(next)) {
             (self.current, self.shown_ms) = (Some(next), 0.0);
@@ -90,14 +96,15 @@ impl Narrator {
     }
 }
 
-/// The last happenings worth telling.
+/// The most recent notable happenings of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct RecentEvents;
 
 impl RecentEvents {
+    /// Maximum number of happenings listed.
     pub const LINES: usize = 14;
 
-    /// Newest first.
+    /// Returns the most recent notable happenings, newest first.
     pub fn of(world: &World) -> impl Iterator<Item = &Happening> {
         world.notable().rev().take(RecentEvents::LINES)
     }
@@ -134,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sentence_stays_until_something_weightier_or_its_time_is_over() {
+    fn sentence_stays_until_it_expires_or_is_outranked() {
         let mut narrator = Narrator::default();
         let mut happenings = vec![commit(1)];
         narrator.listen(16.0, true, happenings.iter());
@@ -142,7 +149,7 @@ mod tests {
         happenings.push(commit(2));
         narrator.listen(16.0, true, happenings.iter());
         assert_eq!(number(&narrator), Some(1));
-        narrator.listen(DWELL, true, happenings.iter());
+        narrator.listen(MIN_DISPLAY_MS, true, happenings.iter());
         assert_eq!(number(&narrator), Some(2));
         happenings.push(elected(3));
         narrator.listen(16.0, true, happenings.iter());
@@ -150,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn when_the_world_stands_still_the_last_counts() {
+    fn latest_happening_is_shown_while_paused() {
         let mut narrator = Narrator::default();
         let mut happenings = vec![elected(1)];
         narrator.listen(0.0, false, happenings.iter());
@@ -160,12 +167,12 @@ mod tests {
     }
 
     #[test]
-    fn what_had_to_wait_is_told_even_when_the_world_has_forgotten_it() {
+    fn pending_happening_is_shown_even_after_eviction() {
         let mut narrator = Narrator::default();
         narrator.listen(16.0, true, [elected(1)].iter());
         narrator.listen(16.0, true, [elected(1), elected(2), commit(3)].iter());
         assert_eq!(number(&narrator), Some(1));
-        narrator.listen(DWELL, true, [].iter());
+        narrator.listen(MIN_DISPLAY_MS, true, [].iter());
         assert_eq!(number(&narrator), Some(2));
     }
 }

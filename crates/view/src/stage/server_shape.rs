@@ -6,32 +6,32 @@ use crate::kit::shape::Shape;
 use crate::kit::views::{RoleView, ServerView, term_colour};
 use raftglass_text as text;
 
-/// A server as it is drawn around its place on the ring. Its shape is its role: a leader's disc is filled and wears a crown, a
-/// candidate's edge is dashed, a stopped one is crossed out.
+/// The drawing of a server, relative to its position on the ring. A leader has a filled disc and a crown, a
+/// candidate has a dashed edge, and a stopped server is crossed out.
 #[derive(Clone, Copy)]
 pub struct ServerShape<'a> {
     pub view: &'a ServerView,
-    /// The radius of its disc, in pixels.
+    /// Radius of the server's disc, in pixels.
     pub radius: i32,
     pub caption: Caption,
     pub names: &'a Names,
 }
 
-const DISK: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-2-4.5V-1.5H2V-4.5M-2.5 4.5V1H2.5V4.5";
+const DISK_ICON: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-2-4.5V-1.5H2V-4.5M-2.5 4.5V1H2.5V4.5";
 
 /// The SVG gradients of a disc's sheen and shadow, as markup.
 pub const SHADES: &str = "<radialGradient id=\"sheen\" cx=\".35\" cy=\".25\" r=\".85\"><stop offset=\"0\" class=\"sheen-light\"/>\
     <stop offset=\".55\" class=\"sheen-none\"/><stop offset=\"1\" class=\"sheen-dark\"/></radialGradient>\
     <radialGradient id=\"shade\"><stop offset=\".5\" class=\"shade-near\"/><stop offset=\"1\" class=\"shade-far\"/></radialGradient>";
 
-/// The icon of a disk that loses what it reports as saved.
+/// SVG path of the icon for a disk that loses writes that it has reported as durable.
 pub const LIES: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-6.5 6.5 6.5-6.5";
 
-/// The icon of a disconnected server.
+/// SVG path of the icon for a disconnected server.
 pub const UNPLUGGED: &str = "M-6 0H-2.5M-2.5-3V3M2.5-3V3M2.5 0H6";
 
 impl ServerShape<'_> {
-    /// The CSS classes of its group.
+    /// Returns the CSS classes of the server's SVG group.
     #[must_use]
     pub fn class(&self) -> String {
         let view = self.view;
@@ -40,13 +40,13 @@ impl ServerShape<'_> {
         format!("server {} term-{}{cut}{still}", view.class(), term_colour(view.term))
     }
 
-    /// The radius of the arc of its timer.
+    /// Returns the radius of the server's timer arc.
     #[must_use]
     pub fn ring(&self) -> i32 {
         self.radius + TIMER_GAP as i32
     }
 
-    /// Its disc, below the arc of its timer.
+    /// Returns the shapes of the server's disc, which are drawn beneath the timer arc.
     #[must_use]
     pub fn disc(&self) -> Vec<Shape> {
         let ServerShape { view, radius, .. } = *self;
@@ -65,7 +65,7 @@ impl ServerShape<'_> {
         shapes
     }
 
-    /// Its labels, emblem and badges.
+    /// Returns the shapes of the server's labels, emblem and badges.
     #[must_use]
     pub fn words(&self) -> Vec<Shape> {
         let (view, ring, line) = (self.view, self.ring(), self.name_baseline());
@@ -76,7 +76,7 @@ impl ServerShape<'_> {
         if view.disk_lies {
             shapes.push(badge("lies", LIES, ring, "1.35"));
         } else if view.writes > 0 {
-            shapes.push(badge("writing", DISK, ring, "1"));
+            shapes.push(badge("writing", DISK_ICON, ring, "1"));
         }
         if view.cut_off {
             shapes.push(badge("unplugged", UNPLUGGED, -ring, "1.35"));
@@ -85,7 +85,7 @@ impl ServerShape<'_> {
         shapes
     }
 
-    /// The caption's text after the role; may be empty.
+    /// Returns the caption text that follows the role, which may be empty.
     #[must_use]
     pub fn status(&self) -> String {
         let view = self.view;
@@ -107,20 +107,21 @@ impl ServerShape<'_> {
         if self.radius < 27 { text::term_in_short(self.view.term) } else { text::term_badge(self.view.term) }
     }
 
-    /// A candidate's votes: as many dots as win the election, those that it has filled.
+    /// Returns a candidate's vote dots: one for each vote needed to win, filled for each vote received.
     fn votes(&self) -> Vec<Shape> {
         let RoleView::Candidate { votes } = self.view.standing else { return Vec::new() };
-        let wanted = i32::try_from(self.view.majority).unwrap_or(0);
-        let (y, apart) = (self.radius * 7 / 10, 9);
+        let needed = i32::try_from(self.view.majority).unwrap_or(0);
+        let (y, spacing) = (self.radius * 7 / 10, 9);
         let dot = |number: i32| Shape::Circle {
             class: if (number as usize) < votes.len() { "vote-dot got" } else { "vote-dot" },
-            at: (number * apart - (wanted - 1) * apart / 2, y),
+            at: (number * spacing - (needed - 1) * spacing / 2, y),
             radius: 3,
         };
-        (0..wanted).map(dot).collect()
+        (0..needed).map(dot).collect()
     }
 
-    /// A leader's crown needs room above the name, a candidate's votes below it.
+    /// Returns the y offset of the server's name, which leaves space for a leader's crown above or a
+    /// candidate's votes below.
     fn name_baseline(&self) -> i32 {
         match self.view.standing {
             RoleView::Leader => 3,
@@ -164,7 +165,7 @@ impl ServerShape<'_> {
     }
 }
 
-/// A badge at the edge of a server: at the right, or at the left if `ring` is negative.
+/// Returns a badge at the edge of a server: on the right, or on the left if `ring` is negative.
 fn badge(class: &'static str, path: &'static str, ring: i32, size: &str) -> Shape {
     Shape::Group {
         class,

@@ -4,6 +4,7 @@ use raftglass_raft::{Index, ServerId, Term};
 use raftglass_sim::Place;
 pub use raftglass_text::timeline::Kind;
 
+/// The server, log index or action that a timeline mark refers to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkTarget {
     Nothing,
@@ -15,14 +16,15 @@ pub enum MarkTarget {
     Action(usize),
 }
 
+/// A notable event on the timeline, or several merged events of one kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
     pub kind: Kind,
-    /// Where it happened, its own event included.
+    /// Position in the run, counting the mark's own event.
     pub place: Place,
-    /// Of the first event, if it stands for several.
+    /// The subject of the event; for merged events, that of the first.
     pub about: MarkTarget,
-    /// How many events it stands for.
+    /// Number of events that the mark represents.
     pub count: u32,
 }
 
@@ -33,9 +35,10 @@ impl Mark {
     }
 }
 
-/// Marks of one kind, the oldest first.
+/// Timeline marks of one kind, oldest first.
 ///
-/// There are at most [`Marks::MOST`]: at that limit the time buckets double, and the marks of each bucket merge into one.
+/// There are at most [`Marks::MAX_LEN`]. At that limit the time buckets double in length, and the marks of
+/// each bucket merge into one.
 #[derive(Clone, Debug)]
 pub struct Marks {
     marks: Vec<Mark>,
@@ -50,8 +53,8 @@ impl Default for Marks {
 }
 
 impl Marks {
-    /// More than a strip has pixels.
-    pub const MOST: usize = 2_048;
+    /// Maximum number of marks kept, which exceeds the strip's width in pixels.
+    pub const MAX_LEN: usize = 2_048;
 
     #[must_use]
     pub fn all(&self) -> &[Mark] {
@@ -60,10 +63,10 @@ impl Marks {
 
     /// Appends a mark, which must be the newest.
     pub fn add(&mut self, mark: Mark) {
-        if self.marks.len() >= Marks::MOST {
+        if self.marks.len() >= Marks::MAX_LEN {
             let ends = self.marks.first().zip(self.marks.last());
             let span = ends.map_or(0, |(first, last)| last.place.at.since(first.place.at).0);
-            self.bucket = self.bucket.saturating_mul(2).max(span / Marks::MOST as u64 * 2);
+            self.bucket = self.bucket.saturating_mul(2).max(span / Marks::MAX_LEN as u64 * 2);
             let marks = std::mem::take(&mut self.marks);
             marks.into_iter().for_each(|mark| self.merge(mark));
         }
@@ -72,14 +75,14 @@ impl Marks {
 
     fn merge(&mut self, mark: Mark) {
         let bucket = self.bucket;
-        let of = |mark: &Mark| mark.place.at.0 / bucket;
-        match self.marks.last_mut().filter(|last| of(last) == of(&mark)) {
+        let bucket_of = |mark: &Mark| mark.place.at.0 / bucket;
+        match self.marks.last_mut().filter(|last| bucket_of(last) == bucket_of(&mark)) {
             Some(last) => last.count = last.count.saturating_add(mark.count),
             None => self.marks.push(mark),
         }
     }
 
-    /// Those of the first so many events, for a branch that leaves there.
+    /// Returns the marks of the first `events` events, for a branch that forks there.
     #[must_use]
     pub fn up_to(&self, events: u64) -> Marks {
         let shared = self.marks.iter().take_while(|mark| mark.place.events <= events);
@@ -87,15 +90,22 @@ impl Marks {
     }
 }
 
-/// The first of some marks after a place, or the last before it; they are in order.
+/// Returns the first mark after `place` if `forward`, otherwise the last mark before it. `marks` must be
+/// sorted.
 #[must_use]
-pub fn beside(marks: &[Mark], place: Place, onward: bool) -> Option<&Mark> {
+pub fn beside(marks: &[Mark], place: Place, forward: bool) -> Option<&Mark> {
     let key = |place: &Place| (place.events, place.at);
-    if onward {
+    if forward {
         marks.get(marks.partition_point(|mark| key(&mark.place) <= key(&place)))
     } else {
         marks.get(marks.partition_point(|mark| key(&mark.place) < key(&place)).checked_sub(1)?)
     }
+}
+
+// Names from earlier releases.
+impl Marks {
+    #[doc(hidden)]
+    pub const MOST: usize = Self::MAX_LEN;
 }
 
 #[cfg(test)]
@@ -109,36 +119,36 @@ mod tests {
     }
 
     #[test]
-    fn there_are_never_too_many_and_none_is_forgotten() {
+    fn marks_are_bounded_and_keep_their_total_count() {
         let mut marks = Marks::default();
         for number in 1..=100_000 {
             marks.add(mark(number));
-            assert!(marks.all().len() <= Marks::MOST);
+            assert!(marks.all().len() <= Marks::MAX_LEN);
         }
         let counted: u64 = marks.all().iter().map(|mark| u64::from(mark.count)).sum();
         assert_eq!(counted, 100_000);
-        assert!(marks.all().len() > Marks::MOST / 4, "{} are left", marks.all().len());
+        assert!(marks.all().len() > Marks::MAX_LEN / 4, "{} are left", marks.all().len());
         assert!(marks.all().is_sorted_by_key(|mark| mark.place.events));
     }
 
     #[test]
-    fn those_of_one_instant_are_one() {
+    fn simultaneous_marks_are_merged() {
         let mut marks = Marks::default();
         let place = Place { at: Micros(5), events: 9 };
-        for _ in 0..Marks::MOST * 3 {
+        for _ in 0..Marks::MAX_LEN * 3 {
             marks.add(Mark::new(Kind::Commit, place, MarkTarget::Nothing));
         }
-        assert_eq!(marks.all().iter().map(|mark| mark.count as usize).sum::<usize>(), Marks::MOST * 3);
+        assert_eq!(marks.all().iter().map(|mark| mark.count as usize).sum::<usize>(), Marks::MAX_LEN * 3);
         assert_eq!(marks.all().len(), 1);
     }
 
     #[test]
-    fn the_next_and_the_one_before_are_found() {
+    fn finds_next_and_previous_mark() {
         let mut marks = Marks::default();
         (1..=9).for_each(|number| marks.add(mark(number * 10)));
-        let from = |events: u64, onward: bool| {
+        let from = |events: u64, forward: bool| {
             let place = Place { at: Micros(events * 1_000), events };
-            beside(marks.all(), place, onward).map(|mark| mark.place.events)
+            beside(marks.all(), place, forward).map(|mark| mark.place.events)
         };
         assert_eq!((from(45, true), from(45, false)), (Some(50), Some(40)));
         assert_eq!((from(50, true), from(50, false)), (Some(60), Some(40)));
@@ -147,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn a_branch_has_those_before_it() {
+    fn branch_inherits_earlier_marks() {
         let mut marks = Marks::default();
         (1..=9).for_each(|number| marks.add(mark(number)));
         assert_eq!(marks.up_to(4).all().len(), 4);

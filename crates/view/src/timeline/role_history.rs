@@ -3,6 +3,7 @@
 use raftglass_raft::{Decision, Role, ServerId, Term};
 use raftglass_sim::{Happening, HappeningKind, Micros, Server, World};
 
+/// A server's role, or that it is stopped.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
     Follower,
@@ -11,19 +12,20 @@ pub enum State {
     Stopped,
 }
 
-/// A period with one role and term; it lasts until the next one begins.
+/// A period in which a server's role and term are constant. It lasts until the next stretch begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stretch {
     pub from: Micros,
     pub state: State,
-    /// Its current term; of one that does not run, the one that it had.
+    /// The server's current term; for a stopped server, the last term that it had.
     pub term: Term,
 }
 
-/// The role change that a happening causes: the server, its new state, and its new term if that changes.
+/// Returns the role change that a happening causes: the server, its new state, and its new term if the
+/// happening sets one.
 #[must_use]
-pub fn turned(what: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
-    match what {
+pub fn role_change(kind: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
+    match kind {
         HappeningKind::Decided { server, decision } => match decision {
             Decision::Campaign { term, .. } => Some((*server, State::Candidate, Some(*term))),
             Decision::BecomeLeader { term, .. } => Some((*server, State::Leader, Some(*term))),
@@ -37,12 +39,13 @@ pub fn turned(what: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
         | HappeningKind::DiskFull { server }
         | HappeningKind::DiskFailed { server }
         | HappeningKind::RefusedToStart { server } => Some((*server, State::Stopped, None)),
-        // It has its term from its disk.
+        // The term is restored from disk.
         HappeningKind::Started { server, term, .. } => Some((*server, State::Follower, Some(*term))),
         _ => None,
     }
 }
 
+/// Returns a server's current role and term. For a stopped server, the term is the one on its disk.
 #[must_use]
 pub fn standing(server: &Server) -> (State, Term) {
     match server.raft() {
@@ -65,12 +68,13 @@ pub struct RoleHistory {
 }
 
 impl RoleHistory {
+    /// Records the role change that a happening causes, if any.
     pub fn hear(&mut self, happening: &Happening) {
-        let Some((server, state, term)) = turned(&happening.what) else { return };
-        self.of_mut(server).turn(happening.at, state, term);
+        let Some((server, state, term)) = role_change(&happening.what) else { return };
+        self.of_mut(server).record_change(happening.at, state, term);
     }
 
-    /// Takes the current roles from a world whose history is unknown.
+    /// Records the current roles and terms of a cluster whose earlier history is unavailable.
     pub fn settle(&mut self, world: &World) {
         for server in world.servers() {
             let (state, term) = standing(server);
@@ -79,20 +83,20 @@ impl RoleHistory {
                 Some(last) if last.state == state => {
                     last.term = if state == State::Stopped { last.term } else { term }
                 }
-                _ => stretches.turn(world.now(), state, Some(term)),
+                _ => stretches.record_change(world.now(), state, Some(term)),
             }
         }
     }
 
     fn of_mut(&mut self, server: ServerId) -> &mut Stretches {
-        let place = server.position();
-        if self.servers.len() <= place {
-            self.servers.resize_with(place + 1, Stretches::default);
+        let index = server.position();
+        if self.servers.len() <= index {
+            self.servers.resize_with(index + 1, Stretches::default);
         }
-        &mut self.servers[place]
+        &mut self.servers[index]
     }
 
-    /// A server's stretches, the oldest first; the first begins with the run.
+    /// Returns a server's stretches, oldest first. The first begins with the run.
     #[must_use]
     pub fn of(&self, server: ServerId) -> &[Stretch] {
         self.servers.get(server.position()).map_or(&[], |stretches| &stretches.all)
@@ -104,16 +108,17 @@ impl RoleHistory {
         all.get(all.partition_point(|stretch| stretch.from <= at).saturating_sub(1))
     }
 
-    /// Who led at a moment: of several, the one with the latest term.
+    /// Returns the leader at the given time; of several leaders, the one with the latest term.
     #[must_use]
     pub fn leader(&self, at: Micros) -> Option<ServerId> {
         let ids = (1..=self.servers.len()).filter_map(|number| ServerId::new(u8::try_from(number).ok()?));
-        let leads =
-            ids.filter_map(|id| Some((self.at(id, at).filter(|it| it.state == State::Leader)?.term, id)));
+        let leads = ids.filter_map(|id| {
+            Some((self.at(id, at).filter(|stretch| stretch.state == State::Leader)?.term, id))
+        });
         leads.max_by_key(|(term, _)| *term).map(|(_, id)| id)
     }
 
-    /// The history until a moment, for a branch that leaves there.
+    /// Returns the history up to `at`, for a branch that forks there.
     #[must_use]
     pub fn up_to(&self, at: Micros) -> RoleHistory {
         let before = |stretches: &Stretches| Stretches {
@@ -124,7 +129,8 @@ impl RoleHistory {
     }
 }
 
-/// There are at most [`Stretches::MOST`]: at that limit the time buckets double, and only the last stretch of each is kept.
+/// The stretches of one server, at most [`Stretches::MAX_LEN`]. At that limit the time buckets double in
+/// length, and only the last stretch of each is kept.
 #[derive(Clone, Debug)]
 struct Stretches {
     all: Vec<Stretch>,
@@ -140,25 +146,25 @@ impl Default for Stretches {
 }
 
 impl Stretches {
-    /// More than a drawing has pixels.
-    const MOST: usize = 4_096;
+    /// Maximum number of stretches kept, which exceeds a drawing's width in pixels.
+    const MAX_LEN: usize = 4_096;
 
-    fn turn(&mut self, at: Micros, state: State, term: Option<Term>) {
+    fn record_change(&mut self, at: Micros, state: State, term: Option<Term>) {
         let before = self.all.last().map_or((State::Follower, Term::ZERO), |last| (last.state, last.term));
         let next = Stretch { from: at, state, term: term.unwrap_or(before.1) };
         if (next.state, next.term) == before {
             return;
         }
-        if self.all.len() >= Stretches::MOST {
-            self.bucket = self.bucket.saturating_mul(2).max(at.0 / Stretches::MOST as u64 * 2);
-            std::mem::take(&mut self.all).into_iter().for_each(|stretch| self.put(stretch));
+        if self.all.len() >= Stretches::MAX_LEN {
+            self.bucket = self.bucket.saturating_mul(2).max(at.0 / Stretches::MAX_LEN as u64 * 2);
+            std::mem::take(&mut self.all).into_iter().for_each(|stretch| self.merge(stretch));
         }
-        self.put(next);
+        self.merge(next);
     }
 
-    fn put(&mut self, next: Stretch) {
-        let of = |stretch: &Stretch| stretch.from.0 / self.bucket;
-        match self.all.last_mut().filter(|last| of(last) == of(&next)) {
+    fn merge(&mut self, next: Stretch) {
+        let bucket_of = |stretch: &Stretch| stretch.from.0 / self.bucket;
+        match self.all.last_mut().filter(|last| bucket_of(last) == bucket_of(&next)) {
             Some(last) => *last = Stretch { from: last.from, ..next },
             None => self.all.push(next),
         }
@@ -168,24 +174,25 @@ impl Stretches {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::troubled::troubled;
+    use crate::kit::test_fixture::run_with_faults;
 
     fn at(millis: u64) -> Micros {
         Micros::from_millis(millis)
     }
 
     #[test]
-    fn at_each_moment_they_are_what_the_servers_are() {
+    fn history_matches_the_servers_at_every_step() {
         let (mut role_history, mut last_number) = (RoleHistory::default(), 0);
-        let world = troubled(40, |world| {
+        let world = run_with_faults(40, |world| {
             world.since(last_number).for_each(|happening| role_history.hear(happening));
             last_number = world.happening_count();
             for server in world.servers() {
-                let last = role_history.at(server.id(), world.now()).map(|it| (it.state, it.term));
+                let last =
+                    role_history.at(server.id(), world.now()).map(|stretch| (stretch.state, stretch.term));
                 let stopped = server.running().is_none();
                 assert!(
                     last == Some(standing(server))
-                        || stopped && last.is_some_and(|it| it.0 == State::Stopped)
+                        || stopped && last.is_some_and(|stretch| stretch.0 == State::Stopped)
                 );
             }
         });
@@ -193,29 +200,29 @@ mod tests {
     }
 
     #[test]
-    fn there_are_never_too_many_and_the_last_is_right() {
+    fn stretches_are_bounded_and_the_last_is_exact() {
         let mut stretches = Stretches::default();
         for number in 1..=20_000 {
             let state = if number % 2 == 0 { State::Follower } else { State::Candidate };
-            stretches.turn(at(number * 3), state, Some(Term(number)));
-            assert!(stretches.all.len() <= Stretches::MOST);
+            stretches.record_change(at(number * 3), state, Some(Term(number)));
+            assert!(stretches.all.len() <= Stretches::MAX_LEN);
             assert_eq!(stretches.all.last().map(|last| (last.state, last.term)), Some((state, Term(number))));
         }
         assert!(stretches.all.is_sorted_by_key(|stretch| (stretch.from, stretch.term)));
-        assert!(stretches.all.len() > Stretches::MOST / 8);
-        // What is as it was is nothing new.
+        assert!(stretches.all.len() > Stretches::MAX_LEN / 8);
+        // An unchanged state adds no stretch.
         let before = stretches.all.len();
-        stretches.turn(at(70_000), State::Follower, None);
+        stretches.record_change(at(70_000), State::Follower, None);
         assert_eq!(stretches.all.len(), before);
     }
 
     #[test]
-    fn a_branch_has_what_was_before_it_and_the_latest_leader_counts() {
+    fn latest_leader_wins_and_branch_inherits_earlier_history() {
         let mut role_history = RoleHistory::default();
         let id = |number| ServerId::new(number).expect("a server");
-        role_history.of_mut(id(1)).turn(at(10), State::Leader, Some(Term(1)));
-        role_history.of_mut(id(3)).turn(at(20), State::Leader, Some(Term(2)));
-        role_history.of_mut(id(1)).turn(at(30), State::Follower, Some(Term(2)));
+        role_history.of_mut(id(1)).record_change(at(10), State::Leader, Some(Term(1)));
+        role_history.of_mut(id(3)).record_change(at(20), State::Leader, Some(Term(2)));
+        role_history.of_mut(id(1)).record_change(at(30), State::Follower, Some(Term(2)));
         let leaders: Vec<_> =
             [5, 15, 25, 35].into_iter().map(|millis| role_history.leader(at(millis))).collect();
         assert_eq!(leaders, [None, Some(id(1)), Some(id(3)), Some(id(3))]);

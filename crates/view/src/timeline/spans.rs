@@ -1,21 +1,24 @@
-//! The spans of terms: how long each was the latest, and whether it had a leader.
+//! The periods for the timeline's band of terms: how long each term was the latest, and whether it had a
+//! leader.
 
 use raftglass_raft::Term;
 use raftglass_sim::Place;
 
-/// Lasts until the next one begins.
+/// A period in which the latest term, and whether it has a leader, are constant. It lasts until the next span
+/// begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Span {
     pub place: Place,
     /// The latest term of any server.
     pub term: Term,
-    /// Whether a leader of that term runs.
+    /// Whether a leader of that term is running.
     pub led: bool,
 }
 
-/// The spans of a run, the oldest first; the first begins with the world.
+/// The term spans of a run, oldest first. The first begins with the run.
 ///
-/// There are at most [`Spans::MOST`]: at that limit the time buckets double, and only the last span of each bucket is kept.
+/// There are at most [`Spans::MAX_LEN`]. At that limit the time buckets double in length, and only the last
+/// span of each bucket is kept.
 #[derive(Clone, Debug)]
 pub struct Spans {
     spans: Vec<Span>,
@@ -31,14 +34,15 @@ impl Default for Spans {
 }
 
 impl Spans {
-    /// More than a strip has pixels.
-    pub const MOST: usize = 2_048;
+    /// Maximum number of spans kept, which exceeds the strip's width in pixels.
+    pub const MAX_LEN: usize = 2_048;
 
     #[must_use]
     pub fn all(&self) -> &[Span] {
         &self.spans
     }
 
+    /// Returns the latest term.
     #[must_use]
     pub fn term(&self) -> Term {
         self.spans.last().map_or(Term::ZERO, |span| span.term)
@@ -50,8 +54,8 @@ impl Spans {
         if term < known.0 || (term, led) == known {
             return;
         }
-        if self.spans.len() >= Spans::MOST {
-            self.bucket = self.bucket.saturating_mul(2).max(place.at.0 / Spans::MOST as u64 * 2);
+        if self.spans.len() >= Spans::MAX_LEN {
+            self.bucket = self.bucket.saturating_mul(2).max(place.at.0 / Spans::MAX_LEN as u64 * 2);
             let spans = std::mem::take(&mut self.spans);
             spans.into_iter().for_each(|span| self.merge(span));
         }
@@ -60,19 +64,25 @@ impl Spans {
 
     fn merge(&mut self, span: Span) {
         let bucket = self.bucket;
-        let of = |span: &Span| span.place.at.0 / bucket;
-        match self.spans.last_mut().filter(|last| of(last) == of(&span)) {
+        let bucket_of = |span: &Span| span.place.at.0 / bucket;
+        match self.spans.last_mut().filter(|last| bucket_of(last) == bucket_of(&span)) {
             Some(last) if bucket > 1 => *last = Span { place: last.place, ..span },
             _ => self.spans.push(span),
         }
     }
 
-    /// Those that begin in the first so many events, for a branch that leaves there.
+    /// Returns the spans that begin in the first `events` events, for a branch that forks there.
     #[must_use]
     pub fn up_to(&self, events: u64) -> Spans {
         let shared = self.spans.iter().take_while(|span| span.place.events <= events);
         Spans { spans: shared.copied().collect(), bucket: self.bucket }
     }
+}
+
+// Names from earlier releases.
+impl Spans {
+    #[doc(hidden)]
+    pub const MOST: usize = Self::MAX_LEN;
 }
 
 #[cfg(test)]
@@ -98,11 +108,11 @@ mod tests {
     }
 
     #[test]
-    fn there_are_never_too_many_and_the_latest_stays_right() {
+    fn spans_are_bounded_and_the_latest_is_exact() {
         let mut spans = Spans::default();
         for number in 1..=50_000 {
             spans.add(place(number), Term(number), false);
-            assert!(spans.all().len() <= Spans::MOST);
+            assert!(spans.all().len() <= Spans::MAX_LEN);
             assert_eq!(spans.term(), Term(number));
         }
         assert!(spans.all().is_sorted_by_key(|span| (span.place.at, span.term)));

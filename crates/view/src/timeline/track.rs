@@ -18,14 +18,14 @@ pub struct Track {
     commits: Marks,
     violations: Vec<Mark>,
     actions: Marks,
-    /// `None` until it listens for the first time.
+    /// Number of recorded actions that have marks; `None` before the first call of `listen`.
     marked_actions: Option<usize>,
     spans: Spans,
     role_history: RoleHistory,
     traffic: Traffic,
     leader: Option<(ServerId, Term)>,
     last_number: u64,
-    /// Everything before this many events is processed.
+    /// All events with a lower number have been processed.
     known_events: u64,
     until: Micros,
     /// The highest committed index so far.
@@ -34,14 +34,15 @@ pub struct Track {
 }
 
 impl Track {
-    /// Processes a branch's new happenings, as far as the journal has them in memory; `true` if the strip has to be redrawn.
+    /// Processes a branch's new happenings, as far as the journal has them in memory. Returns whether the
+    /// strip must be redrawn.
     pub fn listen(&mut self, journal: &Journal, head: &World) -> bool {
         let mut changed = self.mark_violations(head) | self.mark_actions(head);
         if self.last_number + 1 < journal.first() {
-            // The journal cannot replay them: start from the current state.
+            // The journal cannot replay the missing happenings, so start from the current state.
             self.last_number = journal.last();
             self.role_history.settle(head);
-            changed |= self.newer_term(Place::of(head), views::latest_term(head));
+            changed |= self.note_term(Place::of(head), views::latest_term(head));
         }
         for happening in journal.since(self.last_number) {
             changed |= self.fold(happening);
@@ -53,7 +54,7 @@ impl Track {
         changed
     }
 
-    /// Processes the next happening; `true` if the strip has to be redrawn.
+    /// Processes the next happening, and returns whether the strip must be redrawn.
     pub fn fold(&mut self, happening: &Happening) -> bool {
         (self.last_number, self.known_events, self.until) = (happening.number, happening.event, happening.at);
         self.role_history.hear(happening);
@@ -61,19 +62,19 @@ impl Track {
         self.mark_happening(happening)
     }
 
-    /// The number of the last processed happening.
+    /// Returns the number of the last processed happening.
     #[must_use]
     pub fn last_number(&self) -> u64 {
         self.last_number
     }
 
-    /// The time up to which the track is complete.
+    /// Returns the virtual time up to which the track is complete.
     #[must_use]
     pub fn until(&self) -> Micros {
         self.until
     }
 
-    /// Whether happenings remain that the journal has to replay first.
+    /// Returns whether there are unprocessed happenings that the journal must replay first.
     #[must_use]
     pub fn is_behind(&self) -> bool {
         self.behind
@@ -88,7 +89,7 @@ impl Track {
         self.violations.len() > known
     }
 
-    /// Marks a safety violation by a server.
+    /// Adds a mark for a safety violation by `server`.
     pub fn accuse(&mut self, place: Place, server: ServerId) {
         self.violations.push(Mark::new(Kind::Violation, place, MarkTarget::Server(server)));
     }
@@ -96,12 +97,12 @@ impl Track {
     fn mark_actions(&mut self, world: &World) -> bool {
         let actions = world.record().actions();
         let known = || actions.iter().take_while(|placed| placed.after < self.known_events).count();
-        let done = self.marked_actions.unwrap_or_else(known);
-        for (number, placed) in actions.iter_from(done).enumerate() {
-            self.actions.add(Mark::new(Kind::Action, placed.place(), MarkTarget::Action(done + number)));
+        let marked = self.marked_actions.unwrap_or_else(known);
+        for (number, placed) in actions.iter_from(marked).enumerate() {
+            self.actions.add(Mark::new(Kind::Action, placed.place(), MarkTarget::Action(marked + number)));
         }
         self.marked_actions = Some(actions.len());
-        actions.len() > done
+        actions.len() > marked
     }
 
     fn mark_happening(&mut self, happening: &Happening) -> bool {
@@ -122,8 +123,8 @@ impl Track {
             HappeningKind::Started { server, incarnation: 2.., term } => {
                 self.restarts.add(Mark::new(Kind::Restart, place, MarkTarget::Server(*server)));
                 self.end_leadership(place, *server);
-                // A disk that was set up or changed from outside may hold a term that nobody has campaigned for.
-                self.newer_term(place, *term);
+                // A preset or edited disk may hold a term for which no server has campaigned.
+                self.note_term(place, *term);
                 true
             }
             _ => false,
@@ -132,7 +133,7 @@ impl Track {
 
     fn mark_decision(&mut self, place: Place, server: ServerId, decision: &Decision) -> bool {
         match decision {
-            Decision::Campaign { term, .. } => self.newer_term(place, *term),
+            Decision::Campaign { term, .. } => self.note_term(place, *term),
             Decision::BecomeLeader { term, .. } => {
                 self.elections.add(Mark::new(Kind::Election, place, MarkTarget::Leader(server, *term)));
                 self.leader = Some((server, *term));
@@ -149,7 +150,7 @@ impl Track {
         }
     }
 
-    fn newer_term(&mut self, place: Place, term: Term) -> bool {
+    fn note_term(&mut self, place: Place, term: Term) -> bool {
         let newer = term > self.spans.term();
         if newer {
             self.spans.add(place, term, false);
@@ -166,8 +167,8 @@ impl Track {
         led.is_some()
     }
 
-    /// The marks of a kind that are collected here; none for [`Kind::Branch`], which only the
-    /// history knows.
+    /// Returns the marks of a kind, oldest first. The result is empty for [`Kind::Branch`], since branches
+    /// are stored in the history.
     #[must_use]
     pub fn marks(&self, kind: Kind) -> &[Mark] {
         match kind {
@@ -196,10 +197,10 @@ impl Track {
         &self.traffic
     }
 
-    /// The prefix that a branch leaving at `leaves` shares, which has `last_number` happenings. The branch processes that event
-    /// itself.
-    fn branch_off(&self, leaves: Place, last_number: u64) -> Track {
-        let Some(last) = leaves.events.checked_sub(1) else { return Track::default() };
+    /// Returns the prefix of the track that is shared by a branch forking at `fork`, and that covers
+    /// `last_number` happenings. The branch processes the event at the fork itself.
+    fn branch_off(&self, fork: Place, last_number: u64) -> Track {
+        let Some(last) = fork.events.checked_sub(1) else { return Track::default() };
         let spans = self.spans.up_to(last);
         let elections = self.elections.up_to(last);
         let commits = self.commits.up_to(last);
@@ -216,31 +217,32 @@ impl Track {
             elections,
             commits,
             spans,
-            role_history: self.role_history.up_to(leaves.at),
-            traffic: self.traffic.up_to(leaves.at),
+            role_history: self.role_history.up_to(fork.at),
+            traffic: self.traffic.up_to(fork.at),
             crashes: self.crashes.up_to(last),
             restarts: self.restarts.up_to(last),
             actions: self.actions.up_to(last),
             marked_actions: None,
             violations: self.violations.iter().filter(|mark| mark.place.events <= last).copied().collect(),
             last_number,
-            known_events: leaves.events,
-            until: leaves.at,
+            known_events: fork.events,
+            until: fork.at,
             behind: false,
         }
     }
 }
 
 impl Mark {
-    /// Where to stop a replay of this record to reach the mark; later actions of the same moment are not done yet.
+    /// Returns the point at which a replay of `record` must stop to reach the mark, before any later action
+    /// at the same time.
     #[must_use]
     pub fn until(&self, record: &Record) -> ReplayEnd {
         let Place { at, events } = self.place;
-        let here = record
+        let earlier = record
             .actions()
             .iter()
             .take_while(|placed| placed.after < events || (placed.after == events && placed.at <= at));
-        let actions = if let MarkTarget::Action(number) = self.about { number + 1 } else { here.count() };
+        let actions = if let MarkTarget::Action(number) = self.about { number + 1 } else { earlier.count() };
         ReplayEnd::Steps { events, actions }
     }
 }
@@ -257,24 +259,27 @@ impl Tracks {
         self.by_branch.get(&branch)
     }
 
-    /// [`Track::listen`] for a branch.
+    /// Updates a branch's track with [`Track::listen`], and returns whether the strip must be redrawn.
     pub fn refresh(&mut self, branch: BranchId, journal: &Journal, head: &World) -> bool {
         self.by_branch.entry(branch).or_default().listen(journal, head)
     }
 
-    /// The number of the happening that the journal has to replay next; `None` if the track is complete.
+    /// Returns the number of the happening that the journal must replay next, or `None` if the branch's track
+    /// is complete.
     #[must_use]
     pub fn missing(&self, branch: BranchId) -> Option<u64> {
         self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.last_number() + 1)
     }
 
-    /// Starts a new branch's track with the prefix that it shares with its parent: `last_number` happenings.
-    pub fn branch_off(&mut self, parent: BranchId, leaves: Place, last_number: u64, branch: BranchId) {
-        let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= leaves.events);
-        let track = shared.map(|track| track.branch_off(leaves, last_number)).unwrap_or_default();
+    /// Starts a new branch's track with the prefix of `last_number` happenings that it shares with its
+    /// parent.
+    pub fn branch_off(&mut self, parent: BranchId, fork: Place, last_number: u64, branch: BranchId) {
+        let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= fork.events);
+        let track = shared.map(|track| track.branch_off(fork, last_number)).unwrap_or_default();
         self.by_branch.insert(branch, track);
     }
 
+    /// Retains only the tracks of the branches for which `known` returns `true`.
     pub fn keep(&mut self, known: impl Fn(BranchId) -> bool) {
         self.by_branch.retain(|branch, _| known(*branch));
     }

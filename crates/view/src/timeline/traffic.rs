@@ -3,36 +3,40 @@
 use raftglass_raft::ServerId;
 use raftglass_sim::{Gist, Happening, HappeningKind, MessageSummary, Micros};
 
-/// Tells heartbeats and their answers from other messages.
+/// Distinguishes heartbeats and their replies from other messages.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct HeartbeatDetector {
-    /// The last heartbeat that was received: with which event, from whom, by whom. What its receiver answers in the same
-    /// event belongs to it.
+    /// The last heartbeat received: its event number, sender and receiver. A reply that the receiver sends in
+    /// the same event belongs to it.
     last: Option<(u64, ServerId, ServerId)>,
 }
 
 impl HeartbeatDetector {
-    /// Whether this happening sends a heartbeat or the answer to one. Must see every happening, in order.
+    /// Returns whether a happening sends a heartbeat or the reply to one. Must be called for every happening,
+    /// in order.
     pub fn hear(&mut self, happening: &Happening) -> bool {
         match &happening.what {
             HappeningKind::Delivered(trip) if trip.gist == Gist::Heartbeat => {
                 self.last = Some((happening.event, trip.from, trip.to));
                 false
             }
-            HappeningKind::Sent(trip) => trip.gist == Gist::Heartbeat || self.answers(happening.event, trip),
+            HappeningKind::Sent(trip) => {
+                trip.gist == Gist::Heartbeat || self.is_heartbeat_reply(happening.event, trip)
+            }
             _ => false,
         }
     }
 
-    fn answers(&self, event: u64, trip: &MessageSummary) -> bool {
+    fn is_heartbeat_reply(&self, event: u64, trip: &MessageSummary) -> bool {
         let agrees = trip.gist == Gist::Agrees && !trip.kind.is_request();
         agrees && self.last == Some((event, trip.to, trip.from))
     }
 }
 
+/// The numbers of messages that one server sent in one time bucket.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Counts {
-    /// Heartbeats, and answers to those.
+    /// Number of heartbeats and replies to heartbeats.
     pub routine: u32,
     pub others: u32,
     pub lost: u32,
@@ -46,90 +50,98 @@ impl Counts {
     }
 }
 
-/// How many messages each server sent in each cell of time.
+/// The number of messages that each server sent in each time bucket.
 ///
-/// There are at most [`Traffic::MOST`] cells; when there would be more, each two become one.
+/// There are at most [`Traffic::MAX_BUCKETS`] buckets. At that limit, adjacent buckets merge in pairs.
 #[derive(Clone, Debug)]
 pub struct Traffic {
-    /// By server, S1 first, and cell.
+    /// Counts indexed by server, S1 first, and then by bucket.
     servers: Vec<Vec<Counts>>,
-    /// The length of a cell in microseconds.
+    /// Length of a bucket, in microseconds.
     length: u64,
-    beats: HeartbeatDetector,
+    heartbeats: HeartbeatDetector,
 }
 
 impl Default for Traffic {
     fn default() -> Traffic {
-        Traffic { servers: Vec::new(), length: 50_000, beats: HeartbeatDetector::default() }
+        Traffic { servers: Vec::new(), length: 50_000, heartbeats: HeartbeatDetector::default() }
     }
 }
 
 impl Traffic {
-    /// More than a drawing has pixels.
-    pub const MOST: usize = 4_096;
+    /// Maximum number of time buckets, which exceeds a drawing's width in pixels.
+    pub const MAX_BUCKETS: usize = 4_096;
 
+    /// Counts the message that a happening sends or loses, if any.
     pub fn hear(&mut self, happening: &Happening) {
-        let routine = self.beats.hear(happening);
+        let routine = self.heartbeats.hear(happening);
         let (from, counts) = match &happening.what {
             HappeningKind::Sent(trip) if routine => (trip.from, Counts { routine: 1, ..Counts::default() }),
             HappeningKind::Sent(trip) => (trip.from, Counts { others: 1, ..Counts::default() }),
             HappeningKind::Lost { trip, .. } => (trip.from, Counts { lost: 1, ..Counts::default() }),
             _ => return,
         };
-        self.cell(from, happening.at).add(counts);
+        self.bucket_mut(from, happening.at).add(counts);
     }
 
-    fn cell(&mut self, server: ServerId, at: Micros) -> &mut Counts {
-        while at.0 / self.length >= Traffic::MOST as u64 {
+    fn bucket_mut(&mut self, server: ServerId, at: Micros) -> &mut Counts {
+        while at.0 / self.length >= Traffic::MAX_BUCKETS as u64 {
             self.length *= 2;
-            for cells in &mut self.servers {
-                *cells = cells.chunks(2).map(merged).collect();
+            for buckets in &mut self.servers {
+                *buckets = buckets.chunks(2).map(merged).collect();
             }
         }
         if self.servers.len() <= server.position() {
             self.servers.resize(server.position() + 1, Vec::new());
         }
-        let cells = &mut self.servers[server.position()];
-        // Below `MOST`.
-        let cell = (at.0 / self.length) as usize;
-        if cells.len() <= cell {
-            cells.resize(cell + 1, Counts::default());
+        let buckets = &mut self.servers[server.position()];
+        // Below `MAX_BUCKETS`, so the cast is lossless.
+        let bucket = (at.0 / self.length) as usize;
+        if buckets.len() <= bucket {
+            buckets.resize(bucket + 1, Counts::default());
         }
-        &mut cells[cell]
+        &mut buckets[bucket]
     }
 
+    /// Returns the length of a time bucket.
     #[must_use]
     pub fn length(&self) -> Micros {
         Micros(self.length)
     }
 
-    /// The start and counts of each of a server's cells that overlaps `from..=to`.
+    /// Returns the start time and the counts of each of a server's buckets that overlaps `from..=to`.
     pub fn of(&self, server: ServerId, from: Micros, to: Micros) -> impl Iterator<Item = (Micros, Counts)> {
-        let cells = self.servers.get(server.position()).map_or(&[][..], |cells| cells);
+        let buckets = self.servers.get(server.position()).map_or(&[][..], |buckets| buckets);
         let first = usize::try_from(from.0 / self.length).unwrap_or(usize::MAX);
-        let begins = |number: usize| Micros(number as u64 * self.length);
+        let start_of = |number: usize| Micros(number as u64 * self.length);
         let within =
-            cells.iter().enumerate().skip(first).map(move |(number, counts)| (begins(number), *counts));
+            buckets.iter().enumerate().skip(first).map(move |(number, counts)| (start_of(number), *counts));
         within.take_while(move |(at, _)| *at <= to)
     }
 
-    /// The whole cells before a moment, for a branch that leaves there.
+    /// Returns the complete buckets before `at`, for a branch that forks there.
     #[must_use]
     pub fn up_to(&self, at: Micros) -> Traffic {
-        let whole = usize::try_from(at.0 / self.length).unwrap_or(usize::MAX);
-        let before = |cells: &Vec<Counts>| cells.iter().take(whole).copied().collect();
+        let complete = usize::try_from(at.0 / self.length).unwrap_or(usize::MAX);
+        let before = |buckets: &Vec<Counts>| buckets.iter().take(complete).copied().collect();
         Traffic {
             servers: self.servers.iter().map(before).collect(),
             length: self.length,
-            beats: HeartbeatDetector::default(),
+            heartbeats: HeartbeatDetector::default(),
         }
     }
 }
 
-fn merged(cells: &[Counts]) -> Counts {
+fn merged(buckets: &[Counts]) -> Counts {
     let mut sum = Counts::default();
-    cells.iter().for_each(|cell| sum.add(*cell));
+    buckets.iter().for_each(|bucket| sum.add(*bucket));
     sum
+}
+
+// Names from earlier releases.
+impl Traffic {
+    #[doc(hidden)]
+    pub const MOST: usize = Self::MAX_BUCKETS;
 }
 
 #[cfg(test)]
@@ -138,11 +150,11 @@ mod tests {
     use raftglass_sim::{Setup, World};
 
     #[test]
-    fn cells_become_longer_and_nothing_is_lost() {
+    fn merging_buckets_preserves_the_total_count() {
         let mut world = World::new(Setup::new(3, 3)).expect("a world");
         let (mut traffic, mut last_number, mut sent) = (Traffic::default(), 0, 0_u64);
-        // Where everything happens a hundred times as late.
-        let mut hear = |world: &World, traffic: &mut Traffic| {
+        // Stretch time by a factor of 100, so that buckets must be merged.
+        let mut feed = |world: &World, traffic: &mut Traffic| {
             for happening in world.since(last_number) {
                 last_number = happening.number;
                 sent += u64::from(matches!(happening.what, HappeningKind::Sent(_)));
@@ -152,19 +164,21 @@ mod tests {
         };
         while world.now() < Micros::from_millis(8_000) {
             world.step();
-            hear(&world, &mut traffic);
+            feed(&world, &mut traffic);
         }
-        let sent = hear(&world, &mut traffic);
+        let sent = feed(&world, &mut traffic);
         let all = || ServerId::new(1).into_iter().chain(ServerId::new(2)).chain(ServerId::new(3));
         let count = |traffic: &Traffic| -> u64 {
-            let cells =
+            let buckets =
                 all().flat_map(|id| traffic.of(id, Micros::ZERO, Micros(u64::MAX)).collect::<Vec<_>>());
-            cells.map(|(_, counts)| u64::from(counts.routine + counts.others)).sum()
+            buckets.map(|(_, counts)| u64::from(counts.routine + counts.others)).sum()
         };
         assert_eq!(count(&traffic), sent);
-        assert!(traffic.length() > Micros::from_millis(100), "{} a cell", traffic.length());
-        assert!(all().all(|id| traffic.of(id, Micros::ZERO, Micros(u64::MAX)).count() <= Traffic::MOST));
-        // A branch has what was before it.
+        assert!(traffic.length() > Micros::from_millis(100), "{} per bucket", traffic.length());
+        assert!(
+            all().all(|id| traffic.of(id, Micros::ZERO, Micros(u64::MAX)).count() <= Traffic::MAX_BUCKETS)
+        );
+        // A branch inherits the earlier buckets.
         let half = Micros(world.now().0 * 50);
         let before = count(&traffic.up_to(half));
         assert!(before > sent / 3 && before < sent * 2 / 3, "{before} of {sent}");

@@ -2,17 +2,17 @@
 
 use raftglass_sim::Micros;
 
-/// The part of a run that the strip shows.
+/// A visible range of virtual time, on the timeline strip or in the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Window {
     pub from: Micros,
-    /// After `from`.
+    /// End of the range, later than `from`.
     pub to: Micros,
 }
 
-/// Lengths at which the whole run's window stops on its way, in tenths of a power of ten: it grows rarely, and never by
-/// more than a half.
-const ROUND: [u64; 8] = [10, 15, 20, 30, 40, 50, 60, 80];
+/// Round lengths for the whole run's window, in tenths of a power of ten. The window grows rarely, and by at
+/// most half at a time.
+const ROUND_LENGTHS: [u64; 8] = [10, 15, 20, 30, 40, 50, 60, 80];
 
 impl Default for Window {
     fn default() -> Window {
@@ -21,18 +21,19 @@ impl Default for Window {
 }
 
 impl Window {
-    /// The shortest length: where events stand apart.
-    pub const SHORTEST: Micros = Micros::from_millis(10);
-    /// The length of the window of a run that has just begun.
-    const FIRST: u64 = 1_000_000;
-    /// The least distance of two lines of the scale, in CSS pixels.
-    const LINES_APART: f64 = 84.0;
+    /// Minimum length of a window, at which individual events are distinguishable.
+    pub const MIN_LENGTH: Micros = Micros::from_millis(10);
+    /// Length of the window for a run that has just begun, in microseconds.
+    const INITIAL_LENGTH: u64 = 1_000_000;
+    /// Minimum distance between two axis ticks, in CSS pixels.
+    const MIN_TICK_GAP: f64 = 84.0;
 
-    /// The window of a whole run which has come so far: from its beginning to a round moment a little later.
+    /// Returns the window for a whole run that ends at `end`: from its start to a round time slightly after
+    /// `end`.
     #[must_use]
     pub fn whole(end: Micros) -> Window {
-        let wanted = end.0.saturating_add(end.0 / 50).max(Window::FIRST);
-        let to = round_up(wanted, &ROUND, Window::FIRST / 10);
+        let wanted = end.0.saturating_add(end.0 / 50).max(Window::INITIAL_LENGTH);
+        let to = round_up(wanted, &ROUND_LENGTHS, Window::INITIAL_LENGTH / 10);
         Window { from: Micros::ZERO, to: Micros(to) }
     }
 
@@ -41,39 +42,42 @@ impl Window {
         self.to.since(self.from)
     }
 
-    /// The x of a moment on a strip of this width; outside the strip if the moment is not visible.
+    /// Returns the x coordinate of a time on a strip of the given width. It lies outside the strip if the
+    /// time is not visible.
     #[must_use]
     pub fn x(&self, at: Micros, width: f64) -> f64 {
         // Exact below 2^53 µs, which is 285 years.
         (at.0 as f64 - self.from.0 as f64) / self.length().0.max(1) as f64 * width
     }
 
-    /// The moment at `x` on a strip of this width, clamped to the window.
+    /// Returns the time at `x` on a strip of the given width, clamped to the window.
     #[must_use]
     pub fn at(&self, x: f64, width: f64) -> Micros {
         let share = if width > 0.0 { (x / width).clamp(0.0, 1.0) } else { 0.0 };
-        // Not negative and not above the length.
+        // The product is between 0 and the length, so it fits in a u64.
         self.from.plus(Micros((share * self.length().0 as f64).round() as u64))
     }
 
+    /// Returns whether the window contains the given time.
     #[must_use]
     pub fn shows(&self, at: Micros) -> bool {
         (self.from..=self.to).contains(&at)
     }
 
-    /// Zooms to `percent` of the length, keeping `about` in its place; within `whole`, and not shorter than
-    /// [`Window::SHORTEST`].
+    /// Returns the window zoomed to `percent` of its length, keeping the time `anchor` at its position. The
+    /// result lies within `whole` and is at least [`Window::MIN_LENGTH`] long.
     #[must_use]
-    pub fn scaled(&self, percent: u64, about: Micros, whole: Window) -> Window {
-        let about = about.clamp(self.from, self.to);
-        let length = (self.length().0.saturating_mul(percent) / 100).max(Window::SHORTEST.0);
-        let before = u128::from(about.since(self.from).0) * u128::from(length);
-        // A share of `length`, so within a u64.
+    pub fn scaled(&self, percent: u64, anchor: Micros, whole: Window) -> Window {
+        let anchor = anchor.clamp(self.from, self.to);
+        let length = (self.length().0.saturating_mul(percent) / 100).max(Window::MIN_LENGTH.0);
+        let before = u128::from(anchor.since(self.from).0) * u128::from(length);
+        // A fraction of `length`, so it fits in a u64.
         let before = (before / u128::from(self.length().0.max(1))) as u64;
-        Window::of_length(Micros(length), Micros(about.0.saturating_sub(before)), whole)
+        Window::of_length(Micros(length), Micros(anchor.0.saturating_sub(before)), whole)
     }
 
-    /// Scrolls so that a moment is visible, a quarter from the edge when it has to move.
+    /// Returns the window scrolled so that `at` is visible. If it has to move, `at` ends up a quarter of the
+    /// length from the edge.
     #[must_use]
     pub fn following(&self, at: Micros, whole: Window) -> Window {
         if self.shows(at) {
@@ -84,7 +88,8 @@ impl Window {
         Window::of_length(self.length(), Micros(at.0.saturating_sub(ahead)), whole)
     }
 
-    /// A window of this length that begins here if the whole one lets it.
+    /// Returns a window of the given length that starts at `from`, shifted or shortened to fit within
+    /// `whole`.
     fn of_length(length: Micros, from: Micros, whole: Window) -> Window {
         let length = length.min(whole.length());
         let latest = Micros(whole.to.0.saturating_sub(length.0));
@@ -92,27 +97,34 @@ impl Window {
         Window { from, to: from.plus(length) }
     }
 
-    /// The axis ticks on a strip of this width: round times, far enough apart for labels.
+    /// Returns the times of the axis ticks on a strip of the given width: round times, far enough apart for
+    /// labels.
     #[must_use]
     pub fn scale(&self, width: f64) -> Vec<Micros> {
-        let most = (width / Window::LINES_APART).floor().max(1.0);
-        // At least one line, so at most the length.
-        let least = (self.length().0 as f64 / most).ceil() as u64;
-        let step = round_up(least, &[1, 2, 5], 1);
+        let max_ticks = (width / Window::MIN_TICK_GAP).floor().max(1.0);
+        // There is at least one tick, so the step is at most the length.
+        let min_step = (self.length().0 as f64 / max_ticks).ceil() as u64;
+        let step = round_up(min_step, &[1, 2, 5], 1);
         let first = self.from.0.div_ceil(step);
         (first..=self.to.0 / step).map(|number| Micros(number * step)).collect()
     }
 }
 
-/// The first of `steps` times `power`, ten times `power`, and so on, that is at least `least`.
-fn round_up(least: u64, steps: &[u64], mut power: u64) -> u64 {
+/// Returns the smallest number that is at least `min` and equals one of `steps` times `power` times a power
+/// of ten.
+fn round_up(min: u64, steps: &[u64], mut power: u64) -> u64 {
     loop {
-        if let Some(round) = steps.iter().map(|step| step.saturating_mul(power)).find(|round| *round >= least)
-        {
+        if let Some(round) = steps.iter().map(|step| step.saturating_mul(power)).find(|round| *round >= min) {
             return round;
         }
         power = power.saturating_mul(10);
     }
+}
+
+// Names from earlier releases.
+impl Window {
+    #[doc(hidden)]
+    pub const SHORTEST: Micros = Self::MIN_LENGTH;
 }
 
 #[cfg(test)]
@@ -124,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn the_whole_run_is_in_sight_and_its_window_grows_seldom() {
+    fn whole_window_shows_the_run_and_grows_rarely() {
         let mut windows = vec![Window::whole(Micros::ZERO)];
         for millis in 0..3_600_000_u64 / 50 {
             let end = Micros::from_millis(millis * 50);
@@ -148,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn places_and_moments_are_the_same_both_ways() {
+    fn pixels_and_times_round_trip() {
         let strip = window(250_000, 1_250_000);
         for x in [0.0, 1.0, 333.0, 799.5, 800.0] {
             assert!((strip.x(strip.at(x, 800.0), 800.0) - x).abs() < 0.001, "{x}");
@@ -160,38 +172,38 @@ mod tests {
     }
 
     #[test]
-    fn a_nearer_look_keeps_the_moment_under_the_pointer() {
+    fn zoom_keeps_its_anchor_in_place() {
         let whole = Window::whole(Micros(60_000_000));
-        let about = Micros(23_000_000);
-        let mut near = whole;
+        let anchor = Micros(23_000_000);
+        let mut zoomed = whole;
         for _ in 0..10 {
-            let x = near.x(about, 1000.0);
-            near = near.scaled(70, about, whole);
-            assert!((near.x(about, 1000.0) - x).abs() < 0.1, "{near:?}");
+            let x = zoomed.x(anchor, 1000.0);
+            zoomed = zoomed.scaled(70, anchor, whole);
+            assert!((zoomed.x(anchor, 1000.0) - x).abs() < 0.1, "{zoomed:?}");
         }
         for _ in 0..100 {
-            near = near.scaled(70, about, whole);
+            zoomed = zoomed.scaled(70, anchor, whole);
         }
-        assert_eq!(near.length(), Window::SHORTEST);
+        assert_eq!(zoomed.length(), Window::MIN_LENGTH);
         for _ in 0..100 {
-            near = near.scaled(143, about, whole);
+            zoomed = zoomed.scaled(143, anchor, whole);
         }
-        assert_eq!(near, whole);
+        assert_eq!(zoomed, whole);
     }
 
     #[test]
-    fn a_nearer_look_follows_the_playhead() {
+    fn zoomed_window_follows_the_playhead() {
         let whole = Window::whole(Micros(10_000_000));
-        let near = window(1_000_000, 2_000_000);
-        assert_eq!(near.following(Micros(1_500_000), whole), near);
-        assert_eq!(near.following(Micros(2_100_000), whole), window(1_350_000, 2_350_000));
-        assert_eq!(near.following(Micros(100_000), whole), window(0, 1_000_000));
-        let last = near.following(whole.to, whole);
-        assert_eq!((last.to, last.length()), (whole.to, near.length()));
+        let zoomed = window(1_000_000, 2_000_000);
+        assert_eq!(zoomed.following(Micros(1_500_000), whole), zoomed);
+        assert_eq!(zoomed.following(Micros(2_100_000), whole), window(1_350_000, 2_350_000));
+        assert_eq!(zoomed.following(Micros(100_000), whole), window(0, 1_000_000));
+        let last = zoomed.following(whole.to, whole);
+        assert_eq!((last.to, last.length()), (whole.to, zoomed.length()));
     }
 
     #[test]
-    fn the_scale_has_round_moments_with_room_between_them() {
+    fn ticks_are_round_and_far_enough_apart() {
         for (window, width) in [
             (window(0, 1_000_000), 400.0),
             (window(0, 3_600_000_000), 1200.0),
@@ -200,7 +212,7 @@ mod tests {
             let lines = window.scale(width);
             assert!(!lines.is_empty(), "{window:?}");
             for (one, next) in lines.iter().zip(&lines[1..]) {
-                assert!(window.x(*next, width) - window.x(*one, width) >= Window::LINES_APART - 0.01);
+                assert!(window.x(*next, width) - window.x(*one, width) >= Window::MIN_TICK_GAP - 0.01);
             }
             assert!(lines.iter().all(|line| window.shows(*line)));
         }

@@ -1,7 +1,7 @@
 //! Highlights a violation's servers and log entries with CSS classes, so that the stage and the logs need not know of it.
 
 use raftglass_raft::{Index, ServerId};
-use raftglass_view::panels::invariants::promises::Highlight;
+use raftglass_view::panels::invariants::safety_status::Highlight;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element};
 

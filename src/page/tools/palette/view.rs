@@ -173,7 +173,7 @@ impl PaletteView {
         let (class, sentence) = match self.palette.error() {
             _ if fresh && result.failed => ("pal-said failed", result.sentence.to_string()),
             _ if fresh && !result.sentence.is_empty() => ("pal-said holds", result.sentence.to_string()),
-            Some(_) if self.palette.is_no_line() => {
+            Some(_) if self.palette.is_search_query() => {
                 ("pal-said failed", text::nothing_found(self.palette.line().0.trim()))
             }
             Some(error) => ("pal-said failed", text::in_column(error.error.column, &words::mistake(error))),
@@ -190,7 +190,7 @@ impl PaletteView {
     }
 
     fn marked_mistake(&self) -> Html {
-        let error = self.palette.error().filter(|_| !self.palette.is_no_line());
+        let error = self.palette.error().filter(|_| !self.palette.is_search_query());
         let Some(error) = error else { return Html::default() };
         let (line, column) = (self.palette.line().0, error.error.column);
         let before: String = line.chars().take(column - 1).collect();

@@ -6,24 +6,27 @@ use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{Milestone, World};
 use raftglass_text as text;
 
+/// The inspector's view of a log entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EntryDetail {
     pub quorum: Quorum,
     pub command: String,
     /// Whether the leader has a different entry at this index.
     pub conflicts: bool,
-    /// Who has proposed it, and when; `None` if it was on a disk before the run, or was put there.
+    /// The server at which the entry was proposed, and the time. `None` if the entry was on a disk before the
+    /// run, or was edited into one.
     pub proposed: Option<Milestone>,
-    /// Who has committed it first, and when.
+    /// The server that committed the entry first, and the time.
     pub committed: Option<Milestone>,
-    /// The status of the client's request for it.
+    /// Status text of the client request that created the entry.
     pub request: Option<String>,
     /// The last index of the server's log.
     pub last: Index,
 }
 
 impl EntryDetail {
-    /// `None` if the server has no entry at this index.
+    /// Builds the view of the entry at `index` in the log of `server`. Returns `None` if there is no such
+    /// entry.
     #[must_use]
     pub fn new(world: &World, logs: &[LogView], server: ServerId, index: Index) -> Option<EntryDetail> {
         let view = logs.iter().find(|view| view.id == server)?;
@@ -41,19 +44,20 @@ impl EntryDetail {
         })
     }
 
-    /// Whether any server knows, or once knew, that it is committed.
+    /// Returns whether any server has ever marked the entry as committed.
     #[must_use]
     pub fn is_committed(&self) -> bool {
         self.committed.is_some() || !self.quorum.committed.is_empty()
     }
 
-    /// Whether it is committed but all servers that knew have restarted.
+    /// Returns whether the entry is committed but no server's commit index covers it, for example after
+    /// restarts.
     #[must_use]
     pub fn is_forgotten(&self) -> bool {
         self.committed.is_some() && self.quorum.committed.is_empty()
     }
 
-    /// For each server: what it has at this index, and whether it knows that the entry is committed.
+    /// Returns, for each server, the presence of the entry and whether the server has marked it as committed.
     pub fn rows(&self) -> impl Iterator<Item = (ServerId, EntryPresence, bool)> {
         let committed = self.quorum.committed;
         self.quorum.holds.iter().map(move |(server, holds)| (*server, *holds, committed.contains(*server)))
@@ -67,7 +71,7 @@ mod tests {
     use raftglass_sim::{Action, Micros, Place, ReplayEnd, Setup};
 
     #[test]
-    fn an_entry_tells_who_has_it_and_what_became_of_its_request() {
+    fn shows_replication_and_request_status() {
         let mut world = World::new(Setup::new(7, 5)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
         let (server, _) = views::leader(&world).expect("a leader");
@@ -80,18 +84,20 @@ mod tests {
         };
         let fresh = detail(&world);
         assert_eq!((fresh.command.as_str(), fresh.quorum.at(server)), ("set x 5", EntryPresence::InMemory));
-        let asked = Milestone { at: world.now(), by: server };
-        assert_eq!((fresh.proposed, fresh.committed, fresh.is_committed()), (Some(asked), None, false));
+        let proposed = Milestone { at: world.now(), by: server };
+        assert_eq!((fresh.proposed, fresh.committed, fresh.is_committed()), (Some(proposed), None, false));
         assert!(!fresh.quorum.is_reached());
         world.advance_to(Micros::from_millis(1_040));
         let later = detail(&world);
         assert!(later.quorum.is_reached() && later.quorum.committed.contains(server));
-        assert!(later.committed.is_some_and(|committed| committed.by == server && committed.at > asked.at));
+        assert!(
+            later.committed.is_some_and(|committed| committed.by == server && committed.at > proposed.at)
+        );
         assert!(later.request.is_some_and(|request| request.contains("ok")));
     }
 
     #[test]
-    fn when_an_entry_was_committed_is_known_for_good() {
+    fn commit_time_survives_restarts_and_replay() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
         let (server, _) = views::leader(&world).expect("a leader");
@@ -103,17 +109,17 @@ mod tests {
         };
         let before = detail(&world);
         assert!(before.committed.is_some());
-        // Long after the world has forgotten what happened, and with nobody who knows it.
+        // Long after the recent happenings were evicted, and with every commit index reset.
         world.advance_to(Micros::from_millis(60_000));
         world.act(Action::ReloadAll).expect("it can be reloaded");
         let after = detail(&world);
         assert_eq!((after.proposed, after.committed), (before.proposed, before.committed));
         assert!(after.quorum.committed.is_empty() && after.is_committed() && after.is_forgotten());
-        let mut again = World::new(Setup::new(7, 3)).expect("a world");
+        let mut replayed = World::new(Setup::new(7, 3)).expect("a world");
         world
             .record()
-            .advance_world(&mut again, ReplayEnd::Place(Place::of(&world)), u64::MAX)
+            .advance_world(&mut replayed, ReplayEnd::Place(Place::of(&world)), u64::MAX)
             .expect("it is its record");
-        assert_eq!(detail(&again), after, "a replay knows it, too");
+        assert_eq!(detail(&replayed), after, "a replay gives the same details");
     }
 }

@@ -5,21 +5,22 @@ use raftglass_raft::Index;
 use raftglass_text as text;
 use std::rc::Rc;
 
-/// How many pairs the page shows of a server.
-const SHOWN: usize = 50;
+/// Maximum number of pairs shown per server.
+const MAX_PAIRS: usize = 50;
 
-/// How many of them fit beside the logs.
-const BRIEF: usize = 8;
+/// Maximum number of pairs in the summary beside the logs.
+const MAX_SUMMARY_PAIRS: usize = 8;
 
+/// A snapshot of the first pairs in a server's key-value store.
 #[derive(Clone, Debug)]
 pub struct KvView {
-    /// The cache key: the server's incarnation and lastApplied. The same entries make the same state.
+    /// The cache key: the server's incarnation and lastApplied, which together determine the state.
     key: (u32, Index),
-    /// The first `SHOWN` pairs, in the order of their keys.
+    /// The first `MAX_PAIRS` pairs, sorted by key.
     pub pairs: Rc<[(String, String)]>,
     /// The number of pairs in the store.
     pub count: usize,
-    /// The first of them, in a line.
+    /// One-line summary of the first few pairs.
     pub summary: Rc<str>,
 }
 
@@ -30,30 +31,30 @@ impl PartialEq for KvView {
 }
 
 impl KvView {
-    /// `store` is `None` for a stopped server.
+    /// Builds the view of a server's store. `store` is `None` for a stopped server.
     #[must_use]
     pub fn new(incarnation: u32, store: Option<&KvStore>) -> KvView {
         let pairs: Rc<[(String, String)]> = store
             .into_iter()
             .flat_map(KvStore::pairs)
-            .take(SHOWN)
+            .take(MAX_PAIRS)
             .map(|(key, value)| (key.to_string(), value.to_string()))
             .collect();
         KvView {
             key: KvView::key(incarnation, store),
             count: store.map_or(0, |store| store.pairs().len()),
-            summary: text::pairs_in_short(pairs.iter().take(BRIEF)).into(),
+            summary: text::pairs_in_short(pairs.iter().take(MAX_SUMMARY_PAIRS)).into(),
             pairs,
         }
     }
 
-    /// Whether it has applied more than the no-op of the first election.
+    /// Returns whether the server has applied more than the no-op of the first election.
     #[must_use]
     pub fn has_applied(&self) -> bool {
         self.count > 0 || self.key.1 > Index(1)
     }
 
-    /// Whether the view is still up to date.
+    /// Returns whether the view is still up to date for the given incarnation and store.
     #[must_use]
     pub fn is_of(&self, incarnation: u32, store: Option<&KvStore>) -> bool {
         self.key == KvView::key(incarnation, store)

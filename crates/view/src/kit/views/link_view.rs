@@ -4,15 +4,15 @@ use raftglass_raft::ServerId;
 use raftglass_sim::{Action, Span, World};
 use raftglass_text as text;
 
-/// One direction of a link.
+/// The state of one direction of a network link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkState {
-    /// Messages arrive, unless the network loses them by chance.
+    /// Healthy: messages arrive, apart from random loss.
     Whole,
-    /// With this extra latency.
+    /// Messages arrive with this extra latency.
     Slow(Span),
     Cut,
-    /// One of its ends is disconnected: nothing arrives.
+    /// One end of the link is disconnected, so no message arrives.
     Apart,
 }
 
@@ -22,16 +22,16 @@ pub const SLOW: Span = Span::millis(50, 100);
 impl LinkState {
     #[must_use]
     pub fn of(world: &World, from: ServerId, to: ServerId) -> LinkState {
-        let apart = world.disconnected();
+        let disconnected = world.disconnected();
         match world.extra_latency(from, to) {
             _ if world.cut(from, to) => LinkState::Cut,
-            _ if apart.contains(from) || apart.contains(to) => LinkState::Apart,
+            _ if disconnected.contains(from) || disconnected.contains(to) => LinkState::Apart,
             Span::NONE => LinkState::Whole,
             extra => LinkState::Slow(extra),
         }
     }
 
-    /// The state as a sentence, for tooltips and accessible names.
+    /// Returns the state as a sentence, for tooltips and accessible names.
     #[must_use]
     pub fn description(self, from: ServerId, to: ServerId) -> String {
         let state = match self {
@@ -43,7 +43,7 @@ impl LinkState {
         text::link_direction_state(from, to, &state)
     }
 
-    /// The actions that heal it; none if it is whole or an end is disconnected.
+    /// Returns the actions that heal this direction: none if it is healthy or an end is disconnected.
     #[must_use]
     pub fn healed(self, from: ServerId, to: ServerId) -> Vec<Action> {
         match self {
@@ -52,12 +52,13 @@ impl LinkState {
         }
     }
 
+    /// Returns the actions that cut this direction: none if it is already cut.
     #[must_use]
     pub fn cut(self, from: ServerId, to: ServerId) -> Vec<Action> {
         if self == LinkState::Cut { Vec::new() } else { vec![Action::Cut { from, to }] }
     }
 
-    /// The actions that make it slow and not cut.
+    /// Returns the actions that make this direction slow, healing it first if it is cut.
     #[must_use]
     pub fn slowed(self, from: ServerId, to: ServerId) -> Vec<Action> {
         let slow = Action::SlowLink { from, to, extra: SLOW };
@@ -68,7 +69,7 @@ impl LinkState {
         }
     }
 
-    /// The actions of a click, which cycles through whole, cut and slow.
+    /// Returns the actions for a click, which cycles through healthy, cut and slow.
     #[must_use]
     pub fn next(self, from: ServerId, to: ServerId) -> Vec<Action> {
         match self {
@@ -78,7 +79,7 @@ impl LinkState {
         }
     }
 
-    /// The CSS class.
+    /// Returns the CSS class for the state.
     #[must_use]
     pub fn class(self) -> &'static str {
         match self {
@@ -90,20 +91,20 @@ impl LinkState {
     }
 }
 
-/// A link in both its directions.
+/// The state of both directions of a network link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LinkView {
-    /// The end with the lower number.
+    /// The server with the lower number.
     pub one: ServerId,
     pub other: ServerId,
-    /// From `one` to `other`.
+    /// State of the direction from `one` to `other`.
     pub there: LinkState,
-    /// From `other` to `one`.
+    /// State of the direction from `other` to `one`.
     pub back: LinkState,
 }
 
 impl LinkView {
-    /// The link between two servers, whichever is named first.
+    /// Returns the link between two servers, given in either order.
     #[must_use]
     pub fn between(world: &World, one: ServerId, other: ServerId) -> LinkView {
         let (one, other) = (one.min(other), one.max(other));
@@ -131,28 +132,32 @@ mod tests {
     }
 
     #[test]
-    fn going_through_the_states_of_a_direction_comes_back_to_a_whole_one() {
+    fn clicks_cycle_through_cut_slow_and_healthy() {
         let mut world = World::new(Setup::new(1, 3)).expect("a usual setup");
         let (from, to) = (id(1), id(3));
         let mut seen = Vec::new();
         for _ in 0..3 {
-            let way = LinkState::of(&world, from, to);
-            for action in way.next(from, to) {
+            let state = LinkState::of(&world, from, to);
+            for action in state.next(from, to) {
                 world.act(action).expect("possible");
             }
             seen.push(LinkState::of(&world, from, to));
-            assert_eq!(LinkState::of(&world, to, from), LinkState::Whole, "the other direction is another");
+            assert_eq!(
+                LinkState::of(&world, to, from),
+                LinkState::Whole,
+                "the other direction is unaffected"
+            );
         }
         assert_eq!(seen, [LinkState::Cut, LinkState::Slow(SLOW), LinkState::Whole]);
     }
 
     #[test]
-    fn a_world_has_a_link_between_each_two_servers() {
+    fn every_pair_of_servers_has_a_link() {
         let mut world = World::new(Setup::new(1, 5)).expect("a usual setup");
         assert_eq!(LinkView::all(&world).len(), 10);
         world.act(Action::Disconnect { server: id(2) }).expect("possible");
-        let apart = LinkView::all(&world).iter().filter(|link| link.there == LinkState::Apart).count();
-        assert_eq!(apart, 4);
+        let disconnected = LinkView::all(&world).iter().filter(|link| link.there == LinkState::Apart).count();
+        assert_eq!(disconnected, 4);
         let link = LinkView::between(&world, id(4), id(2));
         assert_eq!((link.one, link.other, link.back), (id(2), id(4), LinkState::Apart));
     }

@@ -10,37 +10,40 @@ pub struct Marks {
     pub matched: Index,
 }
 
-/// How safe an entry is.
+/// The durability and commit status of a log entry on one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EntryState {
-    /// This server knows that it is committed.
+    /// The server's commit index covers the entry.
     Committed,
     OnDisk,
-    /// A crash of this server would lose it.
+    /// The entry is not yet on disk, so a crash of the server would lose it.
     InMemory,
-    /// A trace does not show whether it is on disk.
+    /// The entry is from a trace, which does not show whether it is on disk.
     InLog,
 }
 
+/// A server's log, with the indexes that the logs panel marks in it.
 #[derive(Clone, Debug)]
 pub struct LogView {
     pub id: ServerId,
-    /// How often the server has started: its disk may be edited between two starts.
+    /// Number of times the server has started. Its disk may be edited between two starts.
     pub incarnation: u32,
-    /// Shared with the server; for a stopped server, the log on its disk.
+    /// The log, which shares its entries with the server's. For a stopped server, the log on its disk.
     pub log: Log,
     pub commit_index: Index,
     /// The last index on disk; `None` in a trace.
     pub on_disk: Option<Index>,
     pub last_applied: Index,
-    /// Up to where it equals the leader's log; all of it without a leader.
+    /// Last index up to which the log equals the leader's; the log's last index if there is no leader.
     pub agrees: Index,
-    /// `None` for the leader itself, and without a leader.
+    /// The leader's nextIndex and matchIndex for this server. `None` for the leader itself, and if there is
+    /// no leader.
     pub marks: Option<Marks>,
 }
 
 impl PartialEq for LogView {
-    /// The last entry stands for the log (Log Matching, Figure 3), so a comparison costs the same at any length.
+    /// Compares logs by their last entry only (Log Matching, Figure 3), so that the cost is independent of
+    /// their length.
     fn eq(&self, other: &LogView) -> bool {
         let key = |view: &LogView| {
             let marks = (view.commit_index, view.last_applied, view.marks);
@@ -51,12 +54,12 @@ impl PartialEq for LogView {
 }
 
 impl LogView {
-    /// `leader` is the cluster's leader, with whose log this one is compared.
+    /// Builds the view of a server's log, comparing it with the log of `leader`.
     #[must_use]
     pub fn new(server: &Server, world: &World, leader: Option<ServerId>) -> LogView {
         let durable = server.disk().durable().log();
         let log = server.raft().map_or(durable, |raft| raft.log());
-        let leading = leader.and_then(|leader| world.server(leader)?.raft());
+        let leader_raft = leader.and_then(|leader| world.server(leader)?.raft());
         LogView {
             id: server.id(),
             incarnation: server.incarnation(),
@@ -64,10 +67,10 @@ impl LogView {
             commit_index: server.raft().map_or(Index::ZERO, |raft| raft.commit_index()),
             last_applied: server.raft().map_or(Index::ZERO, |raft| raft.last_applied()),
             on_disk: Some(common_prefix(log, server.disk().durable_after_crash().log())),
-            agrees: leading.map_or(log.last_index(), |leading| common_prefix(log, leading.log())),
-            marks: leading
+            agrees: leader_raft.map_or(log.last_index(), |leader_raft| common_prefix(log, leader_raft.log())),
+            marks: leader_raft
                 .filter(|_| leader != Some(server.id()))
-                .and_then(|leading| marks(leading, server.id())),
+                .and_then(|leader_raft| marks(leader_raft, server.id())),
         }
     }
 
@@ -76,7 +79,8 @@ impl LogView {
         self.log.last()
     }
 
-    /// Whether the entry at `index` is not the leader's: it will be deleted, unless another leader comes.
+    /// Returns whether the entry at `index` is missing from the leader's log. Such an entry will be deleted
+    /// unless the leader changes.
     #[must_use]
     pub fn conflicts(&self, index: Index) -> bool {
         index > self.agrees && index <= self.last().index
@@ -93,15 +97,15 @@ impl LogView {
     }
 }
 
-/// `None` unless `raft` is a leader.
+/// Returns the nextIndex and matchIndex for `follower`, or `None` unless `raft` is a leader.
 pub(super) fn marks(raft: &Raft, follower: ServerId) -> Option<Marks> {
     let Role::Leader(leader) = raft.role() else { return None };
     let progress = leader.progress(follower)?;
     Some(Marks { next: progress.next_index(), matched: progress.match_index() })
 }
 
-/// The last index up to which two logs are equal: where an index and its term are equal, so is everything before
-/// (Log Matching).
+/// Returns the last index up to which two logs are equal. Uses binary search: if the terms at an index are
+/// equal, so are all earlier entries (Log Matching).
 #[must_use]
 pub fn common_prefix(one: &Log, other: &Log) -> Index {
     let equal = |index: u64| one.term_at(Index(index)) == other.term_at(Index(index));
@@ -117,7 +121,7 @@ pub fn common_prefix(one: &Log, other: &Log) -> Index {
     Index(same)
 }
 
-/// The number of a term's colour: eight colours repeat, and term 0 has a ninth.
+/// Returns the number of a term's colour. Eight colours repeat, and term 0 has a ninth.
 #[must_use]
 pub fn term_colour(term: Term) -> u64 {
     if term == Term::ZERO { 8 } else { term.0 % 8 }

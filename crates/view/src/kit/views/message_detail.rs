@@ -1,24 +1,26 @@
 //! The view model of a message in the inspector. It stays selected after it has arrived or was lost.
 
-use super::expected::Expected;
+use super::dry_run::Expected;
 use raftglass_sim::{HappeningKind, InFlight, MessageId, World};
 use raftglass_text as text;
 
+/// The inspector's view of a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MessageDetail {
     pub id: MessageId,
     pub title: &'static str,
-    /// Its sender and receiver.
+    /// Names of the sender and the receiver.
     pub ends: (String, String),
-    /// Its fields by the paper's names.
+    /// The message's fields, under their names in the paper.
     pub fields: Vec<(&'static str, String)>,
     pub size: String,
-    /// Its progress, or whether it has arrived or was lost.
+    /// Status text: the message's progress, or that it has arrived or was lost.
     pub journey: String,
     pub in_flight: bool,
-    /// Whether the user has paused it.
+    /// Whether the user is holding the message in the network.
     pub held: bool,
-    /// `None` if it is not in flight, or its receiver does not run.
+    /// The receiver's predicted reaction. `None` if the message is no longer in flight or the receiver is not
+    /// running.
     pub expected: Option<Expected>,
 }
 
@@ -39,7 +41,7 @@ impl MessageDetail {
         }
     }
 
-    /// The view after a refresh.
+    /// Returns a copy of the view, updated to the current state of `world`.
     #[must_use]
     pub fn followed(&self, world: &World) -> MessageDetail {
         if let Some(flight) = world.in_flight().find(|flight| flight.id == self.id) {

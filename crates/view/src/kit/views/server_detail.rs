@@ -8,17 +8,18 @@ use raftglass_sim::{HappeningKind, Micros, Server, State, World};
 use raftglass_text::{self as text, Label};
 use std::sync::Arc;
 
-/// A row of the state table.
+/// A row of the inspector's state table: one variable's value in memory and on disk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MemoryAndDisk {
     pub name: Label,
-    /// `None` for a stopped server.
+    /// Value in memory; `None` for a stopped server.
     pub memory: Option<String>,
-    /// `None` for volatile state.
+    /// Value on disk; `None` for volatile state.
     pub disk: Option<String>,
 }
 
 impl MemoryAndDisk {
+    /// Returns whether the values in memory and on disk both exist and differ.
     #[must_use]
     pub fn differs(&self) -> bool {
         matches!((&self.memory, &self.disk), (Some(memory), Some(disk)) if memory != disk)
@@ -39,37 +40,40 @@ pub struct FollowerLine {
     pub next: u64,
     pub matched: u64,
     pub replication: Replication,
-    /// How many AppendEntries are in flight to it, and how many entries they carry.
+    /// Number of AppendEntries messages in flight to the follower, and the total number of entries in them.
     pub on_the_way: (usize, usize),
-    /// The time since its last message reached the leader, if that is among the recent happenings.
+    /// Time since the leader last received a message from the follower, if that is among the recent
+    /// happenings.
     pub heard: Option<Micros>,
 }
 
+/// The inspector's view of a server.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ServerDetail {
     pub view: ServerView,
-    /// Why it does not run.
+    /// The reason why the server is stopped; `None` while it is running.
     pub stopped: Option<String>,
-    /// Figure 2's state.
+    /// The state variables of Figure 2.
     pub lines: Vec<MemoryAndDisk>,
     pub timer: Option<String>,
     pub writes: Vec<String>,
-    /// The messages that wait for those writes.
+    /// Descriptions of the outgoing messages that wait for pending disk writes.
     pub waiting: Vec<String>,
     pub followers: Vec<FollowerLine>,
     pub state: KvView,
-    /// The cells of its disk that matter most: the first, and the last block of the log.
+    /// The most relevant cells of the disk: the first one, and the last block of the log.
     pub cells: Vec<Cell>,
-    /// The number of all cells.
+    /// Total number of cells on the disk.
     pub cell_count: usize,
     pub buttons: Vec<ActionButton>,
     pub others: Vec<ServerId>,
-    /// The status of the last read from it.
+    /// Status text of the latest read request to the server.
     pub read: Option<String>,
 }
 
 impl ServerDetail {
-    /// `view` and `state` are passed in since other parts of the page have them already.
+    /// Builds the inspector's view of `server`. `view` and `state` are passed in because other parts of the
+    /// page have already computed them.
     #[must_use]
     pub fn new(server: &Server, world: &World, view: ServerView, state: KvView) -> ServerDetail {
         let now = world.now();
@@ -80,7 +84,7 @@ impl ServerDetail {
                 State::Running(_) => None,
                 State::Stopped(reason) => Some(text::stop_reason(reason)),
             },
-            lines: lines(server),
+            lines: state_rows(server),
             timer: timer(server, now),
             writes: writes
                 .map(|write| text::write_under_way(&write.write.id(), write.done.since(now)))
@@ -110,11 +114,11 @@ impl ServerDetail {
 fn cells(server: &Server) -> Vec<Cell> {
     let all = server.disk().cells().iter();
     let last = all.len().saturating_sub(1);
-    let shown = all.enumerate().filter(|(place, _)| *place == 0 || *place == last);
+    let shown = all.enumerate().filter(|(index, _)| *index == 0 || *index == last);
     shown.map(|(_, (key, text))| Cell { key: key.to_string(), text: text.clone() }).collect()
 }
 
-fn lines(server: &Server) -> Vec<MemoryAndDisk> {
+fn state_rows(server: &Server) -> Vec<MemoryAndDisk> {
     use text::figure2 as name;
     let disk = server.disk().durable();
     let raft = server.raft();
@@ -149,25 +153,25 @@ fn followers(server: &Server, world: &World) -> Vec<FollowerLine> {
                 next: progress.next_index().0,
                 matched: progress.match_index().0,
                 replication: progress.replication(),
-                on_the_way: on_the_way(world, server.id(), id),
-                heard: heard(world, server.id(), id),
+                on_the_way: appends_in_flight(world, server.id(), id),
+                heard: time_since_last_message(world, server.id(), id),
             })
         })
         .collect()
 }
 
-fn on_the_way(world: &World, leader: ServerId, follower: ServerId) -> (usize, usize) {
+fn appends_in_flight(world: &World, leader: ServerId, follower: ServerId) -> (usize, usize) {
     let carried =
         world.in_flight().filter(|flight| (flight.message.from, flight.message.to) == (leader, follower));
     let carried = carried.filter_map(|flight| match &flight.message.body {
         Body::AppendEntries { entries, .. } => Some(entries.len()),
         _ => None,
     });
-    carried.fold((0, 0), |(messages, all), entries| (messages + 1, all + entries))
+    carried.fold((0, 0), |(messages, total), entries| (messages + 1, total + entries))
 }
 
-fn heard(world: &World, leader: ServerId, follower: ServerId) -> Option<Micros> {
-    let from = |what: &HappeningKind| matches!(what, HappeningKind::Delivered(trip) if (trip.from, trip.to) == (follower, leader));
-    let last = world.recent().iter().rfind(|happening| from(&happening.what))?;
+fn time_since_last_message(world: &World, leader: ServerId, follower: ServerId) -> Option<Micros> {
+    let is_from_follower = |kind: &HappeningKind| matches!(kind, HappeningKind::Delivered(trip) if (trip.from, trip.to) == (follower, leader));
+    let last = world.recent().iter().rfind(|happening| is_from_follower(&happening.what))?;
     Some(world.now().since(last.at))
 }

@@ -4,7 +4,7 @@ use raftglass_raft::{EntryId, Index, Role, ServerId, ServerSet, Term};
 use raftglass_sim::Server;
 use raftglass_text::{self as text, Label};
 
-/// A server's role, or why it has none.
+/// A server's role, or the reason why it has none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoleView {
     Follower,
@@ -13,37 +13,40 @@ pub enum RoleView {
     },
     Leader,
     Stopped,
-    /// A trace has not shown it yet.
+    /// The trace has not revealed the role yet.
     Unknown,
 }
 
-/// For a stopped server, `term`, `vote` and `last` are those on its disk.
+/// The state of a server as the ring shows it. For a stopped server, `term`, `vote` and `last` are those on
+/// its disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ServerView {
     pub id: ServerId,
+    /// The server's role.
     pub standing: RoleView,
     pub term: Term,
     pub vote: Option<ServerId>,
-    /// Its leader; `None` if it knows of none, and on the ring also if the leader cannot reach it.
+    /// The server's current leader. `None` if it has none, and on the ring also if the leader cannot reach
+    /// it.
     pub follows: Option<ServerId>,
-    /// 0 for a stopped server.
+    /// The commit index; 0 for a stopped server.
     pub commit_index: Index,
     pub last: EntryId,
-    /// How many votes win an election.
+    /// Number of votes needed to win an election.
     pub majority: usize,
-    /// `false` after the action *Disconnect*.
+    /// Whether the server is connected to the network; `false` after the action *Disconnect*.
     pub connected: bool,
-    /// Whether it is isolated from all others, by that or by cut links.
+    /// Whether the server is isolated from all others, by being disconnected or by cut links.
     pub cut_off: bool,
-    /// Whether it gets no time to run.
+    /// Whether the server's process is paused.
     pub paused: bool,
-    /// Whether its timers stand still.
+    /// Whether the server's timers are frozen.
     pub frozen: bool,
-    /// Whether its disk loses what it reports as saved.
+    /// Whether the disk reports writes as durable that a crash would lose.
     pub disk_lies: bool,
-    /// How many writes are under way.
+    /// Number of pending disk writes.
     pub writes: usize,
-    /// How many messages wait for them.
+    /// Number of outgoing messages that wait for pending disk writes.
     pub waiting: usize,
 }
 
@@ -89,7 +92,7 @@ impl ServerView {
         matches!(self.standing, RoleView::Candidate { .. }) && self.term == term
     }
 
-    /// The CSS class of its role.
+    /// Returns the CSS class of the server's role.
     #[must_use]
     pub fn class(&self) -> &'static str {
         match self.standing {
@@ -101,7 +104,7 @@ impl ServerView {
         }
     }
 
-    /// The name of its role.
+    /// Returns the display name of the server's role.
     #[must_use]
     pub fn role(&self) -> Label {
         match self.standing {

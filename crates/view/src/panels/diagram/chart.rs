@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 
 pub use crate::timeline::{State, Stretch};
 
+/// A server's row in the space-time diagram: its role and term over time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lane {
     pub server: ServerId,
@@ -16,7 +17,7 @@ pub struct Lane {
 }
 
 impl Lane {
-    /// The stretch at a moment; the first one for an earlier moment.
+    /// Returns the stretch that contains `moment`, or the first stretch for an earlier time.
     #[must_use]
     pub fn at(&self, moment: Micros) -> Option<&Stretch> {
         let after = self.stretches.partition_point(|stretch| stretch.from <= moment);
@@ -24,7 +25,7 @@ impl Lane {
     }
 }
 
-/// How a message ends.
+/// The delivery status of a message's arrow.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum End {
     Flying,
@@ -33,16 +34,17 @@ pub enum End {
     Lost { at: Micros, why: LossReason },
 }
 
+/// A message in the space-time diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Arrow {
     pub trip: MessageSummary,
     pub sent: Micros,
-    /// The event that sent it; `None` if that was before the chart starts.
+    /// Number of the event that sent the message; `None` if it was sent before the chart starts.
     pub event: Option<u64>,
     /// The planned time of arrival.
     pub arrives: Micros,
     pub end: End,
-    /// Whether it is a heartbeat or the reply to one, which can be hidden.
+    /// Whether the message is a heartbeat or the reply to one, which can be hidden.
     pub routine: bool,
 }
 
@@ -53,7 +55,7 @@ impl Arrow {
         Arrow { trip, sent, event, arrives: trip.arrives, end: End::Flying, routine }
     }
 
-    /// The planned latency.
+    /// Returns the message's planned latency.
     #[must_use]
     pub fn planned(&self) -> Micros {
         self.arrives.since(self.sent)
@@ -64,7 +66,7 @@ impl Arrow {
         matches!(self.end, End::Lost { .. })
     }
 
-    /// The time at which the arrow ends; `now` for a message in flight.
+    /// Returns the time at which the arrow ends, or `now` for a message in flight.
     #[must_use]
     pub fn over(&self, now: Micros) -> Micros {
         match self.end {
@@ -74,6 +76,7 @@ impl Arrow {
     }
 }
 
+/// The kind of event that an icon on a lane represents.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum MarkKind {
     /// A safety property was violated.
@@ -102,7 +105,7 @@ pub enum MarkKind {
 }
 
 impl MarkKind {
-    /// The most important first.
+    /// All kinds, most important first.
     pub const ALL: [MarkKind; 15] = [
         MarkKind::Violation,
         MarkKind::Crash,
@@ -125,12 +128,12 @@ impl MarkKind {
 /// An icon on a lane.
 #[derive(Clone, Debug)]
 pub struct Mark {
-    /// The number of its happening; for a violation that the checker found, one that no happening has.
+    /// Number of the marked happening. A violation found by the checker has a number that no happening uses.
     pub number: u64,
     pub at: Micros,
-    /// The event in which, or right after which, it happened.
+    /// Number of the event in which, or right after which, the marked happening occurred.
     pub event: u64,
-    /// `None` for the whole cluster.
+    /// The server whose lane has the mark; `None` for the whole cluster.
     pub server: Option<ServerId>,
     pub sign: MarkKind,
     /// The new commit index, for a commit.
@@ -139,12 +142,21 @@ pub struct Mark {
 }
 
 impl Mark {
-    pub(super) fn new(happening: &Happening, server: Option<ServerId>, sign: MarkKind) -> Mark {
+    pub(super) fn new(happening: &Happening, server: Option<ServerId>, kind: MarkKind) -> Mark {
         let Happening { number, event, at, ref what } = *happening;
-        Mark { number, at, event, server, sign, index: None, subject: MarkSubject::Happening(what.clone()) }
+        Mark {
+            number,
+            at,
+            event,
+            server,
+            sign: kind,
+            index: None,
+            subject: MarkSubject::Happening(what.clone()),
+        }
     }
 }
 
+/// The happening or violation that a mark represents.
 #[derive(Clone, Debug)]
 pub enum MarkSubject {
     Happening(HappeningKind),
@@ -154,18 +166,18 @@ pub enum MarkSubject {
 /// Lanes, arrows and marks of a time range. Its size is bounded: the oldest items are dropped.
 #[derive(Clone, Debug)]
 pub struct Chart {
-    /// S1 first.
+    /// One lane per server, S1 first.
     pub lanes: Vec<Lane>,
-    /// In the order of sending.
+    /// Arrows in the order in which the messages were sent.
     pub(super) arrows: VecDeque<Arrow>,
-    /// Oldest first.
+    /// Marks, oldest first.
     pub(super) marks: VecDeque<Mark>,
     pub(super) violations: Vec<Mark>,
-    /// The chart is complete from `from` to `to`.
+    /// Start of the time range `from..=to` in which the chart is complete.
     pub from: Micros,
     pub to: Micros,
     /// The longest latency of a message.
-    pub(super) longest: Micros,
+    pub(super) max_latency: Micros,
 }
 
 impl Chart {
@@ -174,21 +186,21 @@ impl Chart {
     /// The maximum number of marks, and of stretches in a lane.
     pub const MARKS: usize = 16_000;
 
-    /// A server's state and term at a moment.
+    /// Returns the stretch with a server's state and term at the given time.
     pub(super) fn stretch(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
         self.lanes.get(server.position())?.at(at)
     }
 
-    /// The arrows that overlap a time range, in the order of sending.
+    /// Returns the arrows that overlap a time range, in the order in which they were sent.
     pub fn arrows(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Arrow> {
         // A message sent before this has ended by `from`.
-        let earliest = Micros(from.0.saturating_sub(self.longest.0));
+        let earliest = Micros(from.0.saturating_sub(self.max_latency.0));
         let first = self.arrows.partition_point(|arrow| arrow.sent < earliest);
         let last = self.arrows.partition_point(|arrow| arrow.sent <= to);
         self.arrows.range(first..last.max(first)).filter(move |arrow| arrow.over(self.to) >= from)
     }
 
-    /// The marks of a time range, oldest first; violations come last.
+    /// Returns the marks in a time range, oldest first, followed by the violations.
     pub fn marks(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Mark> {
         let first = self.marks.partition_point(|mark| mark.at < from);
         let last = self.marks.partition_point(|mark| mark.at <= to);
@@ -206,7 +218,7 @@ impl Chart {
         self.arrows.get_mut(position)
     }
 
-    /// Whether it has reached a size limit.
+    /// Returns whether the chart has reached its limit of arrows or marks.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.arrows.len() >= Chart::ARROWS || self.marks.len() >= Chart::MARKS

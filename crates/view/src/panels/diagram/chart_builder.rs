@@ -1,26 +1,29 @@
 //! Builds a chart (lanes, arrows, marks) from the simulator's happenings.
 
 use super::chart::{Arrow, Chart, End, Lane, Mark, MarkKind, MarkSubject, State, Stretch};
-use crate::timeline::{HeartbeatDetector, standing, turned};
+use crate::timeline::{HeartbeatDetector, role_change, standing};
 use raftglass_raft::{Decision, ServerId, Term, Timer};
 use raftglass_sim::{
     Action, Happening, HappeningKind, InFlight, Journal, MessageSummary, Micros, Server, World,
 };
 use std::collections::VecDeque;
 
-/// Marks of violations are numbered beyond all happenings: two at one moment need keys of their own.
-const FIRST_VIOLATION: u64 = 1 << 63;
+/// First number for the marks of violations, above all happening numbers. Two violations at the same time
+/// need distinct keys.
+const FIRST_VIOLATION_NUMBER: u64 = 1 << 63;
 
+/// Builds a [`Chart`] incrementally from happenings.
 #[derive(Clone, Debug)]
 pub struct ChartBuilder {
     chart: Chart,
     /// The number of the last happening in the chart.
     last_number: u64,
-    beats: HeartbeatDetector,
+    heartbeats: HeartbeatDetector,
 }
 
 impl ChartBuilder {
-    /// Starts from a world's current state: its servers, and the messages in flight.
+    /// Creates a builder from the current state of a simulated cluster: its servers, and the messages in
+    /// flight.
     #[must_use]
     pub fn new(world: &World) -> ChartBuilder {
         let lane = |server: &Server| {
@@ -28,22 +31,22 @@ impl ChartBuilder {
             let stretch = Stretch { from: world.now(), state, term };
             Lane { server: server.id(), stretches: VecDeque::from([stretch]) }
         };
-        let flying = |flight: &InFlight| {
+        let to_arrow = |flight: &InFlight| {
             let end = flight.held.map_or(End::Flying, |since| End::Held { since });
             Arrow { end, ..Arrow::new(flight.trip(), flight.sent, None) }
         };
-        // A new world is read from its first happening.
-        let begins = world.events() == 0 && world.record().actions().is_empty();
+        // For a run that has not started, replay from the first happening.
+        let at_start = world.events() == 0 && world.record().actions().is_empty();
         let arrows: VecDeque<Arrow> =
-            if begins { VecDeque::new() } else { world.in_flight().map(flying).collect() };
+            if at_start { VecDeque::new() } else { world.in_flight().map(to_arrow).collect() };
         let mut builder = ChartBuilder::of(world.servers().map(lane).collect(), world.now());
-        builder.chart.longest = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
+        builder.chart.max_latency = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
         builder.chart.arrows = arrows;
-        builder.last_number = if begins { 0 } else { world.happening_count() };
+        builder.last_number = if at_start { 0 } else { world.happening_count() };
         builder
     }
 
-    /// Starts at `now` with these lanes and no messages.
+    /// Creates a builder that starts at `now` with the given lanes and no messages.
     #[must_use]
     pub fn of(lanes: Vec<Lane>, now: Micros) -> ChartBuilder {
         let chart = Chart {
@@ -53,12 +56,12 @@ impl ChartBuilder {
             violations: Vec::new(),
             from: now,
             to: now,
-            longest: Micros::ZERO,
+            max_latency: Micros::ZERO,
         };
-        ChartBuilder { chart, last_number: 0, beats: HeartbeatDetector::default() }
+        ChartBuilder { chart, last_number: 0, heartbeats: HeartbeatDetector::default() }
     }
 
-    /// Marks a happening as a server's violation of Raft.
+    /// Adds a mark that flags `happening` as a violation of Raft by `server`.
     pub fn accuse(&mut self, server: ServerId, happening: &Happening) {
         self.chart.violations.push(Mark::new(happening, Some(server), MarkKind::Violation));
     }
@@ -68,37 +71,38 @@ impl ChartBuilder {
         &self.chart
     }
 
+    /// Returns the number of the last happening added to the chart.
     #[must_use]
     pub fn last_number(&self) -> u64 {
         self.last_number
     }
 
-    /// Adds the happenings up to `until` that the journal has in memory; `true` if the chart has changed. `head` is the
-    /// latest world of the branch.
+    /// Adds the happenings up to `until` that the journal has in memory, and returns whether the chart
+    /// changed. `head` is the latest state of the branch.
     pub fn catch_up(&mut self, journal: &Journal, head: &World, until: Micros) -> bool {
         let before = (self.last_number, self.chart.to);
-        let mut known = self.last_number >= journal.last();
+        let mut complete = self.last_number >= journal.last();
         for happening in journal.since(self.last_number) {
             if happening.at > until {
-                known = true;
+                complete = true;
                 break;
             }
             self.fold(happening);
-            known = happening.number >= journal.last();
+            complete = happening.number >= journal.last();
         }
-        if known {
+        if complete {
             self.chart.to = self.chart.to.max(until.min(head.now()));
         }
         self.chart.trim();
         self.add_violations(head) || before != (self.last_number, self.chart.to)
     }
 
-    /// Adds the next happening.
+    /// Adds the next happening to the chart.
     pub fn fold(&mut self, happening: &Happening) {
-        let routine = self.beats.hear(happening);
-        let turned = turned(&happening.what);
+        let routine = self.heartbeats.hear(happening);
+        let transition = role_change(&happening.what);
         let at = happening.at;
-        let before = turned.and_then(|(server, state, term)| self.set_state(server, at, state, term));
+        let before = transition.and_then(|(server, state, term)| self.set_state(server, at, state, term));
         match &happening.what {
             HappeningKind::Sent(trip) => self.start_arrow(happening, trip, routine),
             HappeningKind::Delivered(trip) => self.end_arrow(at, trip, End::Received { at }),
@@ -115,8 +119,8 @@ impl ChartBuilder {
     fn add_violations(&mut self, world: &World) -> bool {
         let known = self.chart.violations.len();
         let found = world.violations().get(known..).unwrap_or_default();
-        self.chart.violations.extend(found.iter().zip(known as u64..).map(|(violation, place)| Mark {
-            number: FIRST_VIOLATION + place,
+        self.chart.violations.extend(found.iter().zip(known as u64..).map(|(violation, offset)| Mark {
+            number: FIRST_VIOLATION_NUMBER + offset,
             at: violation.at,
             event: violation.event,
             server: Some(violation.server),
@@ -128,7 +132,7 @@ impl ChartBuilder {
     }
 
     /// Applies Hold and Release to a message's arrow.
-    fn hold(&mut self, action: &Action, at: Micros) {
+    fn apply_hold(&mut self, action: &Action, at: Micros) {
         match action {
             Action::Hold { message } => {
                 if let Some(arrow) = self.chart.arrow_mut(*message) {
@@ -149,7 +153,7 @@ impl ChartBuilder {
     fn start_arrow(&mut self, happening: &Happening, trip: &MessageSummary, routine: bool) {
         let mut arrow = Arrow::new(*trip, happening.at, Some(happening.event));
         arrow.routine |= routine;
-        self.chart.longest = self.chart.longest.max(arrow.planned());
+        self.chart.max_latency = self.chart.max_latency.max(arrow.planned());
         self.chart.arrows.push_back(arrow);
     }
 
@@ -157,7 +161,7 @@ impl ChartBuilder {
         let Some(arrow) = self.chart.arrow_mut(trip.id) else { return };
         (arrow.end, arrow.arrives) = (end, trip.arrives);
         let duration = at.since(arrow.sent);
-        self.chart.longest = self.chart.longest.max(duration);
+        self.chart.max_latency = self.chart.max_latency.max(duration);
     }
 
     fn mark_decision(
@@ -168,27 +172,27 @@ impl ChartBuilder {
         before: Option<State>,
     ) {
         let was_follower = before == Some(State::Follower);
-        let led_or_ran = matches!(before, Some(State::Leader | State::Candidate));
-        let (sign, index) = match decision {
+        let was_leader_or_candidate = matches!(before, Some(State::Leader | State::Candidate));
+        let (kind, index) = match decision {
             Decision::Campaign { .. } | Decision::AskBeforeCampaign { .. } => (MarkKind::TimedOut, None),
             Decision::GrantVote { .. } | Decision::GrantPreVote { .. } => (MarkKind::Granted, None),
             Decision::RefuseVote { .. } => (MarkKind::Refused, None),
             Decision::BecomeLeader { .. } => (MarkKind::Elected, None),
-            Decision::AdoptTerm { .. } if led_or_ran => (MarkKind::Deposed, None),
+            Decision::AdoptTerm { .. } if was_leader_or_candidate => (MarkKind::Deposed, None),
             Decision::AcceptLeader { .. } | Decision::LoseQuorum { .. } if !was_follower => {
                 (MarkKind::Deposed, None)
             }
             Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => (MarkKind::Commit, Some(*to)),
             _ => return,
         };
-        self.chart.marks.push_back(Mark { index, ..Mark::new(happening, Some(server), sign) });
+        self.chart.marks.push_back(Mark { index, ..Mark::new(happening, Some(server), kind) });
     }
 
     fn mark_other(&mut self, happening: &Happening) {
         if let HappeningKind::Done(action) = &happening.what {
-            self.hold(action, happening.at);
+            self.apply_hold(action, happening.at);
         }
-        let (server, sign) = match &happening.what {
+        let (server, kind) = match &happening.what {
             HappeningKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), MarkKind::Beat),
             HappeningKind::Durable { server, .. } => (Some(*server), MarkKind::Durable),
             HappeningKind::Proposed { server, .. } => (Some(*server), MarkKind::Proposed),
@@ -206,10 +210,10 @@ impl ChartBuilder {
             HappeningKind::Done(_) | HappeningKind::Reloaded => (None, MarkKind::Done),
             _ => return,
         };
-        self.chart.marks.push_back(Mark::new(happening, server, sign));
+        self.chart.marks.push_back(Mark::new(happening, server, kind));
     }
 
-    /// Records a server's state from `at` on, and its term if that is given. Returns the state before.
+    /// Records a server's state from `at` on, and its term if given. Returns the previous state.
     fn set_state(&mut self, server: ServerId, at: Micros, state: State, term: Option<Term>) -> Option<State> {
         let lane = self.chart.lanes.get_mut(server.position())?;
         let last = lane.stretches.back_mut()?;

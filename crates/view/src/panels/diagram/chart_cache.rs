@@ -4,11 +4,12 @@ use super::chart::Chart;
 use super::chart_builder::ChartBuilder;
 use raftglass_sim::{BranchId, Journal, Micros, ReplayEnd, Source};
 
+/// Holds the chart for the diagram's visible time range.
 #[derive(Clone, Debug, Default)]
 pub struct ChartCache {
     branch: Option<BranchId>,
     current: Option<ChartBuilder>,
-    /// Replaces `current` once it covers the visible range.
+    /// The chart being rebuilt, which replaces `current` once it covers the visible range.
     next: Option<ChartBuilder>,
     missing: Option<u64>,
     /// Replay cannot start before this time.
@@ -24,13 +25,15 @@ impl ChartCache {
         self.current.as_ref().or(self.next.as_ref()).map(ChartBuilder::chart)
     }
 
-    /// The number of the next happening that the journal has to load; `None` if the chart is complete.
+    /// Returns the number of the next happening that the journal must load, or `None` if the chart is
+    /// complete.
     #[must_use]
     pub fn missing(&self) -> Option<u64> {
         self.missing
     }
 
-    /// Extends the chart over a time range, as far as the journal has it in memory; `true` if the chart has changed.
+    /// Extends the chart over a time range, as far as the journal has it in memory. Returns whether the chart
+    /// changed.
     pub fn update(&mut self, journal: &Journal, source: Source<'_>, (from, to): (Micros, Micros)) -> bool {
         let Source { branch, head, .. } = source;
         if self.branch != Some(branch) {
@@ -51,16 +54,16 @@ impl ChartCache {
         changed
     }
 
-    /// Whether the visible range starts before the chart, or far after it.
+    /// Returns whether the visible range starts before the chart, or far after it.
     fn needs_rebuild(&self, from: Micros, to: Micros) -> bool {
         let Some(builder) = self.next.as_ref().or(self.current.as_ref()) else { return true };
         let chart = builder.chart();
-        // A range that does not fit into a chart is not replayed again and again.
-        let too_much = chart.is_full() && chart.to <= to;
-        (from < chart.from && !too_much) || from > chart.to.plus(to.since(from))
+        // Avoid replaying over and over for a range that exceeds the chart's capacity.
+        let exceeds_capacity = chart.is_full() && chart.to <= to;
+        (from < chart.from && !exceeds_capacity) || from > chart.to.plus(to.since(from))
     }
 
-    /// Starts a new chart with the world at `from`.
+    /// Starts a new chart from the cluster's state at `from`, obtained by replay.
     fn rebuild(&mut self, Source { history, branch, head }: Source<'_>, from: Micros) {
         let replay = || {
             let mut world = history?.snapshot_before(branch, ReplayEnd::Time(from))?.clone();

@@ -1,7 +1,7 @@
 //! One interface for both zoom levels of the diagram: the chart with each message, and the overview.
 
 use super::chart::{Chart, MarkKind, State};
-use super::draw::{self, class_of};
+use super::draw::{self, state_class};
 use super::drawing_area::DrawingArea;
 use super::hit_test::{HitTargets, Item, Key, all};
 use super::overview::{Overview, OverviewMark};
@@ -12,12 +12,16 @@ use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 use raftglass_text::diagram as text;
 
+/// The data of the space-time diagram at one of its two zoom levels.
 #[derive(Clone, Copy, Debug)]
 pub enum DiagramView<'a> {
+    /// Zoomed in: every message is drawn.
     Near(&'a Chart),
+    /// Zoomed out: the overview.
     Far(Overview<'a>),
 }
 
+/// A selectable item of the diagram, at either zoom level.
 #[derive(Clone, Copy, Debug)]
 pub enum DiagramItem<'a> {
     Near(Item<'a>),
@@ -25,7 +29,7 @@ pub enum DiagramItem<'a> {
 }
 
 impl DiagramItem<'_> {
-    /// See [`Item::is_within`].
+    /// Returns whether the item is visible in `window`. See [`Item::is_within`].
     #[must_use]
     pub fn is_within(&self, window: Window, now: Micros) -> bool {
         match self {
@@ -43,19 +47,20 @@ impl DiagramItem<'_> {
     }
 }
 
+/// The rendered diagram, with its hit targets and the data for its legend.
 #[derive(Clone, Debug, Default)]
 pub struct Drawing {
     /// The content of an `<svg>`.
     pub svg: String,
     pub targets: HitTargets,
-    /// The kinds of marks in it, for the legend.
+    /// The kinds of marks drawn, for the legend.
     pub signs: Vec<MarkKind>,
-    /// Whether it shows lost messages, for the legend.
+    /// Whether lost messages are drawn, for the legend.
     pub loses: bool,
 }
 
 impl<'a> DiagramView<'a> {
-    /// The time up to which there is data.
+    /// Returns the virtual time up to which the diagram has data.
     #[must_use]
     pub fn now(&self) -> Micros {
         match self {
@@ -76,12 +81,13 @@ impl<'a> DiagramView<'a> {
         (1..=self.lanes()).filter_map(|number| ServerId::new(u8::try_from(number).ok()?))
     }
 
-    /// Renders the SVG. `folds` hides heartbeats; the lane of `selected` is highlighted.
+    /// Renders the diagram as SVG, highlighting the lane of `selected`.
     #[must_use]
-    pub fn draw(&self, area: &DrawingArea, folds: bool, selected: Option<ServerId>) -> Drawing {
+    pub fn draw(&self, area: &DrawingArea, hide_heartbeats: bool, selected: Option<ServerId>) -> Drawing {
         match self {
             DiagramView::Near(chart) => {
-                let visible = VisibleItems::new(chart, area, (area.window.from, area.window.to), folds);
+                let visible =
+                    VisibleItems::new(chart, area, (area.window.from, area.window.to), hide_heartbeats);
                 Drawing {
                     svg: draw::content(chart, area, &visible, selected),
                     targets: HitTargets::new(chart, area, &visible),
@@ -93,7 +99,7 @@ impl<'a> DiagramView<'a> {
                 let marks = overview.marks(area);
                 let mut svg = String::with_capacity(32_768);
                 // Writing to a string never fails.
-                let _ = draw_overview::write(&mut svg, overview, area, &marks, folds, selected);
+                let _ = draw_overview::write(&mut svg, overview, area, &marks, hide_heartbeats, selected);
                 Drawing {
                     loses: svg.contains("dg-traffic lost"),
                     svg,
@@ -114,42 +120,44 @@ impl<'a> DiagramView<'a> {
         }
     }
 
-    /// All drawn items, sorted by time.
+    /// Returns all drawn items, sorted by time.
     #[must_use]
-    pub fn items(&self, area: &DrawingArea, folds: bool) -> Vec<DiagramItem<'a>> {
+    pub fn items(&self, area: &DrawingArea, hide_heartbeats: bool) -> Vec<DiagramItem<'a>> {
         match self {
             DiagramView::Near(chart) => {
-                let visible = VisibleItems::new(chart, area, (area.window.from, area.window.to), folds);
+                let visible =
+                    VisibleItems::new(chart, area, (area.window.from, area.window.to), hide_heartbeats);
                 all(&visible).into_iter().map(DiagramItem::Near).collect()
             }
             DiagramView::Far(overview) => overview.marks(area).into_iter().map(DiagramItem::Far).collect(),
         }
     }
 
-    /// The path that highlights an item.
+    /// Returns the SVG path that highlights an item.
     #[must_use]
     pub fn outline(&self, area: &DrawingArea, item: &DiagramItem) -> String {
         match (self, item) {
             (DiagramView::Near(chart), DiagramItem::Near(item)) => draw::outline(chart, area, item),
             (_, DiagramItem::Far(merged)) => {
-                draw::circle(area, merged.mark.place.at, merged.server, merged.sign)
+                draw::mark_outline(area, merged.mark.place.at, merged.server, merged.sign)
             }
             (DiagramView::Far(_), _) => String::new(),
         }
     }
 
-    /// The class of a server's role and its term, for the lane's label: at the left edge, but in the overview at the
-    /// right edge, since no server has a role at the start of a run.
+    /// Returns the CSS class of a server's role and its term, for the lane's label. They are taken at the
+    /// window's left edge, but in the overview at the right edge, since no server has a role at the start of
+    /// a run.
     #[must_use]
     pub fn lane_label(&self, server: ServerId, window: Window) -> (&'static str, Term) {
         let stretch = match self {
             DiagramView::Near(chart) => chart.stretch(server, window.from),
             DiagramView::Far(overview) => overview.at(server, window.to),
         };
-        stretch.map_or(("", Term::ZERO), |stretch| (class_of(stretch.state), stretch.term))
+        stretch.map_or(("", Term::ZERO), |stretch| (state_class(stretch.state), stretch.term))
     }
 
-    /// The tooltip of a lane at a moment. Only the overview has one.
+    /// Returns the tooltip of a lane at the given time. Only the overview has lane tooltips.
     #[must_use]
     pub fn lane_tooltip(&self, server: ServerId, at: Micros) -> Option<String> {
         let DiagramView::Far(overview) = self else { return None };
@@ -163,7 +171,7 @@ impl<'a> DiagramView<'a> {
         Some(text::lane(server, role, stretch.term, stretch.from, overview.until(server, at)))
     }
 
-    /// One sentence about the visible range, for screen readers.
+    /// Returns a sentence that summarizes the visible range for screen readers.
     #[must_use]
     pub fn summary(&self, area: &DrawingArea) -> String {
         let (from, to) = (area.window.from, area.window.to);
@@ -171,8 +179,9 @@ impl<'a> DiagramView<'a> {
             DiagramView::Near(chart) => tooltips::summary(chart, from, to),
             DiagramView::Far(overview) => {
                 let marks = overview.marks(area);
-                let count =
-                    |sign| marks.iter().filter(|it| it.sign == sign).map(|it| u64::from(it.count)).sum();
+                let count = |sign| {
+                    marks.iter().filter(|mark| mark.sign == sign).map(|mark| u64::from(mark.count)).sum()
+                };
                 let [elections, crashes, commits] =
                     [MarkKind::Elected, MarkKind::Crash, MarkKind::Commit].map(count);
                 text::summary_from_afar(from, to.min(overview.now), elections, crashes, commits)

@@ -14,17 +14,18 @@ use std::fmt::{self, Write as _};
 const TERM_WIDTH: f64 = 52.0;
 /// The width of a commit index's label.
 const INDEX_WIDTH: f64 = 22.0;
-/// Axis labels nearer than this to an edge would be cut off.
-const EDGE: f64 = 28.0;
-/// A leader's bar repeats its term's label at this distance.
-const TERM_REPEAT: f64 = 320.0;
+/// Axis labels closer than this to an edge are aligned inward, so that they are not clipped.
+const AXIS_LABEL_MARGIN: f64 = 28.0;
+/// Distance between the repeated term labels on a leader's bar.
+const TERM_LABEL_SPACING: f64 = 320.0;
 /// The width of the crown in a leader's bar.
-const CROWN: f64 = 22.0;
-/// The classes of arrows, in drawing order. The arrowheads of a class share one path.
-const CLASSES: [&str; 6] =
+const CROWN_WIDTH: f64 = 22.0;
+/// CSS classes of arrows, in drawing order. The arrowheads of a class share one path.
+const ARROW_CLASSES: [&str; 6] =
     ["heartbeat asks", "heartbeat answers", "append answers", "append asks", "vote answers", "vote asks"];
 
-/// The content of an `<svg>`: time axis, lanes, arrows, marks. The lane of `selected` is highlighted.
+/// Renders the content of the diagram's `<svg>`: time axis, lanes, arrows and marks. The lane of `selected`
+/// is highlighted.
 #[must_use]
 pub fn content(
     chart: &Chart,
@@ -35,7 +36,7 @@ pub fn content(
     content_with(chart, area, visible, selected, text::tick)
 }
 
-/// [`content`] with other labels on the time axis.
+/// Renders the diagram like [`content`], with `label` formatting the times on the axis.
 #[must_use]
 pub fn content_with(
     chart: &Chart,
@@ -79,8 +80,8 @@ pub(super) fn write_axis(
     for at in area.window.scale(area.width) {
         let x = area.x(at).round();
         let anchor = match x {
-            x if x < EDGE => " text-anchor=\"start\"",
-            x if x > area.width - EDGE => " text-anchor=\"end\"",
+            x if x < AXIS_LABEL_MARGIN => " text-anchor=\"start\"",
+            x if x > area.width - AXIS_LABEL_MARGIN => " text-anchor=\"end\"",
             _ => "",
         };
         write!(svg, "<path d=\"M{x}.5 0V{}\"/>", bottom + 4.0)?;
@@ -107,8 +108,8 @@ pub(super) fn write_highlight(
     )
 }
 
-/// The visible stretches of a lane, each with its left and right x.
-fn stretches<'a>(
+/// Returns the visible stretches of a lane, each with its left and right x.
+fn visible_stretches<'a>(
     chart: &'a Chart,
     area: &'a DrawingArea,
     lane: &'a Lane,
@@ -127,9 +128,9 @@ fn write_lane(svg: &mut String, chart: &Chart, area: &DrawingArea, lane: &Lane) 
     let y = area.y(lane.server);
     let mut before: Option<Term> = None;
     write!(svg, "<g class=\"dg-lane\" data-lane=\"{}\">", lane.server)?;
-    for (stretch, from, to) in stretches(chart, area, lane) {
+    for (stretch, from, to) in visible_stretches(chart, area, lane) {
         let Stretch { state, term, .. } = *stretch;
-        let class = class_of(state);
+        let class = state_class(state);
         write!(svg, "<g class=\"{class} term-{}\">", term_colour(term))?;
         let width = (to - from).max(0.5);
         match state {
@@ -178,17 +179,17 @@ pub(super) fn write_leader_terms(
 ) -> fmt::Result {
     let begins = area.x(stretch.from);
     // The first visible label.
-    let mut x = begins + ((from - begins) / TERM_REPEAT).floor() * TERM_REPEAT + CROWN;
+    let mut x = begins + ((from - begins) / TERM_LABEL_SPACING).floor() * TERM_LABEL_SPACING + CROWN_WIDTH;
     while x + TERM_WIDTH <= to {
         if x >= from {
             write!(svg, "<text x=\"{x:.1}\" y=\"{:.1}\">{}</text>", y + 4.0, text::term(stretch.term))?;
         }
-        x += TERM_REPEAT;
+        x += TERM_LABEL_SPACING;
     }
     Ok(())
 }
 
-pub(super) fn class_of(state: State) -> &'static str {
+pub(super) fn state_class(state: State) -> &'static str {
     match state {
         State::Follower => "dg-follows",
         State::Candidate => "dg-runs",
@@ -197,31 +198,31 @@ pub(super) fn class_of(state: State) -> &'static str {
     }
 }
 
-/// The class of a message: its colour, and whether it asks or answers.
-fn class(arrow: &Arrow) -> &'static str {
-    let asks = arrow.trip.kind.is_request();
+/// Returns the CSS class of a message's arrow, by message type and by request or reply.
+fn arrow_class(arrow: &Arrow) -> &'static str {
+    let is_request = arrow.trip.kind.is_request();
     let number = match arrow.trip.kind {
         Kind::RequestVote | Kind::PreVote | Kind::TimeoutNow => 5,
         Kind::RequestVoteReply | Kind::PreVoteReply => 4,
-        _ if arrow.routine && asks => 0,
+        _ if arrow.routine && is_request => 0,
         _ if arrow.routine || arrow.trip.kind == Kind::ConfirmTermReply => 1,
         Kind::AppendEntries | Kind::ConfirmTerm => 3,
         Kind::AppendEntriesReply | Kind::ConfirmTermReply => 2,
     };
-    CLASSES.get(number).copied().unwrap_or_default()
+    ARROW_CLASSES.get(number).copied().unwrap_or_default()
 }
 
 fn write_arrows(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> fmt::Result {
-    let mut heads: [String; CLASSES.len()] = Default::default();
+    let mut heads: [String; ARROW_CLASSES.len()] = Default::default();
     svg.push_str("<g class=\"dg-arrows\">");
-    for (class_name, heads) in CLASSES.into_iter().zip(&mut heads) {
-        for drawn in visible.arrows.iter().filter(|drawn| class(drawn.what) == class_name) {
+    for (class_name, heads) in ARROW_CLASSES.into_iter().zip(&mut heads) {
+        for drawn in visible.arrows.iter().filter(|drawn| arrow_class(drawn.what) == class_name) {
             let line = area.line(drawn.what, chart);
             write_arrow(svg, drawn.what, drawn.count, class_name, &line)?;
             write_head(heads, drawn.what, &line)?;
         }
     }
-    for (class, heads) in CLASSES.iter().zip(heads).filter(|(_, heads)| !heads.is_empty()) {
+    for (class, heads) in ARROW_CLASSES.iter().zip(heads).filter(|(_, heads)| !heads.is_empty()) {
         write!(svg, "<path class=\"dg-heads {class}\" d=\"{heads}\"/>")?;
     }
     svg.push_str("</g>");
@@ -249,7 +250,8 @@ fn write_arrow(svg: &mut String, arrow: &Arrow, count: u32, class: &str, line: &
     )
 }
 
-/// The end of an arrow: a head where it arrives, a cross where it is lost, a bar where it is held.
+/// Writes the end of an arrow: a head if the message arrives, a cross if it is lost, a pause sign if it is
+/// held.
 fn write_head(heads: &mut String, arrow: &Arrow, line: &MessageLine) -> fmt::Result {
     let ((x, y), (to_x, to_y)) = (line.from, line.to);
     match arrow.end {
@@ -266,26 +268,27 @@ fn write_head(heads: &mut String, arrow: &Arrow, line: &MessageLine) -> fmt::Res
 }
 
 fn write_marks(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &VisibleItems) -> fmt::Result {
-    // The commit index labels so far. A label may overlap neither another one nor a term's.
-    let mut taken: Vec<(Option<ServerId>, f64)> = Vec::new();
+    // Positions of the commit index labels drawn so far. A label must not overlap another one or a term
+    // label.
+    let mut index_labels: Vec<(Option<ServerId>, f64)> = Vec::new();
     svg.push_str("<g class=\"dg-marks\">");
-    // The most important are drawn last, on top.
-    for sign in MarkKind::ALL.into_iter().rev() {
-        for MergedItem { what: mark, .. } in visible.marks.iter().filter(|drawn| drawn.what.sign == sign) {
+    // The most important marks are drawn last, on top.
+    for kind in MarkKind::ALL.into_iter().rev() {
+        for MergedItem { what: mark, .. } in visible.marks.iter().filter(|drawn| drawn.what.sign == kind) {
             let stretch = mark.server.and_then(|server| chart.stretch(server, mark.at));
             let term = stretch.map_or(Term::ZERO, |stretch| stretch.term);
-            write_sign(svg, area, sign, mark.at, mark.server, term)?;
+            write_mark_icon(svg, area, kind, mark.at, mark.server, term)?;
             let Some(index) = mark.index else { continue };
             let x = area.x(mark.at);
-            let beside = |at: f64, room: f64| x - at < room && x - at > -INDEX_WIDTH;
+            let overlaps = |at: f64, width: f64| x - at < width && x - at > -INDEX_WIDTH;
             let lane = mark.server.and_then(|server| chart.lanes.get(server.position()));
-            let by_term = lane.is_some_and(|lane| {
-                lane.stretches.iter().any(|stretch| beside(area.x(stretch.from), TERM_WIDTH + 4.0))
+            let overlaps_term = lane.is_some_and(|lane| {
+                lane.stretches.iter().any(|stretch| overlaps(area.x(stretch.from), TERM_WIDTH + 4.0))
             });
-            let by_other =
-                taken.iter().any(|(server, at)| *server == mark.server && beside(*at, INDEX_WIDTH));
-            if !by_term && !by_other {
-                taken.push((mark.server, x));
+            let overlaps_index =
+                index_labels.iter().any(|(server, at)| *server == mark.server && overlaps(*at, INDEX_WIDTH));
+            if !overlaps_term && !overlaps_index {
+                index_labels.push((mark.server, x));
                 let y = mark.server.map_or(0.0, |server| area.y(server)) - 10.0;
                 write!(svg, "<text class=\"dg-index\" x=\"{:.1}\" y=\"{y:.1}\">{index}</text>", x + 4.0)?;
             }
@@ -295,17 +298,17 @@ fn write_marks(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &Vi
     Ok(())
 }
 
-/// A mark's icon, in the colour of a term.
-pub(super) fn write_sign(
+/// Writes a mark's icon in the colour of `term`.
+pub(super) fn write_mark_icon(
     svg: &mut String,
     area: &DrawingArea,
-    sign: MarkKind,
+    kind: MarkKind,
     at: Micros,
     server: Option<ServerId>,
     term: Term,
 ) -> fmt::Result {
-    let (x, y) = area.sign(sign, at, server);
-    let ((name, shape), term) = (shape(sign), term_colour(term));
+    let (x, y) = area.sign(kind, at, server);
+    let ((name, shape), term) = (mark_icon(kind), term_colour(term));
     if server.is_none() {
         write!(svg, "<path class=\"dg-everywhere\" d=\"M{x:.1} 12V{:.1}\"/>", area.bottom())?;
     }
@@ -315,9 +318,9 @@ pub(super) fn write_sign(
     )
 }
 
-/// An icon's class, and its path around the origin.
-pub(super) fn shape(sign: MarkKind) -> (&'static str, &'static str) {
-    match sign {
+/// Returns the CSS class of a mark's icon and its SVG path, centered on the origin.
+pub(super) fn mark_icon(kind: MarkKind) -> (&'static str, &'static str) {
+    match kind {
         MarkKind::Violation => ("violation", "M0-8 8 0 0 8-8 0ZM0-4V1M0 3V4"),
         MarkKind::Crash => ("crash", "M-6-6 6 6M6-6-6 6"),
         MarkKind::Restart => ("restart", "M5-2A5.4 5.4 0 1 0 4.4 3.3M5.8-6.4V-1.6H1"),
@@ -338,7 +341,7 @@ pub(super) fn shape(sign: MarkKind) -> (&'static str, &'static str) {
     }
 }
 
-/// The path that highlights an item.
+/// Returns the SVG path that highlights an arrow or a mark.
 #[must_use]
 pub fn outline(chart: &Chart, area: &DrawingArea, item: &Item) -> String {
     match item {
@@ -346,12 +349,17 @@ pub fn outline(chart: &Chart, area: &DrawingArea, item: &Item) -> String {
             let MessageLine { from, to } = area.line(arrow, chart);
             format!("M{:.1} {:.1}L{:.1} {:.1}", from.0, from.1, to.0, to.1)
         }
-        Item::Mark(mark) => circle(area, mark.at, mark.server, mark.sign),
+        Item::Mark(mark) => mark_outline(area, mark.at, mark.server, mark.sign),
     }
 }
 
-/// The path that highlights a mark.
-pub(super) fn circle(area: &DrawingArea, at: Micros, server: Option<ServerId>, sign: MarkKind) -> String {
-    let (x, y) = area.sign(sign, at, server);
+/// Returns the SVG path of the circle that highlights a mark.
+pub(super) fn mark_outline(
+    area: &DrawingArea,
+    at: Micros,
+    server: Option<ServerId>,
+    kind: MarkKind,
+) -> String {
+    let (x, y) = area.sign(kind, at, server);
     format!("M{:.1} {y:.1}a10 10 0 1 1 20 0a10 10 0 1 1 -20 0Z", x - 10.0)
 }

@@ -1,7 +1,7 @@
-//! The zoomed-out overview as SVG, with the same classes as `draw.rs`.
+//! Renders the zoomed-out overview as SVG, with the same CSS classes as `draw.rs`.
 
 use super::chart::{MarkKind, State};
-use super::draw::{class_of, write_axis, write_highlight, write_leader_terms, write_sign};
+use super::draw::{state_class, write_axis, write_highlight, write_leader_terms, write_mark_icon};
 use super::drawing_area::DrawingArea;
 use super::overview::{Column, LanePiece, Overview, OverviewMark};
 use crate::kit::views::term_colour;
@@ -9,12 +9,12 @@ use raftglass_raft::ServerId;
 use raftglass_text::timeline as words;
 use std::fmt::{self, Write as _};
 
-/// Half a bar's height: thin, so that the histogram behind it shows.
-const BAR: f64 = 5.0;
+/// Half the height of a role bar, which is thin so that the histogram behind it stays visible.
+const BAR_HALF_HEIGHT: f64 = 5.0;
 /// The minimum width of a leader's bar that gets a crown.
-const CROWN: f64 = 20.0;
+const MIN_CROWN_BAR_WIDTH: f64 = 20.0;
 /// The minimum height of a column of lost messages, in CSS pixels.
-const LOST: f64 = 2.0;
+const MIN_LOST_HEIGHT: f64 = 2.0;
 
 /// Writes the time axis, each server's message histogram and roles, and the marks.
 pub(super) fn write(
@@ -22,17 +22,17 @@ pub(super) fn write(
     overview: &Overview,
     area: &DrawingArea,
     marks: &[OverviewMark],
-    folds: bool,
+    hide_heartbeats: bool,
     selected: Option<ServerId>,
 ) -> fmt::Result {
     write_axis(svg, area, words::scale)?;
     let columns: Vec<(ServerId, Vec<Column>)> =
-        overview.servers().map(|server| (server, overview.columns(server, area, folds))).collect();
-    let most =
+        overview.servers().map(|server| (server, overview.columns(server, area, hide_heartbeats))).collect();
+    let max_messages =
         columns.iter().flat_map(|(_, columns)| columns).map(|column| column.messages).fold(1.0, f64::max);
     for (server, columns) in &columns {
         write_highlight(svg, area, *server, selected)?;
-        write_columns(svg, area, *server, columns, most)?;
+        write_columns(svg, area, *server, columns, max_messages)?;
     }
     for server in overview.servers() {
         write!(svg, "<g class=\"dg-lane\" data-lane=\"{server}\">")?;
@@ -42,8 +42,8 @@ pub(super) fn write(
         svg.push_str("</g>");
     }
     svg.push_str("<g class=\"dg-marks\">");
-    for sign in MarkKind::ALL.into_iter().rev() {
-        for merged in marks.iter().filter(|merged| merged.sign == sign) {
+    for kind in MarkKind::ALL.into_iter().rev() {
+        for merged in marks.iter().filter(|merged| merged.sign == kind) {
             write_mark(svg, overview, area, merged)?;
         }
     }
@@ -61,14 +61,16 @@ fn write_mark(
     match (merged.sign, server) {
         // A tick on the bar.
         (MarkKind::Commit, Some(server)) => {
-            let (x, y) = (area.x(at), area.y(server) - BAR);
+            let (x, y) = (area.x(at), area.y(server) - BAR_HALF_HEIGHT);
             write!(svg, "<path class=\"dg-mark commit\" data-mark=\"commit\" d=\"M{x:.1} {y:.1}v-4\"/>")
         }
         // No crown on a bar that is narrower than the crown.
-        (MarkKind::Elected, Some(leader)) if area.x(overview.until(leader, at)) - area.x(at) < CROWN => {
+        (MarkKind::Elected, Some(leader))
+            if area.x(overview.until(leader, at)) - area.x(at) < MIN_CROWN_BAR_WIDTH =>
+        {
             Ok(())
         }
-        (sign, server) => write_sign(svg, area, sign, at, server, overview.term(server, at)),
+        (kind, server) => write_mark_icon(svg, area, kind, at, server, overview.term(server, at)),
     }
 }
 
@@ -77,14 +79,15 @@ fn write_columns(
     area: &DrawingArea,
     server: ServerId,
     columns: &[Column],
-    most: f64,
+    max_messages: f64,
 ) -> fmt::Result {
-    let (foot, room) = (area.y(server) + area.lane() / 2.0, area.lane() - 3.0);
-    let level = |messages: f64| room * messages / most;
-    write_histogram(svg, "dg-traffic", foot, columns, |column| level(column.messages))?;
+    let (baseline, max_height) = (area.y(server) + area.lane() / 2.0, area.lane() - 3.0);
+    let level = |messages: f64| max_height * messages / max_messages;
+    write_histogram(svg, "dg-traffic", baseline, columns, |column| level(column.messages))?;
     if columns.iter().any(|column| column.lost > 0.0) {
-        let lost = |column: &Column| if column.lost > 0.0 { level(column.lost).max(LOST) } else { 0.0 };
-        write_histogram(svg, "dg-traffic lost", foot, columns, lost)?;
+        let lost =
+            |column: &Column| if column.lost > 0.0 { level(column.lost).max(MIN_LOST_HEIGHT) } else { 0.0 };
+        write_histogram(svg, "dg-traffic lost", baseline, columns, lost)?;
     }
     Ok(())
 }
@@ -92,13 +95,13 @@ fn write_columns(
 fn write_histogram(
     svg: &mut String,
     class: &str,
-    foot: f64,
+    baseline: f64,
     columns: &[Column],
     height: impl Fn(&Column) -> f64,
 ) -> fmt::Result {
     let (Some(first), Some(last)) = (columns.first(), columns.last()) else { return Ok(()) };
-    let level = |column: &Column| (foot - height(column)).round();
-    write!(svg, "<path class=\"{class}\" d=\"M{:.0} {foot:.0}V{}", first.from, level(first))?;
+    let level = |column: &Column| (baseline - height(column)).round();
+    write!(svg, "<path class=\"{class}\" d=\"M{:.0} {baseline:.0}V{}", first.from, level(first))?;
     // Neighbours of the same height share one segment.
     for pair in columns.windows(2) {
         if let [one, next] = pair
@@ -107,15 +110,15 @@ fn write_histogram(
             write!(svg, "H{:.0}V{}", one.to, level(next))?;
         }
     }
-    write!(svg, "H{:.0}V{foot:.0}Z\"/>", last.to)
+    write!(svg, "H{:.0}V{baseline:.0}Z\"/>", last.to)
 }
 
 fn write_piece(svg: &mut String, area: &DrawingArea, y: f64, piece: LanePiece) -> fmt::Result {
     let LanePiece { stretch, from, to } = piece;
-    write!(svg, "<g class=\"{} term-{}\">", class_of(stretch.state), term_colour(stretch.term))?;
+    write!(svg, "<g class=\"{} term-{}\">", state_class(stretch.state), term_colour(stretch.term))?;
     match stretch.state {
         State::Leader | State::Candidate => {
-            let (top, width, height) = (y - BAR, (to - from).max(1.0), 2.0 * BAR);
+            let (top, width, height) = (y - BAR_HALF_HEIGHT, (to - from).max(1.0), 2.0 * BAR_HALF_HEIGHT);
             write!(
                 svg,
                 "<rect x=\"{from:.1}\" y=\"{top:.1}\" width=\"{width:.1}\" height=\"{height}\" rx=\"1\"/>"

@@ -1,20 +1,21 @@
-//! Coordinates of lanes, arrows and marks: CSS pixels from the drawing's upper left corner.
+//! Coordinates of lanes, arrows and marks, in CSS pixels from the drawing's upper left corner.
 
 use super::chart::{Arrow, Chart, End, MarkKind, State};
 use crate::timeline::Window;
 use raftglass_raft::ServerId;
 use raftglass_sim::{LossReason, Micros};
 
-/// The drawing's size, and the time range on it.
+/// The size of the diagram and its visible time range, which together map times and servers to coordinates.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct DrawingArea {
     pub window: Window,
     pub width: f64,
-    /// Includes the time axis.
+    /// Total height in CSS pixels, including the time axis.
     pub height: f64,
     pub lanes: usize,
 }
 
+/// The end points of a message's arrow.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct MessageLine {
     pub from: (f64, f64),
@@ -33,40 +34,44 @@ impl DrawingArea {
     /// The gap between an arrowhead and its lane.
     const HEAD_GAP: f64 = 4.0;
 
-    /// Raises `height` if the lanes need more.
+    /// Creates a drawing area, raising `height` to the minimum that the lanes need.
     #[must_use]
     pub fn new(window: Window, width: f64, height: f64, lanes: usize) -> DrawingArea {
-        let least = DrawingArea::LANE * lanes as f64 + DrawingArea::AXIS + DrawingArea::TOP;
-        DrawingArea { window, width: width.max(1.0), height: height.max(least), lanes }
+        let min_height = DrawingArea::LANE * lanes as f64 + DrawingArea::AXIS + DrawingArea::TOP;
+        DrawingArea { window, width: width.max(1.0), height: height.max(min_height), lanes }
     }
 
+    /// Returns the x coordinate of a virtual time.
     #[must_use]
     pub fn x(&self, at: Micros) -> f64 {
         self.window.x(at, self.width)
     }
 
+    /// Returns the virtual time at an x coordinate.
     #[must_use]
     pub fn at(&self, x: f64) -> Micros {
         self.window.at(x, self.width)
     }
 
-    /// The lower end of the lanes.
+    /// Returns the y coordinate of the bottom of the last lane.
     #[must_use]
     pub fn bottom(&self) -> f64 {
         self.height - DrawingArea::AXIS
     }
 
+    /// Returns the height of one lane.
     #[must_use]
     pub fn lane(&self) -> f64 {
         (self.bottom() - DrawingArea::TOP) / self.lanes.max(1) as f64
     }
 
-    /// The middle of a server's lane.
+    /// Returns the y coordinate of the center of a server's lane.
     #[must_use]
     pub fn y(&self, server: ServerId) -> f64 {
         DrawingArea::TOP + self.lane() * (server.position() as f64 + 0.5)
     }
 
+    /// Returns the server whose lane contains the y coordinate.
     #[must_use]
     pub fn server(&self, y: f64) -> Option<ServerId> {
         let number = ((y - DrawingArea::TOP) / self.lane()).floor();
@@ -74,18 +79,22 @@ impl DrawingArea {
         if within { ServerId::new(number as u8 + 1) } else { None }
     }
 
-    /// The line of a message. One in flight is drawn up to its planned arrival.
+    /// Returns the line of a message's arrow. A message in flight is drawn up to its planned arrival.
     #[must_use]
     pub fn line(&self, arrow: &Arrow, chart: &Chart) -> MessageLine {
         let from = (self.x(arrow.sent), self.y(arrow.trip.from));
-        let far = self.y(arrow.trip.to);
-        let (at, share) = end_of(arrow);
-        let end = (self.x(at), from.1 + (far - from.1) * share);
+        let receiver_y = self.y(arrow.trip.to);
+        let (at, fraction) = end_of(arrow);
+        let end = (self.x(at), from.1 + (receiver_y - from.1) * fraction);
         let line = MessageLine { from, to: end };
-        if share < 1.0 { line } else { line.shortened(DrawingArea::HEAD_GAP + bar(chart, arrow.trip.to, at)) }
+        if fraction < 1.0 {
+            line
+        } else {
+            line.shortened(DrawingArea::HEAD_GAP + bar_half_height(chart, arrow.trip.to, at))
+        }
     }
 
-    /// The position of a mark. A mark without a server is at the top.
+    /// Returns the position of a mark's icon. A mark without a server is at the top.
     #[must_use]
     pub fn sign(&self, sign: MarkKind, at: Micros, server: Option<ServerId>) -> (f64, f64) {
         let above = match sign {
@@ -99,32 +108,34 @@ impl DrawingArea {
     }
 }
 
-/// When a message ends, and which share of the distance to the other lane it has covered then.
+/// Returns the time at which an arrow ends, and the fraction of the distance to the receiver's lane that it
+/// covers.
 fn end_of(arrow: &Arrow) -> (Micros, f64) {
-    let share = |at: Micros| at.since(arrow.sent).0 as f64 / arrow.planned().0.max(1) as f64;
+    let fraction = |at: Micros| at.since(arrow.sent).0 as f64 / arrow.planned().0.max(1) as f64;
     match arrow.end {
         End::Received { at } | End::Lost { at, why: LossReason::ReceiverStopped } => (at, 1.0),
-        // The network loses it halfway.
-        End::Lost { at, .. } => (at, share(at).clamp(0.1, 0.9)),
-        End::Held { since } => (since, share(since).clamp(0.1, 0.9)),
+        // A message lost in the network ends between the lanes.
+        End::Lost { at, .. } => (at, fraction(at).clamp(0.1, 0.9)),
+        End::Held { since } => (since, fraction(since).clamp(0.1, 0.9)),
         End::Flying => (arrow.arrives, 1.0),
     }
 }
 
-/// How far a lane's bar extends from its middle.
-fn bar(chart: &Chart, server: ServerId, at: Micros) -> f64 {
+/// Returns how far a server's role bar extends from the center of its lane at the given time.
+fn bar_half_height(chart: &Chart, server: ServerId, at: Micros) -> f64 {
     let state = chart.stretch(server, at).map(|stretch| stretch.state);
     if matches!(state, Some(State::Leader | State::Candidate)) { DrawingArea::BAR } else { 0.0 }
 }
 
 impl MessageLine {
-    /// Ends `by` pixels before the other lane.
+    /// Returns the line shortened to end `by` pixels before the receiver's lane.
     fn shortened(self, by: f64) -> MessageLine {
         let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
-        let share = 1.0 - (by / dy.abs().max(1.0)).min(0.5);
-        MessageLine { from: self.from, to: (self.from.0 + dx * share, self.from.1 + dy * share) }
+        let fraction = 1.0 - (by / dy.abs().max(1.0)).min(0.5);
+        MessageLine { from: self.from, to: (self.from.0 + dx * fraction, self.from.1 + dy * fraction) }
     }
 
+    /// Returns the distance from a point to the line segment.
     #[must_use]
     pub fn distance(&self, (x, y): (f64, f64)) -> f64 {
         let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);

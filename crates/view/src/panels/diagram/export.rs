@@ -12,27 +12,27 @@ use raftglass_text::diagram::Key;
 use raftglass_text::markup::escaped;
 use std::fmt::{self, Write as _};
 
-/// The footer of the file.
+/// The footer of an exported diagram, which identifies its run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Origin {
-    /// The run's seed, and its numbers of servers and actions.
+    /// Text with the run's seed and its numbers of servers and actions.
     pub run: String,
-    /// The warning for a cluster whose rules are not Raft's.
+    /// Warning text if the cluster's rules deviate from Raft.
     pub modified: Option<String>,
 }
 
 /// The drawing's width, its margins and the heights of the parts, in CSS pixels.
 const WIDTH: f64 = 1_200.0;
-const LEFT: f64 = 72.0;
-const TOP: f64 = 56.0;
-const LANE: f64 = 72.0;
-const RIGHT: f64 = 24.0;
-const LEGEND: f64 = 40.0;
-const FOOT: f64 = 28.0;
+const LEFT_MARGIN: f64 = 72.0;
+const TOP_MARGIN: f64 = 56.0;
+const LANE_HEIGHT: f64 = 72.0;
+const RIGHT_MARGIN: f64 = 24.0;
+const LEGEND_HEIGHT: f64 = 40.0;
+const FOOTER_LINE_HEIGHT: f64 = 28.0;
 
 const STYLE: &str = include_str!("export.css");
 
-/// The visible range as a standalone SVG file. Its `width` and `height` are in CSS pixels.
+/// Renders the visible range as a standalone SVG file, whose `width` and `height` are in CSS pixels.
 #[must_use]
 pub fn export(diagram: &DiagramView, view: &Viewport, origin: &Origin) -> String {
     let mut svg = String::with_capacity(65_536);
@@ -43,10 +43,13 @@ pub fn export(diagram: &DiagramView, view: &Viewport, origin: &Origin) -> String
 
 fn write_file(svg: &mut String, diagram: &DiagramView, view: &Viewport, origin: &Origin) -> fmt::Result {
     let lanes = diagram.lanes();
-    let area = DrawingArea::new(view.window, WIDTH, LANE * lanes as f64 + DrawingArea::AXIS, lanes);
+    let area = DrawingArea::new(view.window, WIDTH, LANE_HEIGHT * lanes as f64 + DrawingArea::AXIS, lanes);
     let drawing = diagram.draw(&area, view.folds, None);
-    let more = if origin.modified.is_some() { FOOT } else { 0.0 };
-    let (width, height) = (LEFT + WIDTH + RIGHT, TOP + area.height + LEGEND + FOOT + more);
+    let warning_height = if origin.modified.is_some() { FOOTER_LINE_HEIGHT } else { 0.0 };
+    let (width, height) = (
+        LEFT_MARGIN + WIDTH + RIGHT_MARGIN,
+        TOP_MARGIN + area.height + LEGEND_HEIGHT + FOOTER_LINE_HEIGHT + warning_height,
+    );
     let title = text::title(view.window.from, view.window.to.min(diagram.now()));
     write!(
         svg,
@@ -55,7 +58,7 @@ fn write_file(svg: &mut String, diagram: &DiagramView, view: &Viewport, origin: 
          <rect width=\"{width}\" height=\"{height}\" fill=\"#fff\"/><text class=\"title\" x=\"16\" y=\"32\">{title}</text>"
     )?;
     for server in diagram.servers() {
-        let y = TOP + area.y(server);
+        let y = TOP_MARGIN + area.y(server);
         write!(svg, "<text class=\"name\" x=\"16\" y=\"{:.1}\">{}</text>", y + 1.0, server)?;
         let (_, term) = diagram.lane_label(server, view.window);
         if term > Term::ZERO {
@@ -64,17 +67,17 @@ fn write_file(svg: &mut String, diagram: &DiagramView, view: &Viewport, origin: 
     }
     write!(
         svg,
-        "<svg x=\"{LEFT}\" y=\"{TOP}\" width=\"{WIDTH}\" height=\"{:.1}\">{}",
+        "<svg x=\"{LEFT_MARGIN}\" y=\"{TOP_MARGIN}\" width=\"{WIDTH}\" height=\"{:.1}\">{}",
         area.height, drawing.svg
     )?;
-    write_present(svg, diagram.now(), &area)?;
+    write_current_time(svg, diagram.now(), &area)?;
     svg.push_str("</svg>");
     let far = matches!(diagram, DiagramView::Far(_));
-    write_legend(svg, TOP + area.height + LEGEND / 2.0 + 4.0, &drawing, far)?;
-    let mut y = height - FOOT / 2.0 + 4.0;
+    write_legend(svg, TOP_MARGIN + area.height + LEGEND_HEIGHT / 2.0 + 4.0, &drawing, far)?;
+    let mut y = height - FOOTER_LINE_HEIGHT / 2.0 + 4.0;
     write!(svg, "<text class=\"soft\" x=\"16\" y=\"{y}\">{}</text>", escaped(&origin.run))?;
     if let Some(modified) = &origin.modified {
-        y -= FOOT;
+        y -= FOOTER_LINE_HEIGHT;
         write!(svg, "<text class=\"not-raft\" x=\"16\" y=\"{y}\">{}</text>", escaped(modified))?;
     }
     svg.push_str("</svg>\n");
@@ -82,7 +85,7 @@ fn write_file(svg: &mut String, diagram: &DiagramView, view: &Viewport, origin: 
 }
 
 /// Draws the line of the current time, and shades the future.
-fn write_present(svg: &mut String, now: Micros, area: &DrawingArea) -> fmt::Result {
+fn write_current_time(svg: &mut String, now: Micros, area: &DrawingArea) -> fmt::Result {
     let now = area.x(now).max(0.0);
     if now >= area.width {
         return Ok(());
@@ -95,12 +98,14 @@ fn write_present(svg: &mut String, now: Micros, area: &DrawingArea) -> fmt::Resu
     )
 }
 
-/// The legend: pairs of an SVG sample, 32 px wide, and its label. `far` and `near` select the zoom levels.
+/// Returns the legend's rows, each an SVG sample 32 px wide and its label. `far` and `near` select the rows
+/// for the overview and for the detailed chart; `has` and `has_losses` select those for marks and lost
+/// messages.
 #[must_use]
 pub fn legend_rows(
     (far, near): (bool, bool),
     has: impl Fn(MarkKind) -> bool,
-    loses: bool,
+    has_losses: bool,
 ) -> Vec<(String, &'static str)> {
     let line = |class: &str| {
         format!(
@@ -110,19 +115,19 @@ pub fn legend_rows(
     let cross = "<path class=\"dg-arrow append asks\" d=\"M0 0H26\"/><path class=\"dg-heads append\" d=\"M22 -4l8 8m0 -8l-8 8\"/>";
     let bar = |class: &str, shape: &str| format!("<g class=\"{class} term-1\">{shape}</g>");
     let sign = |sign: MarkKind| {
-        let (class, shape) = draw::shape(sign);
+        let (class, shape) = draw::mark_icon(sign);
         format!("<path class=\"dg-mark {class} term-1\" transform=\"translate(16 0)\" d=\"{shape}\"/>")
     };
     let histogram =
         |class: &str| format!("<path class=\"dg-traffic{class}\" d=\"M0 8V-2H8V-6H24V2H32V8Z\"/>");
     let rows = [
         (far, histogram(""), Key::Traffic),
-        (far && loses, histogram(" lost"), Key::Losses),
+        (far && has_losses, histogram(" lost"), Key::Losses),
         (near, line("vote asks"), Key::Vote),
         (near, line("append asks"), Key::Entries),
         (near, line("heartbeat asks"), Key::Heartbeat),
         (near, line("append answers"), Key::Answer),
-        (near && loses, cross.to_owned(), Key::Lost),
+        (near && has_losses, cross.to_owned(), Key::Lost),
         (true, bar("dg-leads", "<rect y=\"-7\" width=\"32\" height=\"14\" rx=\"3\"/>"), Key::Leader),
         (true, bar("dg-runs", "<rect x=\"1\" y=\"-6\" width=\"30\" height=\"12\" rx=\"3\"/>"), Key::Candidate),
         (true, bar("dg-follows", "<path d=\"M0 0H32\"/>"), Key::Follower),
@@ -138,7 +143,7 @@ pub fn legend_rows(
     rows.into_iter().filter(|(used, ..)| *used).map(|(_, shape, key)| (shape, text::key(key))).collect()
 }
 
-/// Lists only what the drawing has.
+/// Writes a legend of the items that occur in the drawing.
 fn write_legend(svg: &mut String, y: f64, drawing: &Drawing, far: bool) -> fmt::Result {
     let mut x = 16.0;
     for (shape, label) in legend_rows((far, !far), |sign| drawing.signs.contains(&sign), drawing.loses) {
@@ -147,7 +152,7 @@ fn write_legend(svg: &mut String, y: f64, drawing: &Drawing, far: bool) -> fmt::
             "<g transform=\"translate({x:.0} {y:.1})\">{shape}<text x=\"40\" y=\"4\">{label}</text></g>"
         )?;
         // An estimate of the label's width.
-        x += 56.0 + label.chars().map(|it| if it.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
+        x += 56.0 + label.chars().map(|c| if c.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
     }
     Ok(())
 }

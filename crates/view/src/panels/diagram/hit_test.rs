@@ -7,9 +7,10 @@ use super::visible_items::VisibleItems;
 use crate::timeline::Window;
 use raftglass_sim::{MessageId, Micros};
 
-/// Identifies an item and sorts by time: its start time, whether it is a message, its number.
+/// An item's identity, ordered by time: its start time, whether it is a message, and its number.
 pub type Key = (Micros, bool, u64);
 
+/// A selectable item of the detailed chart.
 #[derive(Clone, Copy, Debug)]
 pub enum Item<'a> {
     Arrow(&'a Arrow),
@@ -17,6 +18,7 @@ pub enum Item<'a> {
 }
 
 impl Item<'_> {
+    /// Returns the time at which the item starts.
     #[must_use]
     pub fn at(&self) -> Micros {
         match self {
@@ -33,7 +35,7 @@ impl Item<'_> {
         }
     }
 
-    /// Whether any part of the item is in `window`. A message in flight ends at `now`.
+    /// Returns whether any part of the item is in `window`. A message in flight ends at `now`.
     #[must_use]
     pub fn is_within(&self, window: Window, now: Micros) -> bool {
         let end = match self {
@@ -84,21 +86,21 @@ impl HitTargets {
         HitTargets { marks: marks.iter().map(merged).collect(), arrows: Vec::new() }
     }
 
-    /// The nearest mark at a point, or else the nearest arrow.
+    /// Returns the nearest mark within the hit radius of a point, or else the nearest such arrow.
     #[must_use]
     pub fn under(&self, (x, y): (f64, f64)) -> Option<Key> {
-        let marks = self.marks.iter().map(|((at, level), key)| ((at - x).hypot(level - y), *key));
+        let marks = self.marks.iter().map(|((mark_x, mark_y), key)| ((mark_x - x).hypot(mark_y - y), *key));
         let arrows = self.arrows.iter().map(|(line, key)| (line.distance((x, y)), *key));
         nearest(marks, MARK_RADIUS).or_else(|| nearest(arrows, ARROW_RADIUS))
     }
 }
 
-fn nearest(all: impl Iterator<Item = (f64, Key)>, within: f64) -> Option<Key> {
-    let near = all.filter(|(distance, _)| *distance <= within);
+fn nearest(candidates: impl Iterator<Item = (f64, Key)>, radius: f64) -> Option<Key> {
+    let near = candidates.filter(|(distance, _)| *distance <= radius);
     near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, key)| key)
 }
 
-/// All drawn items, sorted by time.
+/// Returns all drawn items, sorted by time.
 #[must_use]
 pub fn all<'a>(visible: &VisibleItems<'a>) -> Vec<Item<'a>> {
     let arrows = visible.arrows.iter().map(|drawn| Item::Arrow(drawn.what));
@@ -108,12 +110,12 @@ pub fn all<'a>(visible: &VisibleItems<'a>) -> Vec<Item<'a>> {
     items
 }
 
-/// The item after or before `key`; without a key, the last item.
+/// Returns the item after (`forward`) or before `key`, or the last item if `key` is `None`.
 #[must_use]
-pub fn beside<'a>(visible: &VisibleItems<'a>, key: Option<Key>, onward: bool) -> Option<Item<'a>> {
+pub fn beside<'a>(visible: &VisibleItems<'a>, key: Option<Key>, forward: bool) -> Option<Item<'a>> {
     let items = all(visible);
     let Some(key) = key else { return items.last().copied() };
-    if onward {
+    if forward {
         items.into_iter().find(|item| item.key() > key)
     } else {
         items.into_iter().rev().find(|item| item.key() < key)

@@ -8,22 +8,22 @@ use crate::timeline::{Counts, Kind, Mark, MarkTarget, Track};
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 
-/// A whole run, as the timeline has summarized it.
+/// The zoomed-out view of a whole run, based on the timeline's summary of it.
 #[derive(Clone, Copy, Debug)]
 pub struct Overview<'a> {
     pub track: &'a Track,
     pub servers: usize,
-    /// The time of the run's head.
+    /// The latest virtual time of the run.
     pub now: Micros,
 }
 
 /// A drawn mark that represents `count` similar ones.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct OverviewMark {
-    /// The first of them.
+    /// The first of the merged marks.
     pub mark: Mark,
     pub sign: MarkKind,
-    /// `None` for the whole cluster.
+    /// The server whose lane has the mark; `None` for the whole cluster.
     pub server: Option<ServerId>,
     pub count: u32,
 }
@@ -36,28 +36,28 @@ impl OverviewMark {
     }
 }
 
-/// A piece of a lane, from one x to another.
+/// A segment of an overview lane, between two x coordinates.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LanePiece {
-    /// Of several states within a pixel, the most important.
+    /// The state and term to draw. Of several states within one pixel, the most important.
     pub stretch: Stretch,
     pub from: f64,
     pub to: f64,
 }
 
-/// A column of a server's message histogram, from one x to another.
+/// A column of a server's message histogram, between two x coordinates.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Column {
     pub from: f64,
     pub to: f64,
-    /// The mean per cell of the track.
+    /// Mean number of messages sent per time bucket of the track.
     pub messages: f64,
-    /// The lost ones among `messages`.
+    /// The part of `messages` that was lost.
     pub lost: f64,
 }
 
-/// The narrowest column, in CSS pixels.
-const NARROWEST: f64 = 2.0;
+/// Width in CSS pixels up to which adjacent time buckets are merged into one column.
+const COLUMN_MERGE_WIDTH: f64 = 2.0;
 /// The minimum distance of two marks of one kind on a lane, and of two commits, in CSS pixels.
 const MARK_GAP: f64 = 12.0;
 const COMMIT_GAP: f64 = 3.0;
@@ -67,18 +67,21 @@ impl Overview<'_> {
         (1..=self.servers).filter_map(|number| ServerId::new(u8::try_from(number).ok()?))
     }
 
-    /// The end of the summarized part: before `now` while the record is still replayed.
+    /// Returns the end of the summarized part of the run, which is before `now` while the record is still
+    /// being replayed.
     #[must_use]
     pub fn known(&self) -> Micros {
         if self.track.is_behind() { self.track.until().min(self.now) } else { self.now }
     }
 
+    /// Returns the stretch with a server's state and term at the given time.
     #[must_use]
     pub fn at(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
         self.track.role_history().at(server, at)
     }
 
-    /// The end of a server's stretch at `at`, or of the summarized part.
+    /// Returns the end of the server's stretch that contains `at`, or the end of the summarized part if it is
+    /// the last stretch.
     #[must_use]
     pub fn until(&self, server: ServerId, at: Micros) -> Micros {
         let all = self.track.role_history().of(server);
@@ -86,7 +89,7 @@ impl Overview<'_> {
         next.map_or(self.known(), |next| next.from)
     }
 
-    /// A server's lane: no more pieces than there are pixels.
+    /// Returns the segments of a server's lane, at most about one per pixel.
     #[must_use]
     pub fn pieces(&self, server: ServerId, area: &DrawingArea) -> Vec<LanePiece> {
         let all = self.track.role_history().of(server);
@@ -94,17 +97,20 @@ impl Overview<'_> {
         let ends = all.iter().skip(first + 1).map(|next| next.from).chain([self.known()]);
         let mut pieces: Vec<LanePiece> = Vec::new();
         let mut left = 0.0;
-        let mut small: Option<Stretch> = None;
+        let mut subpixel: Option<Stretch> = None;
         for (stretch, end) in all.iter().skip(first).zip(ends) {
             if stretch.from > area.window.to {
                 break;
             }
             let to = area.x(end).min(area.width);
             if to - left < 1.0 {
-                small = small.into_iter().chain([*stretch]).max_by_key(|it| importance(it.state));
+                subpixel = subpixel
+                    .into_iter()
+                    .chain([*stretch])
+                    .max_by_key(|candidate| importance(candidate.state));
                 continue;
             }
-            if let Some(stretch) = small.take() {
+            if let Some(stretch) = subpixel.take() {
                 pieces.push(LanePiece { stretch, from: left, to: left + 1.0 });
                 left += 1.0;
             }
@@ -114,17 +120,17 @@ impl Overview<'_> {
         pieces
     }
 
-    /// A server's message histogram: no more columns than there are pixels.
+    /// Returns the columns of a server's message histogram, at most one per pixel.
     #[must_use]
-    pub fn columns(&self, server: ServerId, area: &DrawingArea, folds: bool) -> Vec<Column> {
+    pub fn columns(&self, server: ServerId, area: &DrawingArea, hide_heartbeats: bool) -> Vec<Column> {
         let traffic = self.track.traffic();
         let mut columns: Vec<(Column, f64)> = Vec::new();
         for (at, counts) in traffic.of(server, area.window.from, area.window.to) {
             let (from, to) = (area.x(at).max(0.0), area.x(at.plus(traffic.length())).min(area.width));
             let Counts { routine, others, lost } = counts;
-            let messages = f64::from(if folds { others } else { routine.saturating_add(others) });
+            let messages = f64::from(if hide_heartbeats { others } else { routine.saturating_add(others) });
             let lost = f64::from(lost).min(messages);
-            match columns.last_mut().filter(|(last, _)| to - last.from <= NARROWEST) {
+            match columns.last_mut().filter(|(last, _)| to - last.from <= COLUMN_MERGE_WIDTH) {
                 Some((last, cells)) => {
                     (last.to, last.messages, last.lost) = (to, last.messages + messages, last.lost + lost);
                     *cells += 1.0;
@@ -140,11 +146,11 @@ impl Overview<'_> {
         columns.into_iter().map(mean).collect()
     }
 
-    /// The marks, oldest first. Similar ones that would overlap are merged.
+    /// Returns the visible marks, oldest first. Similar marks that would overlap are merged.
     #[must_use]
     pub fn marks(&self, area: &DrawingArea) -> Vec<OverviewMark> {
         let mut marks: Vec<OverviewMark> = Vec::new();
-        for (kind, sign) in SIGNS {
+        for (kind, sign) in MARK_KINDS {
             let all = self.track.marks(kind);
             let first = all.partition_point(|mark| mark.place.at < area.window.from);
             // The x and index of each lane's last mark. Slot 0 is for the whole cluster.
@@ -168,7 +174,7 @@ impl Overview<'_> {
         marks
     }
 
-    /// The lane of a mark: a commit is the leader's.
+    /// Returns the server whose lane has a mark. Commits are drawn on the leader's lane.
     fn lane(&self, mark: &Mark) -> Option<ServerId> {
         match mark.about {
             MarkTarget::Server(server) | MarkTarget::Leader(server, _) => Some(server),
@@ -177,14 +183,15 @@ impl Overview<'_> {
         }
     }
 
+    /// Returns the term of `server` at the given time, or term 0 if it is unknown.
     #[must_use]
     pub fn term(&self, server: Option<ServerId>, at: Micros) -> Term {
         server.and_then(|server| self.at(server, at)).map_or(Term::ZERO, |stretch| stretch.term)
     }
 }
 
-/// The kinds of marks in the overview, the most important last.
-const SIGNS: [(Kind, MarkKind); 6] = [
+/// The timeline's mark kinds that the overview shows, each with its icon; the most important last.
+const MARK_KINDS: [(Kind, MarkKind); 6] = [
     (Kind::Commit, MarkKind::Commit),
     (Kind::Action, MarkKind::Done),
     (Kind::Restart, MarkKind::Restart),

@@ -3,7 +3,7 @@
 mod chart_builder;
 mod chart_cache;
 mod drawing;
-mod overviews;
+mod overview;
 mod viewport;
 
 use super::{Arrow, Chart, ChartBuilder, Mark, MarkKind};
@@ -40,10 +40,10 @@ impl Run {
         let Run { world, builder, journal, history } = self;
         journal.follow(Source { history: Some(history), branch: BranchId(1), head: world });
         builder.catch_up(journal, world, world.now());
-        assert_eq!(builder.last_number(), journal.last(), "it listens all the time");
+        assert_eq!(builder.last_number(), journal.last(), "the builder keeps up with the journal");
     }
 
-    fn pass(&mut self, millis: u64) {
+    fn advance(&mut self, millis: u64) {
         let end = self.world.now().plus(Micros::from_millis(millis));
         while self.world.next_event_at().is_some_and(|at| at <= end) {
             self.world.step();
@@ -55,19 +55,19 @@ impl Run {
     }
 
     fn act(&mut self, action: Action) {
-        self.world.act(action).expect("it can be done");
+        self.world.act(action).expect("the action is valid");
         self.catch_up();
     }
 
-    /// Waits for a leader.
+    /// Advances the run until there is a leader, and returns it.
     fn leader(&mut self) -> ServerId {
         for _ in 0..500 {
             if let Some((leader, _)) = views::leader(&self.world) {
                 return leader;
             }
-            self.pass(10);
+            self.advance(10);
         }
-        panic!("nobody is elected");
+        panic!("no leader was elected");
     }
 
     fn crash_leader(&mut self) {
@@ -93,9 +93,9 @@ impl Run {
         arrows(self.chart())
     }
 
-    fn marks(&self, sign: MarkKind) -> Vec<Mark> {
+    fn marks(&self, kind: MarkKind) -> Vec<Mark> {
         let all = self.chart().marks(Micros::ZERO, self.world.now());
-        all.filter(|mark| mark.sign == sign).cloned().collect()
+        all.filter(|mark| mark.sign == kind).cloned().collect()
     }
 }
 
@@ -103,14 +103,14 @@ fn arrows(chart: &Chart) -> Vec<Arrow> {
     chart.arrows(Micros::ZERO, Micros(u64::MAX)).copied().collect()
 }
 
-/// Seven seconds with loss, duplicates, a crash, a partition and writes.
-fn troubled(seed: u64) -> Run {
+/// Returns a run of seven seconds with message loss, duplicates, a crash, a partition and writes.
+fn run_with_faults(seed: u64) -> Run {
     let mut setup = Setup::new(seed, 5);
     (setup.dials.loss_ppm, setup.dials.duplicate_ppm) = (50_000, 50_000);
     let mut run = Run::new(setup);
     for round in 0..10 {
         run.propose(&format!("set x {round}"));
-        run.pass(200);
+        run.advance(200);
         match round {
             2 => run.crash_leader(),
             4 => run.restart_crashed(),
@@ -121,7 +121,7 @@ fn troubled(seed: u64) -> Run {
             8 => run.act(Action::HealAll),
             _ => {}
         }
-        run.pass(500);
+        run.advance(500);
     }
     run
 }

@@ -10,7 +10,7 @@ pub fn tooltip(item: &Item) -> Sentence {
     match item {
         Item::Arrow(arrow) => message_tooltip(arrow),
         Item::Mark(mark) => match &mark.subject {
-            MarkSubject::Happening(what) => text::mark(what, mark.at),
+            MarkSubject::Happening(kind) => text::mark(kind, mark.at),
             MarkSubject::Violation(violation) => text::broken(violation),
         },
     }
@@ -27,7 +27,7 @@ fn message_tooltip(arrow: &Arrow) -> Sentence {
     text::message(&arrow.trip, sent, ended)
 }
 
-/// One sentence that counts the messages between two moments.
+/// Returns a sentence that counts the sent and lost messages in a time range, for screen readers.
 #[must_use]
 pub fn summary(chart: &Chart, from: Micros, to: Micros) -> String {
     let (mut messages, mut lost) = (0, 0);

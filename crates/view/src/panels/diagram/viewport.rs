@@ -3,28 +3,29 @@
 use crate::timeline::Window;
 use raftglass_sim::Micros;
 
+/// The visible time range of the space-time diagram, and its display options.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Viewport {
     pub window: Window,
-    /// Whether it scrolls with the current time.
+    /// Whether the viewport scrolls with the current time.
     pub follows: bool,
     /// Whether heartbeats and their replies are hidden.
     pub folds: bool,
-    /// Whether it shows the whole run, also while the run grows.
+    /// Whether the viewport shows the whole run, zooming out as the run grows.
     pub whole: bool,
 }
 
 impl Viewport {
-    /// The shortest time range: one message is as wide as a screen.
-    pub const SHORTEST: Micros = Micros::from_millis(2);
-    /// The longest time range with arrows: more would be solid black.
+    /// Shortest visible time range, at which one message spans the screen.
+    pub const MIN_LENGTH: Micros = Micros::from_millis(2);
+    /// Longest visible time range that is drawn with arrows. Beyond it, they would merge into a solid area.
     pub const NEAR: Micros = Micros::from_millis(20_000);
     /// The initial width of a millisecond in CSS pixels: arrows are neither steep nor flat.
     const INITIAL_SCALE: f64 = 4.0;
     /// The position of the current time while following, in percent of the width.
-    const PRESENT: u64 = 94;
+    const NOW_POSITION_PERCENT: u64 = 94;
 
-    /// The initial viewport for a drawing of `width` CSS pixels.
+    /// Creates the initial viewport for a drawing that is `width` CSS pixels wide.
     #[must_use]
     pub fn new(now: Micros, width: f64) -> Viewport {
         let length = Micros((width.max(200.0) / Viewport::INITIAL_SCALE * 1_000.0) as u64);
@@ -39,31 +40,31 @@ impl Viewport {
         self.window.length()
     }
 
-    /// Whether the overview is drawn instead of arrows.
+    /// Returns whether the viewport is zoomed out so far that the overview is drawn instead of arrows.
     #[must_use]
     pub fn is_far(&self) -> bool {
         self.length() > Viewport::NEAR
     }
 
-    /// The zoom limit for a run that ends at `end`.
+    /// Returns the longest visible time range allowed for a run that ends at `end`.
     #[must_use]
     pub fn longest(end: Micros) -> Micros {
-        Micros(end.0.saturating_mul(100).div_ceil(Viewport::PRESENT)).max(Viewport::NEAR)
+        Micros(end.0.saturating_mul(100).div_ceil(Viewport::NOW_POSITION_PERCENT)).max(Viewport::NEAR)
     }
 
-    /// Keeps `now` visible, if the viewport follows.
+    /// Scrolls or zooms out to keep `now` visible, if following is on.
     pub fn follow(&mut self, now: Micros) {
         if self.follows && self.whole && now > self.window.to {
             // Grow in large steps: each one redraws everything.
             return self.fit(Micros(now.0.saturating_add(now.0 / 4)));
         }
-        let ahead = Micros(self.length().0.saturating_mul(Viewport::PRESENT) / 100);
+        let ahead = Micros(self.length().0.saturating_mul(Viewport::NOW_POSITION_PERCENT) / 100);
         if self.follows && !self.whole && (now > self.window.from.plus(ahead) || now < self.window.from) {
             self.scroll_to(Micros(now.0.saturating_sub(ahead.0)));
         }
     }
 
-    /// Centres on `at` unless it is visible.
+    /// Centres the viewport on `at`, unless that time is already visible.
     pub fn show(&mut self, at: Micros) {
         if !self.window.shows(at) {
             self.whole = false;
@@ -71,14 +72,15 @@ impl Viewport {
         }
     }
 
-    /// Scales the time range to `percent`, up to [`Self::longest`]. The moment `anchor` keeps its position.
+    /// Scales the time range to `percent`, up to [`Self::longest`]. The time `anchor` keeps its position on
+    /// screen.
     pub fn zoom(&mut self, percent: u64, anchor: Micros, end: Micros) {
         self.whole = false;
         let length = self.length().0.saturating_mul(percent) / 100;
-        let length = length.clamp(Viewport::SHORTEST.0, Viewport::longest(end).0.max(self.length().0));
+        let length = length.clamp(Viewport::MIN_LENGTH.0, Viewport::longest(end).0.max(self.length().0));
         let anchor = anchor.clamp(self.window.from, self.window.to);
         let before = u128::from(anchor.since(self.window.from).0) * u128::from(length);
-        // A share of `length`, so within a u64.
+        // A fraction of `length`, so it fits in a u64.
         let before = (before / u128::from(self.length().0.max(1))) as u64;
         let from = Micros(anchor.0.saturating_sub(before));
         self.window = Window { from, to: from.plus(Micros(length)) };
@@ -94,8 +96,8 @@ impl Viewport {
 
     /// Zooms to the whole run.
     pub fn fit(&mut self, end: Micros) {
-        let whole = end.0.saturating_mul(100).div_ceil(Viewport::PRESENT);
-        let length = Micros(whole.max(Viewport::SHORTEST.0 * 50));
+        let whole = end.0.saturating_mul(100).div_ceil(Viewport::NOW_POSITION_PERCENT);
+        let length = Micros(whole.max(Viewport::MIN_LENGTH.0 * 50));
         self.window = Window { from: Micros::ZERO, to: length };
         self.whole = true;
     }
@@ -103,4 +105,10 @@ impl Viewport {
     fn scroll_to(&mut self, from: Micros) {
         self.window = Window { from, to: from.plus(self.length()) };
     }
+}
+
+// Names from earlier releases.
+impl Viewport {
+    #[doc(hidden)]
+    pub const SHORTEST: Micros = Self::MIN_LENGTH;
 }

@@ -7,16 +7,17 @@ use raftglass_sim::Micros;
 /// A drawn item that represents `count` similar ones.
 #[derive(Clone, Copy, Debug)]
 pub struct MergedItem<'a, T> {
-    /// The first of them.
+    /// The first of the merged items.
     pub what: &'a T,
     pub count: u32,
 }
 
+/// The arrows and marks to draw for a time range, after merging.
 #[derive(Clone, Debug)]
 pub struct VisibleItems<'a> {
-    /// In the order of sending.
+    /// Arrows in the order in which the messages were sent.
     pub arrows: Vec<MergedItem<'a, Arrow>>,
-    /// Oldest first.
+    /// Marks, oldest first.
     pub marks: Vec<MergedItem<'a, Mark>>,
 }
 
@@ -24,15 +25,17 @@ pub struct VisibleItems<'a> {
 const MAX_ARROWS: usize = 400;
 
 impl<'a> VisibleItems<'a> {
-    /// The items of a time range. `folds` hides heartbeats.
+    /// Selects and merges the items of a time range. With `hide_heartbeats`, marks for the heartbeat timer
+    /// replace the arrows of heartbeats.
     #[must_use]
     pub fn new(
         chart: &'a Chart,
         area: &DrawingArea,
         (from, to): (Micros, Micros),
-        folds: bool,
+        hide_heartbeats: bool,
     ) -> VisibleItems<'a> {
-        let arrows: Vec<&Arrow> = chart.arrows(from, to).filter(|arrow| !(folds && arrow.routine)).collect();
+        let arrows: Vec<&Arrow> =
+            chart.arrows(from, to).filter(|arrow| !(hide_heartbeats && arrow.routine)).collect();
         let group =
             |arrow: &Arrow| (arrow.trip.from, arrow.trip.to, arrow.trip.kind, arrow.routine, arrow.is_lost());
         let merge = |gap: f64| merged(arrows.iter().copied(), group, |arrow| area.x(arrow.sent), |_| gap);
@@ -41,16 +44,16 @@ impl<'a> VisibleItems<'a> {
             arrows = merge(gap);
             gap *= 2.0;
         }
-        let marks = chart.marks(from, to).filter(|mark| folds || mark.sign != MarkKind::Beat);
+        let marks = chart.marks(from, to).filter(|mark| hide_heartbeats || mark.sign != MarkKind::Beat);
         let group = |mark: &Mark| (mark.server, mark.sign);
         let marks = merged(marks, group, |mark| area.x(mark.at), |mark| min_gap(mark.sign));
         VisibleItems { arrows, marks }
     }
 }
 
-/// The minimum distance of two marks of one kind on a lane, in CSS pixels.
-fn min_gap(sign: MarkKind) -> f64 {
-    match sign {
+/// Returns the minimum distance between two marks of one kind on a lane, in CSS pixels.
+fn min_gap(kind: MarkKind) -> f64 {
+    match kind {
         MarkKind::Commit => 3.0,
         MarkKind::Beat => 4.0,
         MarkKind::Durable => 8.0,
@@ -60,7 +63,7 @@ fn min_gap(sign: MarkKind) -> f64 {
 
 /// Merges each item into the previous one of its group if that is nearer than `min_gap`.
 fn merged<'a, T, Group: PartialEq>(
-    all: impl Iterator<Item = &'a T>,
+    items: impl Iterator<Item = &'a T>,
     group_of: impl Fn(&T) -> Group,
     x: impl Fn(&T) -> f64,
     min_gap: impl Fn(&T) -> f64,
@@ -68,11 +71,11 @@ fn merged<'a, T, Group: PartialEq>(
     let mut drawn: Vec<MergedItem<'a, T>> = Vec::new();
     // For each of the few groups: its last item's x, and its index in `drawn`.
     let mut last: Vec<(Group, f64, usize)> = Vec::new();
-    for what in all {
-        let (group, at) = (group_of(what), x(what));
+    for item in items {
+        let (group, at) = (group_of(item), x(item));
         let found = last.iter_mut().find(|(other, ..)| *other == group);
         if let Some((_, before, number)) = &found
-            && at - before < min_gap(what)
+            && at - before < min_gap(item)
         {
             if let Some(first) = drawn.get_mut(*number) {
                 first.count += 1;
@@ -83,7 +86,7 @@ fn merged<'a, T, Group: PartialEq>(
             Some(found) => *found = (group, at, drawn.len()),
             None => last.push((group, at, drawn.len())),
         }
-        drawn.push(MergedItem { what, count: 1 });
+        drawn.push(MergedItem { what: item, count: 1 });
     }
     drawn
 }

@@ -6,13 +6,15 @@ use raftglass_raft::ServerId;
 use raftglass_sim::HappeningKind;
 use raftglass_text::{self as text, Sentence};
 
+/// The criteria that select the lines of the event list.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Filter {
     pub kinds: Kinds,
-    /// Only events that involve this server.
+    /// If set, only events that involve this server are listed.
     pub server: Option<ServerId>,
-    /// The search text: a line must contain all of its words, in any case.
+    /// The search text. A line must contain all of its words, ignoring case.
     pub words: String,
+    /// Whether only servers' decisions are listed.
     pub decisions: bool,
 }
 
@@ -23,12 +25,13 @@ impl Default for Filter {
 }
 
 impl Filter {
-    /// The decisions of one server or of all, without those about heartbeats.
+    /// Returns a filter for the decisions of one server, or of all, except those about heartbeats.
     #[must_use]
     pub fn decisions_of(server: Option<ServerId>) -> Filter {
         Filter { server, decisions: true, ..Filter::default() }
     }
 
+    /// Returns whether the line passes the filter.
     #[must_use]
     pub fn admits(&self, line: &EventLine) -> bool {
         self.kinds.has(line.kind)
@@ -49,21 +52,21 @@ impl Filter {
 
     fn matches_search(&self, line: &EventLine) -> bool {
         let Sentence { sentence, section, .. } = line.sentence();
-        let all = format!("{sentence} {section} {}", text::events::kind(line.kind)).to_lowercase();
-        self.words.to_lowercase().split_whitespace().all(|word| all.contains(word))
+        let searchable = format!("{sentence} {section} {}", text::events::kind(line.kind)).to_lowercase();
+        self.words.to_lowercase().split_whitespace().all(|word| searchable.contains(word))
     }
 }
 
 fn involves(line: &EventLine, server: ServerId) -> bool {
     match &line.occurrence {
-        Occurrence::Happened(what @ (HappeningKind::Done(_) | HappeningKind::Client { .. })) => {
-            // The sentence names the servers.
-            let (sentence, name) = (text::happening(what).sentence, server.to_string());
+        Occurrence::Happened(kind @ (HappeningKind::Done(_) | HappeningKind::Client { .. })) => {
+            // These happenings have no server field, so search their sentence for the server's name.
+            let (sentence, name) = (text::happening(kind).sentence, server.to_string());
             sentence.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
         }
         Occurrence::Happened(HappeningKind::Reloaded) => true,
-        Occurrence::Happened(what) => {
-            let (actor, others) = about(what);
+        Occurrence::Happened(kind) => {
+            let (actor, others) = about(kind);
             actor == Some(server) || others.contains(server)
         }
         Occurrence::Broken(violation) => violation.server == server || violation.others.contains(server),

@@ -9,7 +9,7 @@ pub use raftglass_text::events::Kind;
 pub struct Kinds(u8);
 
 impl Kinds {
-    /// The default: all but heartbeats.
+    /// The default set: every kind except heartbeats.
     pub const USUAL: Kinds = Kinds(!(1 << Kind::Heartbeats as u8));
 
     #[must_use]
@@ -28,20 +28,21 @@ impl Kinds {
     }
 }
 
-/// Pairs happenings with their kinds. Pass whole events: only its request tells whether a reply is about a heartbeat.
+/// Pairs each happening with its kind. The slice must contain whole events, since a reply to a heartbeat is
+/// recognized only by its request.
 pub fn classified<'a>(happenings: &'a [&'a Happening]) -> impl Iterator<Item = (Kind, &'a Happening)> {
     let events = happenings.chunk_by(|one, other| one.event == other.event);
-    events.flat_map(|event| event.iter().map(move |happening| (kind(&happening.what, event), *happening)))
+    events.flat_map(|event| event.iter().map(move |happening| (classify(&happening.what, event), *happening)))
 }
 
-/// `event` is all happenings of the same event.
-fn kind(what: &HappeningKind, event: &[&Happening]) -> Kind {
-    match what {
-        HappeningKind::Decided { decision, .. } => of_decision(decision, event),
+/// Classifies a happening. `event` holds all happenings of the same event.
+fn classify(happening_kind: &HappeningKind, event: &[&Happening]) -> Kind {
+    match happening_kind {
+        HappeningKind::Decided { decision, .. } => classify_decision(decision, event),
         HappeningKind::VoteRefused { .. } => Kind::Elections,
-        HappeningKind::Sent(trip) => of_message(answers_heartbeat(trip, event), trip),
-        HappeningKind::Delivered(trip) => of_message(brought_nothing_new(trip, event), trip),
-        HappeningKind::Lost { trip, why } => of_message(*why != LossReason::Dropped, trip),
+        HappeningKind::Sent(trip) => classify_message(answers_heartbeat(trip, event), trip),
+        HappeningKind::Delivered(trip) => classify_message(brought_nothing_new(trip, event), trip),
+        HappeningKind::Lost { trip, why } => classify_message(*why != LossReason::Dropped, trip),
         HappeningKind::Withheld { .. } => Kind::Network,
         HappeningKind::Fired { timer: Timer::Election, .. } => Kind::Elections,
         HappeningKind::Fired { timer: Timer::Heartbeat, .. } => Kind::Heartbeats,
@@ -63,7 +64,7 @@ fn kind(what: &HappeningKind, event: &[&Happening]) -> Kind {
     }
 }
 
-fn of_decision(decision: &Decision, event: &[&Happening]) -> Kind {
+fn classify_decision(decision: &Decision, event: &[&Happening]) -> Kind {
     match decision {
         Decision::AcceptEntries { new_entries: 0, .. } => Kind::Heartbeats,
         Decision::AcceptEntries { .. }
@@ -79,10 +80,11 @@ fn of_decision(decision: &Decision, event: &[&Happening]) -> Kind {
     }
 }
 
-/// A heartbeat or an AppendEntries reply counts as a heartbeat if it is `quiet`: nothing new came of it.
-fn of_message(quiet: bool, trip: &MessageSummary) -> Kind {
+/// Classifies a message. A heartbeat or an AppendEntries reply is of kind `Heartbeats` if it is `routine`,
+/// that is, had no effect.
+fn classify_message(routine: bool, trip: &MessageSummary) -> Kind {
     let heartbeat = trip.is_heartbeat() || trip.kind == raft::Kind::AppendEntriesReply;
-    if quiet && heartbeat { Kind::Heartbeats } else { Kind::Network }
+    if routine && heartbeat { Kind::Heartbeats } else { Kind::Network }
 }
 
 fn answers_heartbeat(sent: &MessageSummary, event: &[&Happening]) -> bool {
@@ -110,17 +112,18 @@ fn delivered<'a>(event: &'a [&Happening]) -> impl Iterator<Item = &'a MessageSum
     })
 }
 
-/// The server that acts in a happening, and the others that it involves. None for actions and clients.
+/// Returns the server that acts in a happening, and the other servers involved. Actions, client events and
+/// reloads have neither.
 #[must_use]
-pub fn about(what: &HappeningKind) -> (Option<ServerId>, ServerSet) {
-    let (actor, others) = match what {
+pub fn about(happening_kind: &HappeningKind) -> (Option<ServerId>, ServerSet) {
+    let (actor, others) = match happening_kind {
         HappeningKind::Decided { server, decision } => (*server, counterpart(decision)),
-        HappeningKind::VoteRefused { candidate, voter, .. } => (*candidate, one(*voter)),
+        HappeningKind::VoteRefused { candidate, voter, .. } => (*candidate, singleton(*voter)),
         HappeningKind::Sent(MessageSummary { from, to, .. }) | HappeningKind::Withheld { from, to, .. } => {
-            (*from, one(*to))
+            (*from, singleton(*to))
         }
         HappeningKind::Delivered(MessageSummary { from, to, .. })
-        | HappeningKind::Lost { trip: MessageSummary { from, to, .. }, .. } => (*to, one(*from)),
+        | HappeningKind::Lost { trip: MessageSummary { from, to, .. }, .. } => (*to, singleton(*from)),
         HappeningKind::Fired { server, .. }
         | HappeningKind::Durable { server, .. }
         | HappeningKind::Applied { server, .. }
@@ -141,7 +144,7 @@ pub fn about(what: &HappeningKind) -> (Option<ServerId>, ServerSet) {
     (Some(actor), others)
 }
 
-/// The other server that a decision names.
+/// Returns the other server that a decision involves, as a set of at most one.
 fn counterpart(decision: &Decision) -> ServerSet {
     match *decision {
         Decision::GrantPreVote { candidate: other, .. }
@@ -156,12 +159,12 @@ fn counterpart(decision: &Decision) -> ServerSet {
         | Decision::RefuseEntries { leader: other, .. }
         | Decision::RefuseStaleTerm { from: other, .. }
         | Decision::BackUp { follower: other, .. }
-        | Decision::Ignore { from: other, .. } => one(other),
+        | Decision::Ignore { from: other, .. } => singleton(other),
         _ => ServerSet::EMPTY,
     }
 }
 
-fn one(server: ServerId) -> ServerSet {
+fn singleton(server: ServerId) -> ServerSet {
     [server].into_iter().collect()
 }
 
@@ -172,7 +175,7 @@ mod tests {
     use raftglass_sim::{Action, Micros, Setup, World};
     use std::collections::BTreeMap;
 
-    fn counted(world: &World, into: &mut BTreeMap<Kind, usize>) {
+    fn count_last_event(world: &World, into: &mut BTreeMap<Kind, usize>) {
         let last: Vec<&Happening> =
             world.recent().iter().filter(|happening| happening.event == world.events()).collect();
         for (kind, _) in classified(&last) {
@@ -181,37 +184,37 @@ mod tests {
     }
 
     #[test]
-    fn an_idle_cluster_has_heartbeats_and_nothing_else() {
+    fn idle_cluster_has_only_heartbeats() {
         let mut world = World::new(Setup::new(7, 5)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        assert!(views::leader(&world).is_some(), "the seed elects somebody within a second");
+        assert!(views::leader(&world).is_some(), "the seed elects a leader within a second");
         let mut kinds = BTreeMap::new();
         while world.now() < Micros::from_millis(2_000) {
             world.step();
-            counted(&world, &mut kinds);
+            count_last_event(&world, &mut kinds);
         }
         assert_eq!(kinds.keys().collect::<Vec<_>>(), [&Kind::Heartbeats], "{kinds:?}");
     }
 
     #[test]
-    fn a_command_is_asked_replicated_stored_and_applied() {
+    fn command_produces_client_replication_disk_and_network_events() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
         let (server, _) = views::leader(&world).expect("a leader");
         let mut kinds = BTreeMap::new();
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
-        counted(&world, &mut kinds);
+        count_last_event(&world, &mut kinds);
         for _ in 0..40 {
             world.step();
-            counted(&world, &mut kinds);
+            count_last_event(&world, &mut kinds);
         }
-        assert!(kinds[&Kind::Clients] >= 4, "taken once, applied thrice: {kinds:?}");
+        assert!(kinds[&Kind::Clients] >= 4, "accepted once, applied three times: {kinds:?}");
         assert!(kinds[&Kind::Replication] >= 3, "{kinds:?}");
         assert!(kinds[&Kind::Disk] == 3 && kinds[&Kind::Network] >= 6, "{kinds:?}");
     }
 
     #[test]
-    fn heartbeats_are_off_until_they_are_asked_for() {
+    fn heartbeats_are_hidden_by_default() {
         assert!(!Kinds::USUAL.has(Kind::Heartbeats));
         assert!(Kind::ALL.iter().all(|kind| *kind == Kind::Heartbeats || Kinds::USUAL.has(*kind)));
         assert!(Kinds::USUAL.toggled(Kind::Heartbeats).has(Kind::Heartbeats));

@@ -1,5 +1,5 @@
-//! The window of loaded events: the list's lines between two happenings. It grows at either end, from what the journal
-//! has in memory.
+//! The sliding window of events loaded into the event list. Grows at either end from the happenings that the
+//! journal has in memory.
 
 use super::filter::Filter;
 use super::kinds::{Kind, classified};
@@ -8,6 +8,7 @@ use raftglass_text::{self as text, Sentence};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+/// The subject of a line in the event list.
 #[derive(Clone, Debug)]
 pub enum Occurrence {
     Happened(HappeningKind),
@@ -15,11 +16,12 @@ pub enum Occurrence {
     Broken(Violation),
 }
 
+/// A line of the event list.
 #[derive(Clone, Debug)]
 pub struct EventLine {
-    /// The number of the happening; for a violation, of the last happening before it.
+    /// Number of the happening; for a violation, that of the preceding line.
     pub number: u64,
-    /// How many events had been processed, its own included.
+    /// Number of events processed up to and including this line's event.
     pub event: u64,
     pub at: Micros,
     pub kind: Kind,
@@ -27,7 +29,7 @@ pub struct EventLine {
 }
 
 impl PartialEq for EventLine {
-    /// A branch has one happening of each number.
+    /// Compares by key and time, since happening numbers are unique within a branch.
     fn eq(&self, other: &EventLine) -> bool {
         self.key() == other.key() && self.at == other.at
     }
@@ -39,13 +41,13 @@ impl EventLine {
         EventLine { number, event, at, kind, occurrence: Occurrence::Happened(what.clone()) }
     }
 
-    /// The line of a violation; `None` if it is outside the window.
+    /// Creates the line for a violation, or returns `None` if the violation is outside the window.
     #[must_use]
     pub fn broken(violation: &Violation, window: &EventWindow) -> Option<EventLine> {
         let (from, to) = (window.from(), window.to());
         let inside = (from.event..=to.event).contains(&violation.event)
             || from.number <= 1 && to.event >= violation.event;
-        // It comes after all happenings of its event.
+        // A violation is listed after all happenings of its event.
         let after = window.lines().partition_point(|line| line.event <= violation.event);
         let before = after.checked_sub(1).and_then(|last| window.lines().get(last));
         let number = before.map_or(from.number, |line| line.number);
@@ -54,7 +56,7 @@ impl EventLine {
         inside.then_some(EventLine { number, event, at, kind: Kind::Violations, occurrence })
     }
 
-    /// Unique among the lines of a branch.
+    /// Returns a key that identifies the line within its branch.
     #[must_use]
     pub fn key(&self) -> u64 {
         match &self.occurrence {
@@ -76,13 +78,13 @@ impl EventLine {
     #[must_use]
     pub fn sentence(&self) -> Sentence {
         match &self.occurrence {
-            Occurrence::Happened(what) => text::happening(what),
+            Occurrence::Happened(kind) => text::happening(kind),
             Occurrence::Broken(violation) => text::violation(violation),
         }
     }
 }
 
-/// A happening, and how many events had been processed with it.
+/// A position in the journal: the number of a happening and that of its event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct JournalPosition {
     pub number: u64,
@@ -95,13 +97,15 @@ impl JournalPosition {
     }
 }
 
+/// An end of an [`EventWindow`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Side {
     Older,
     Newer,
 }
 
-/// The loaded part of a branch. Beyond [`Self::MAX_LINES`], new lines at one end push out those at the other.
+/// The filtered lines for a contiguous range of a branch's happenings. Beyond [`Self::MAX_LINES`], new lines
+/// at one end evict those at the other.
 #[derive(Clone, Debug)]
 pub struct EventWindow {
     filter: Filter,
@@ -112,18 +116,18 @@ pub struct EventWindow {
 
 impl EventWindow {
     pub const MAX_LINES: usize = 1_500;
-    /// How many happenings a new window scans.
-    const FIRST: usize = 256;
-    /// How many are scanned in one step: a few milliseconds of work.
-    const SLICE: usize = 2_000;
+    /// Number of happenings that a new window scans.
+    const INITIAL_BATCH: usize = 256;
+    /// Number of happenings scanned per step, which takes a few milliseconds.
+    const BATCH_SIZE: usize = 2_000;
 
-    /// A window that ends with the happening of number `now`.
+    /// Creates a window that ends at the happening with the number `now`.
     #[must_use]
     pub fn at(journal: &Journal, now: u64, filter: Filter) -> EventWindow {
         let event = journal.before(now + 1).next().map_or(0, |last| last.event);
         let (from, to) = (JournalPosition { number: now + 1, event }, JournalPosition { number: now, event });
         let mut window = EventWindow { filter, lines: VecDeque::new(), from, to };
-        window.grow_older(journal, EventWindow::FIRST);
+        window.grow_older(journal, EventWindow::INITIAL_BATCH);
         window
     }
 
@@ -132,30 +136,31 @@ impl EventWindow {
         &self.filter
     }
 
-    /// Oldest first.
+    /// Returns the loaded lines, oldest first.
     #[must_use]
     pub fn lines(&self) -> &VecDeque<Rc<EventLine>> {
         &self.lines
     }
 
-    /// The first happening that was scanned.
+    /// Returns the position of the oldest scanned happening.
     #[must_use]
     pub fn from(&self) -> JournalPosition {
         self.from
     }
 
+    /// Returns the position of the newest scanned happening.
     #[must_use]
     pub fn to(&self) -> JournalPosition {
         self.to
     }
 
-    /// Whether a happening was scanned.
+    /// Returns whether the happening with this number is in the scanned range.
     #[must_use]
     pub fn covers(&self, number: u64) -> bool {
         (self.from.number..=self.to.number).contains(&number)
     }
 
-    /// Whether the run goes beyond an end.
+    /// Returns whether the run has more happenings beyond the given end of the window.
     #[must_use]
     pub fn has_more(&self, side: Side, journal: &Journal) -> bool {
         match side {
@@ -164,35 +169,41 @@ impl EventWindow {
         }
     }
 
-    /// The number of the nearest happening beyond an end that is not in memory.
+    /// Returns the number of the nearest happening beyond the given end that the journal does not have in
+    /// memory.
     #[must_use]
     pub fn missing(&self, side: Side, journal: &Journal) -> u64 {
         match side {
             Side::Older => {
-                journal.before(self.from.number).last().map_or(self.from.number, |it| it.number) - 1
+                journal.before(self.from.number).last().map_or(self.from.number, |happening| happening.number)
+                    - 1
             }
-            Side::Newer => journal.since(self.to.number).last().map_or(self.to.number, |it| it.number) + 1,
+            Side::Newer => {
+                journal.since(self.to.number).last().map_or(self.to.number, |happening| happening.number) + 1
+            }
         }
     }
 
-    /// Scans more happenings at an end; `false` if they are not in memory.
+    /// Scans another batch of happenings at the given end. Returns `false` if the journal does not have them
+    /// in memory.
     pub fn grow(&mut self, side: Side, journal: &Journal) -> bool {
         match side {
-            Side::Older => self.grow_older(journal, EventWindow::SLICE),
+            Side::Older => self.grow_older(journal, EventWindow::BATCH_SIZE),
             Side::Newer => self.grow_newer(journal),
         }
     }
 
-    fn grow_older(&mut self, journal: &Journal, most: usize) -> bool {
-        let mut older: Vec<&Happening> = journal.before(self.from.number).take(most).collect();
+    fn grow_older(&mut self, journal: &Journal, limit: usize) -> bool {
+        let mut older: Vec<&Happening> = journal.before(self.from.number).take(limit).collect();
         older.reverse();
         // Leave out the first event if it may be incomplete: its happenings are classified together.
-        let cut = older.first().filter(|first| first.number > journal.first()).map(|first| first.event);
-        let whole = older.partition_point(|happening| Some(happening.event) <= cut);
-        let older = if whole == most { &older } else { &older[whole..] };
+        let partial_event =
+            older.first().filter(|first| first.number > journal.first()).map(|first| first.event);
+        let boundary = older.partition_point(|happening| Some(happening.event) <= partial_event);
+        let older = if boundary == limit { &older } else { &older[boundary..] };
         let Some(first) = older.first() else { return false };
         self.from = JournalPosition::of(first);
-        for line in lines(older, &self.filter).into_iter().rev() {
+        for line in filtered_lines(older, &self.filter).into_iter().rev() {
             self.lines.push_front(line);
         }
         if self.lines.len() > EventWindow::MAX_LINES {
@@ -203,24 +214,27 @@ impl EventWindow {
     }
 
     fn grow_newer(&mut self, journal: &Journal) -> bool {
-        let newer: Vec<&Happening> = journal.since(self.to.number).take(EventWindow::SLICE).collect();
-        let cut = newer.last().filter(|last| last.number < journal.last()).map(|last| last.event);
-        let whole = newer.partition_point(|happening| cut.is_none_or(|cut| happening.event < cut));
-        let newer = if whole == 0 && newer.len() == EventWindow::SLICE { &newer } else { &newer[..whole] };
+        let newer: Vec<&Happening> = journal.since(self.to.number).take(EventWindow::BATCH_SIZE).collect();
+        let partial_event = newer.last().filter(|last| last.number < journal.last()).map(|last| last.event);
+        let boundary = newer.partition_point(|happening| {
+            partial_event.is_none_or(|partial_event| happening.event < partial_event)
+        });
+        let newer =
+            if boundary == 0 && newer.len() == EventWindow::BATCH_SIZE { &newer } else { &newer[..boundary] };
         let Some(last) = newer.last() else { return false };
         self.to = JournalPosition::of(last);
-        self.lines.extend(lines(newer, &self.filter));
-        let over = self.lines.len().saturating_sub(EventWindow::MAX_LINES);
-        if over > 0 {
-            self.lines.drain(..over);
+        self.lines.extend(filtered_lines(newer, &self.filter));
+        let excess = self.lines.len().saturating_sub(EventWindow::MAX_LINES);
+        if excess > 0 {
+            self.lines.drain(..excess);
             self.from = self.lines.front().map_or(self.from, |line| line.position());
         }
         true
     }
 }
 
-/// The lines that pass the filter, oldest first.
-fn lines(happenings: &[&Happening], filter: &Filter) -> Vec<Rc<EventLine>> {
+/// Returns the lines for the happenings that pass the filter, oldest first.
+fn filtered_lines(happenings: &[&Happening], filter: &Filter) -> Vec<Rc<EventLine>> {
     let lines = classified(happenings).map(|(kind, happening)| EventLine::new(kind, happening));
     lines.filter(|line| filter.admits(line)).map(Rc::new).collect()
 }

@@ -5,9 +5,10 @@ use crate::kit::views::{EntryState, LogView, term_colour};
 use raftglass_raft::{Entry, Index, Payload, Term};
 use raftglass_text as text;
 
+/// Horizontal gap between two cells, in CSS pixels.
 pub const GAP: i32 = 4;
 
-/// The usual width of a letter of a command, in CSS pixels.
+/// Default width of a character in a command, in CSS pixels.
 pub const LETTER: f64 = 7.3;
 
 /// The padding of a term or a command.
@@ -18,18 +19,19 @@ const PADDING: f64 = 8.0;
 pub struct Cell {
     pub column: f64,
     pub height: i32,
-    /// The width of a letter: it depends on the browser's minimum font size.
+    /// Width of a character, which depends on the browser's minimum font size.
     pub letter: f64,
 }
 
 impl Cell {
-    /// Whether the command stands below the term, as in the paper: two lines fit.
+    /// Returns whether the cell is tall enough for two lines, with the command below the term as in the
+    /// paper.
     #[must_use]
     pub fn is_high(&self) -> bool {
         f64::from(self.height) >= 3.8 * self.letter
     }
 
-    /// The width of the column that such a cell needs for a command of so many letters in this term.
+    /// Returns the column width needed for a command of `letters` characters and the given term.
     #[must_use]
     pub fn column_for(&self, letters: usize, term: Term) -> f64 {
         let command = letters as f64 * self.letter + PADDING;
@@ -38,27 +40,29 @@ impl Cell {
         (inside + f64::from(GAP)).ceil()
     }
 
-    /// Digits in bold are a little wider than letters of commands.
+    /// Returns the width of a term's label. Its bold digits are slightly wider than the characters of a
+    /// command.
     fn term_width(&self, term: Term) -> f64 {
         term.0.to_string().len() as f64 * self.letter * 1.15 + PADDING
     }
 
-    /// How many letters of a command fit beside or below this term.
-    fn letters(&self, term: Term) -> usize {
+    /// Returns the number of command characters that fit beside or below the term.
+    fn max_letters(&self, term: Term) -> usize {
         let taken = if self.is_high() { 0.0 } else { self.term_width(term) };
-        // With only one letter there, its surroundings are tight.
-        let left = self.column - f64::from(GAP) - taken;
-        ((left - PADDING / 2.0) / self.letter) as usize
+        // Use only half the padding, so that a single character still fits in a narrow cell.
+        let remaining = self.column - f64::from(GAP) - taken;
+        ((remaining - PADDING / 2.0) / self.letter) as usize
     }
 }
 
-/// How many letters the command of an entry has in the logs.
+/// Returns the display width of an entry's command in the logs panel, in characters.
 #[must_use]
 pub fn letters(payload: &Payload) -> usize {
     text::display_width(&text::command_in_short(payload, usize::MAX))
 }
 
-/// An entry's classes: how durable it is, and whether it conflicts with the leader's log.
+/// Returns an entry's CSS classes: its durability, its term colour, and whether it conflicts with the
+/// leader's log.
 #[must_use]
 pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     let state = match view.state(index) {
@@ -70,13 +74,13 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     format!("entry {state} term-{}{conflicts}", term_colour(entry.term))
 }
 
-/// The shapes of an entry. Without room for the command, only the term is drawn.
+/// Returns the shapes that draw an entry. If the command does not fit, only the term is drawn.
 #[must_use]
 pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
     let (width, height) = (cell.column as i32 - GAP, cell.height - 2);
     let mut shapes = vec![Shape::Cell { width: width - 1, height }];
     let term = entry.term.to_string();
-    let command = text::command_in_short(&entry.payload, cell.letters(entry.term));
+    let command = text::command_in_short(&entry.payload, cell.max_letters(entry.term));
     let baseline = |from: i32, to: i32| (from + to) / 2 + 5;
     if command.is_empty() {
         shapes.push(Shape::words("entry-term", width / 2, baseline(0, height), term));
@@ -111,7 +115,7 @@ mod tests {
         Entry { term: Term(term), payload: Payload::Command(command.as_bytes().into()) }
     }
 
-    /// The words that are drawn, each with its left and right end and its line.
+    /// Returns each drawn text with its left x, right x and baseline.
     fn words(entry: &Entry, cell: Cell) -> Vec<(String, f64, f64, i32)> {
         let drawn = shapes(entry, false, cell);
         let words = drawn.into_iter().filter_map(|shape| match shape {
@@ -136,10 +140,10 @@ mod tests {
                         [1, 12, 345].into_iter().flat_map(|term| commands.map(|command| (term, command)))
                     {
                         let found = words(&entry(term, command), cell);
-                        let what = format!("{term} {command} in {cell:?}: {found:?}");
+                        let context = format!("{term} {command} in {cell:?}: {found:?}");
                         if let [(_, _, end, first), (_, begin, last, second)] = &found[..] {
-                            assert!(end <= begin || second - first > 10, "{what}");
-                            assert!(*begin >= 0.0 && *last <= column - f64::from(GAP) + 1.0, "{what}");
+                            assert!(end <= begin || second - first > 10, "{context}");
+                            assert!(*begin >= 0.0 && *last <= column - f64::from(GAP) + 1.0, "{context}");
                         }
                     }
                 }
@@ -148,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_column_made_for_a_command_shows_all_of_it() {
+    fn column_sized_for_a_command_shows_it_in_full() {
         for (height, command) in
             [(22, "set k1 11"), (30, "set k1 11"), (22, "set counter 100"), (30, "set 名字 张三")]
         {

@@ -2,8 +2,9 @@
 
 use raftglass_raft::{Index, ServerId};
 
-/// The entry to which a key (`KeyboardEvent.key`) leads from `at`, in logs with the last indexes `ends`. Without `at`:
-/// the newest entry of the first log that has one. `None` for other keys, and if all logs are empty.
+/// Returns the entry that a navigation key (`KeyboardEvent.key`) selects, starting from `at`. `ends` holds
+/// each log's last index. Without `at`, returns the newest entry of the first non-empty log. Returns `None`
+/// for other keys, or if all logs are empty.
 #[must_use]
 pub fn beside(
     ends: &[(ServerId, Index)],
@@ -35,7 +36,7 @@ mod tests {
     }
 
     #[test]
-    fn arrows_lead_along_logs_and_across_them() {
+    fn arrow_keys_move_within_and_between_logs() {
         // S2 has no entry.
         let ends = [at(1, 3), at(2, 0), at(3, 2)];
         let walk = |from, key| beside(&ends, Some(from), key);
@@ -50,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn one_begins_with_a_newest_entry() {
+    fn starts_at_newest_entry_of_first_non_empty_log() {
         assert_eq!(beside(&[at(1, 0), at(2, 4)], None, "ArrowRight"), Some(at(2, 4)));
         assert_eq!(beside(&[at(1, 0), at(2, 4)], Some(at(1, 1)), "ArrowUp"), Some(at(2, 4)));
         assert_eq!(beside(&[at(1, 0), at(2, 0)], None, "ArrowRight"), None);

@@ -1,4 +1,5 @@
-//! Network partitions: the groups of servers in a world, and those that a drawn line or a dragged server makes.
+//! Network partitions: the current groups of servers, and the groups that result from drawing a line or
+//! dragging a server.
 
 mod boundary;
 mod line;
@@ -15,18 +16,19 @@ use raftglass_sim::{Action, World};
 /// Groups of servers that reach only each other. A network without a partition is one group.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Groups {
-    /// In order of their first servers; none is empty, and no server is in two.
+    /// The groups, sorted by their first server. They are non-empty and disjoint.
     groups: Vec<ServerSet>,
 }
 
 impl Groups {
+    /// Returns an unpartitioned network: a single group of all `members`.
     #[must_use]
     pub fn whole(members: ServerSet) -> Groups {
         Groups { groups: vec![members] }
     }
 
-    /// The world's connected components: no message passes between them in either direction. Links within a group
-    /// may be cut, too.
+    /// Returns the connected components of the cluster's network. No message passes between two groups in
+    /// either direction; links within a group may be cut, too.
     #[must_use]
     pub fn of(world: &World) -> Groups {
         let (members, disconnected) = (world.members(), world.disconnected());
@@ -45,6 +47,7 @@ impl Groups {
         groups.into_iter().collect()
     }
 
+    /// Returns whether the network is unpartitioned.
     #[must_use]
     pub fn is_whole(&self) -> bool {
         self.groups.len() < 2
@@ -64,20 +67,20 @@ impl Groups {
         self.groups.iter().position(|group| group.contains(server)).unwrap_or_default()
     }
 
-    /// The groups to draw boundaries between. A server that is cut off from all others needs no boundary, so it joins the
-    /// next server on the ring.
+    /// Returns the groups between which boundaries are drawn. A server in `cut_off` needs no boundary, so it
+    /// joins the group of the next server on the ring.
     #[must_use]
     pub fn drawn(&self, cut_off: ServerSet) -> Groups {
         let members: ServerSet = self.iter().flat_map(ServerSet::iter).collect();
-        let host = |server: ServerId| {
+        let anchor = |server: ServerId| {
             let mut around = members.iter().chain(members.iter()).skip_while(|other| *other != server);
             around.find(|other| !cut_off.contains(*other))
         };
-        let with_guests = |group: ServerSet| -> ServerSet {
-            let is_there = |server: &ServerId| host(*server).is_some_and(|other| group.contains(other));
-            members.iter().filter(is_there).collect()
+        let with_cut_off = |group: ServerSet| -> ServerSet {
+            let belongs = |server: &ServerId| anchor(*server).is_some_and(|other| group.contains(other));
+            members.iter().filter(belongs).collect()
         };
-        self.iter().map(with_guests).collect()
+        self.iter().map(with_cut_off).collect()
     }
 
     /// Splits every group into its members of `side` and the rest.
@@ -89,7 +92,8 @@ impl Groups {
         self.iter().flat_map(|group| [part(group, false), part(group, true)]).collect()
     }
 
-    /// Moves a server into the group of `to`, or into a group of its own.
+    /// Returns the groups after moving `server` into the group of `to`, or into a new group if `to` is
+    /// `None`.
     #[must_use]
     pub fn moved(&self, server: ServerId, to: Option<ServerId>) -> Groups {
         let change = |mut group: ServerSet| {
@@ -103,8 +107,8 @@ impl Groups {
         self.iter().map(change).chain(alone).collect()
     }
 
-    /// The actions that partition a world into these groups. Disconnected servers that share a group are reconnected
-    /// first.
+    /// Returns the actions that partition the cluster into these groups. Disconnected servers that share a
+    /// group are reconnected first.
     #[must_use]
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let together = self.iter().filter(|group| group.len() > 1).flat_map(ServerSet::iter);
@@ -151,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_parts_what_earlier_lines_have_left_together() {
+    fn split_subdivides_existing_groups() {
         let once = Groups::whole(set(&[1, 2, 3, 4, 5])).split(set(&[3, 4, 5]));
         assert_eq!(once, Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]));
         let twice = once.split(set(&[2, 3]));
@@ -160,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dragged_server_leaves_its_group_for_another_or_for_none() {
+    fn moved_server_joins_another_group_or_forms_its_own() {
         let groups = Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]);
         assert_eq!(groups.moved(id(3), Some(id(1))), Groups::from_iter([set(&[1, 2, 3]), set(&[4, 5])]));
         assert_eq!(groups.moved(id(2), Some(id(1))), groups);
@@ -169,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn a_world_tells_its_groups_which_a_single_way_makes_one() {
+    fn link_in_one_direction_joins_two_groups() {
         let mut world = world();
         assert_eq!(Groups::of(&world), Groups::whole(world.members()));
         let groups = Groups::from_iter([set(&[1, 4]), set(&[2, 3, 5])]);
@@ -179,22 +183,22 @@ mod tests {
         assert_eq!(Groups::of(&world), groups);
         world.act(Action::Cut { from: id(2), to: id(3) }).expect("it is whole");
         world.act(Action::Cut { from: id(3), to: id(2) }).expect("it is whole");
-        assert_eq!(Groups::of(&world), groups, "S5 hears both");
+        assert_eq!(Groups::of(&world), groups, "both are linked to S5");
         world.act(Action::Heal { from: id(1), to: id(5) }).expect("it is cut");
         assert!(Groups::of(&world).is_whole());
     }
 
     #[test]
     fn lines_are_drawn_between_groups_and_not_around_single_servers() {
-        let parted = Groups::from_iter([set(&[1, 2]), set(&[3, 5]), set(&[4])]);
-        assert_eq!(parted.drawn(set(&[4])), Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]));
-        assert_eq!(parted.drawn(ServerSet::EMPTY), parted);
-        let each = Groups::from_iter([set(&[1]), set(&[2]), set(&[3])]);
-        assert!(each.drawn(set(&[1, 2, 3])).is_whole() && each.drawn(set(&[2, 3])).is_whole());
+        let partitioned = Groups::from_iter([set(&[1, 2]), set(&[3, 5]), set(&[4])]);
+        assert_eq!(partitioned.drawn(set(&[4])), Groups::from_iter([set(&[1, 2]), set(&[3, 4, 5])]));
+        assert_eq!(partitioned.drawn(ServerSet::EMPTY), partitioned);
+        let singletons = Groups::from_iter([set(&[1]), set(&[2]), set(&[3])]);
+        assert!(singletons.drawn(set(&[1, 2, 3])).is_whole() && singletons.drawn(set(&[2, 3])).is_whole());
     }
 
     #[test]
-    fn a_disconnected_server_is_a_group_and_can_be_taken_back_into_another() {
+    fn disconnected_server_is_its_own_group_and_can_rejoin() {
         let mut world = world();
         world.act(Action::Disconnect { server: id(2) }).expect("it is connected");
         let groups = Groups::of(&world);

@@ -1,4 +1,4 @@
-//! A histogram, as SVG, of the times at which runs answered a question.
+//! An SVG histogram of the virtual times at which sampled runs answered a question.
 
 use crate::kit::shape::{escaped, lines_of};
 use raftglass_script::search::{Answer, Question, Sample};
@@ -7,12 +7,12 @@ use std::fmt::Write as _;
 
 /// A stacked bar, in SVG units: the runs that answered yes are below the others.
 pub struct Bar {
-    /// Where it begins, in milliseconds of virtual time.
+    /// Start of the bar's time bucket, in milliseconds of virtual time.
     from: u64,
-    /// How many runs have yes, and how many have not.
+    /// Numbers of runs with the answer yes, and with any other answer.
     counts: (u64, u64),
     heights: (f64, f64),
-    /// Its left edge.
+    /// The x coordinate of the bar's left edge.
     x: f64,
 }
 
@@ -21,7 +21,8 @@ pub const SIZE: (f64, f64) = (300.0, 80.0);
 pub const BAR_WIDTH: f64 = 30.0;
 const MAX_BARS: u64 = 8;
 
-/// Bars that are equally long in time, from the first answer to the last. The highest one fills the drawing.
+/// Groups the samples into time buckets of equal length, from the first answer to the last. The tallest bar
+/// fills the plot's height.
 pub fn bars(samples: &[Sample]) -> Vec<Bar> {
     let millis = |sample: &Sample| sample.at.0 / 1_000;
     let first = samples.iter().map(millis).min().unwrap_or_default();
@@ -37,18 +38,18 @@ pub fn bars(samples: &[Sample]) -> Vec<Bar> {
         }
     }
     let highest = counts.iter().map(|(yes, no)| yes + no).max().unwrap_or_default().max(1);
-    // Some thousand runs: exact.
+    // There are at most thousands of runs, so the casts are exact.
     let height = |count: u64| SIZE.1 * count as f64 / highest as f64;
-    let bar = |(place, counts): (usize, (u64, u64))| Bar {
-        from: (begin + place as u64) * step,
+    let bar = |(index, counts): (usize, (u64, u64))| Bar {
+        from: (begin + index as u64) * step,
         counts,
         heights: (height(counts.0), height(counts.1)),
-        x: SIZE.0 / MAX_BARS as f64 * place as f64 + 4.0,
+        x: SIZE.0 / MAX_BARS as f64 * index as f64 + 4.0,
     };
     counts.into_iter().enumerate().map(bar).collect()
 }
 
-/// The chart as SVG, which the page's style sheet colours.
+/// Renders the histogram as SVG, to be coloured by the page's style sheet.
 #[must_use]
 pub fn svg(samples: &[Sample]) -> String {
     let (bars, (width, height)) = (bars(samples), SIZE);
@@ -81,14 +82,15 @@ pub fn svg(samples: &[Sample]) -> String {
     svg
 }
 
-/// The chart as a file by itself, with its question and what the runs say: for slides and reports, dark on white.
+/// Renders the histogram as a standalone SVG file with the question and a summary of the answers, dark on
+/// white for slides and reports.
 #[must_use]
 pub fn export(text: &str, question: &Question, samples: &[Sample]) -> String {
     const STYLE: &str = "text{font:11px system-ui,-apple-system,\"Segoe UI\",Roboto,Arial,sans-serif;fill:#191c28;text-anchor:middle}\
                          .said text{font-size:14px;text-anchor:start}.said .title{font-weight:650}\
                          .time,.said .soft{fill:#555b70}.yes{fill:#3346c8}.no{fill:none;stroke:#3346c8}";
-    /// In pixels, but the last: characters in a line.
-    const CHART: (f64, f64) = (600.0, 228.0);
+    /// Width and height of the histogram, in pixels.
+    const CHART_SIZE: (f64, f64) = (600.0, 228.0);
     const MARGIN: f64 = 20.0;
     const LINE_HEIGHT: f64 = 20.0;
     const LINE_LENGTH: usize = 140;
@@ -102,9 +104,10 @@ pub fn export(text: &str, question: &Question, samples: &[Sample]) -> String {
         .collect();
     let below: Vec<_> = lines("soft", &words::TIMES).collect();
     let top = MARGIN + LINE_HEIGHT * above.len() as f64;
-    let (width, height) = (CHART.0 + 2.0 * MARGIN, top + CHART.1 + LINE_HEIGHT * below.len() as f64 + MARGIN);
+    let (width, height) =
+        (CHART_SIZE.0 + 2.0 * MARGIN, top + CHART_SIZE.1 + LINE_HEIGHT * below.len() as f64 + MARGIN);
     let mut captions = String::new();
-    let first = [MARGIN + 12.0, top + CHART.1 + 12.0];
+    let first = [MARGIN + 12.0, top + CHART_SIZE.1 + 12.0];
     for (first, lines) in first.into_iter().zip([&above, &below]) {
         for (number, (class, line)) in lines.iter().enumerate() {
             let y = first + LINE_HEIGHT * number as f64;
@@ -114,7 +117,7 @@ pub fn export(text: &str, question: &Question, samples: &[Sample]) -> String {
     }
     let chart = svg(samples).replacen(
         "<svg ",
-        &format!("<svg x=\"{MARGIN}\" y=\"{top}\" width=\"{}\" height=\"{}\" ", CHART.0, CHART.1),
+        &format!("<svg x=\"{MARGIN}\" y=\"{top}\" width=\"{}\" height=\"{}\" ", CHART_SIZE.0, CHART_SIZE.1),
         1,
     );
     format!(
@@ -132,7 +135,7 @@ mod tests {
     use raftglass_sim::{Micros, Setup};
 
     #[test]
-    fn the_chart_is_a_file_by_itself() {
+    fn export_is_a_standalone_svg_file() {
         let text = "wait until leader; expect all key x \"<a&b>\"";
         let question = Question::parse(text, Setup::new(1, 5)).expect("a question");
         let sample = |seed| Sample { seed, answer: Answer::Yes, at: Micros::from_millis(150 + seed) };
@@ -147,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn all_runs_have_a_place_in_the_drawing() {
+    fn all_samples_fit_into_the_plot() {
         let sample = |(at, answer)| Sample { seed: 1, answer, at: Micros::from_millis(at) };
         let samples = [(158, Answer::Yes), (159, Answer::No), (330, Answer::Yes), (1000, Answer::Impossible)];
         let bars = super::bars(&samples.map(sample));

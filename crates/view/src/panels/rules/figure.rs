@@ -1,4 +1,5 @@
-//! *Write Figure 2*: the line that was chosen for each rule, and which of them break a run.
+//! The state of the *Write Figure 2* exercise: the wording chosen for each rule, and the choices that cause a
+//! violation.
 
 use raftglass_sim::Setup;
 use raftglass_text::rules::RULES;
@@ -7,9 +8,10 @@ use raftglass_text::safety::rules_off;
 /// Figure 2 as the user has filled it in. Rules are indexed as in [`RULES`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Figure {
-    /// What was chosen for each rule, as [`Rule::line`](raftglass_text::rules::Rule::line) counts; `None` for a gap.
+    /// The line chosen for each rule, indexed as in [`Rule::line`](raftglass_text::rules::Rule::line); `None`
+    /// for a gap.
     lines: [Option<usize>; RULES.len()],
-    /// The rules whose lines break the run that was found last.
+    /// Indexes of the rules whose chosen lines cause the violation that the last search found.
     causes: Vec<usize>,
 }
 
@@ -17,7 +19,7 @@ impl Figure {
     pub const EMPTY: Figure = Figure { lines: [None; RULES.len()], causes: Vec::new() };
     pub const PAPER: Figure = Figure { lines: [Some(0); RULES.len()], causes: Vec::new() };
 
-    /// The lines that this cluster's servers follow.
+    /// Returns the figure that corresponds to the rule settings in `setup`.
     #[must_use]
     pub fn of(setup: &Setup) -> Figure {
         let mut figure = Figure::PAPER;
@@ -31,7 +33,7 @@ impl Figure {
         figure
     }
 
-    /// Whether each rule of a cluster follows these lines or the paper.
+    /// Returns whether every rule in `setup` follows either this figure's line or the paper.
     #[must_use]
     pub fn fits(&self, setup: &Setup) -> bool {
         let wrong = self.settings();
@@ -50,18 +52,20 @@ impl Figure {
         }
     }
 
-    /// The next gap after this rule, wrapping around.
+    /// Returns the first unfilled rule after `index`, wrapping around.
     #[must_use]
     pub fn gap_after(&self, index: usize) -> Option<usize> {
         (index + 1..RULES.len()).chain(0..=index).find(|index| self.line(*index).is_none())
     }
 
+    /// Returns the number of unfilled rules.
     #[must_use]
     pub fn gaps(&self) -> usize {
         self.lines.iter().filter(|line| line.is_none()).count()
     }
 
-    /// The script settings for servers that follow these lines. A gap follows the paper.
+    /// Returns the script settings that make servers follow the chosen lines. Unfilled rules follow the
+    /// paper.
     #[must_use]
     pub fn settings(&self) -> Vec<String> {
         let lines = RULES.iter().zip(self.lines);
@@ -69,13 +73,15 @@ impl Figure {
         wrong.map(|(rule, wrong)| format!("{}={}", rule.setting, wrong.value)).collect()
     }
 
-    /// Blames the wrong lines of the run that a search found: it keeps only those that it needs.
+    /// Records the wrong lines that cause a violation. `found` is the setup of the violating run, which the
+    /// search has reduced to the rule changes that it needs.
     pub fn broken_by(&mut self, found: &Setup) {
         let needed = Figure::of(found);
         self.causes = (0..RULES.len()).filter(|index| needed.line(*index) != Some(0)).collect();
     }
 
-    /// `Some` if this rule's line helps to break the run that was found; `true` if it is the only such line.
+    /// Returns `Some` if the rule's chosen line contributes to the violation found, with `true` if it is the
+    /// only cause.
     #[must_use]
     pub fn breaks(&self, index: usize) -> Option<bool> {
         self.causes.contains(&index).then_some(self.causes.len() == 1)
@@ -93,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn each_line_is_a_setting_of_a_cluster_and_back() {
+    fn lines_round_trip_through_settings() {
         assert_eq!(Figure::PAPER.settings(), [""; 0]);
         for (index, rule) in RULES.iter().enumerate() {
             for choice in 1..=rule.wrong.len() {
@@ -108,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn gaps_are_filled_in_turn_and_go_as_the_paper_says_until_then() {
+    fn gaps_are_filled_in_order_and_default_to_the_paper() {
         let mut figure = Figure::EMPTY;
         assert_eq!((figure.gaps(), figure.settings().len()), (13, 0));
         figure.choose(12, 1);
@@ -119,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_was_found_leads_back_to_its_lines_until_one_is_changed() {
+    fn violation_blames_its_lines_until_a_choice_changes() {
         let mut figure = Figure::PAPER;
         figure.choose(4, 1);
         figure.choose(6, 1);

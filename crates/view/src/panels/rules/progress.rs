@@ -3,9 +3,10 @@
 use raftglass_script::script::Script;
 use raftglass_script::search::SearchProgress;
 
+/// The combined progress of the workers that search for a violating run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Progress {
-    /// For each worker: how many runs it has searched, and whether it has finished.
+    /// For each worker: the number of runs searched, and whether it has finished.
     workers: Vec<(u64, bool)>,
     found: Option<Script>,
 }
@@ -16,7 +17,8 @@ impl Progress {
         Progress { workers: vec![(0, false); workers], found: None }
     }
 
-    /// Takes a worker's report. The first run that is found wins: each worker has already shortened its own.
+    /// Applies a worker's progress report. The first run found is kept, since each worker has already
+    /// shortened its own.
     pub fn update(&mut self, worker: usize, report: &SearchProgress) {
         let Some(state) = self.workers.get_mut(worker).filter(|_| self.found.is_none()) else { return };
         *state = match report {
@@ -30,6 +32,7 @@ impl Progress {
         };
     }
 
+    /// Returns the total number of runs searched.
     #[must_use]
     pub fn runs(&self) -> u64 {
         self.workers.iter().map(|(runs, _)| runs).sum()
@@ -52,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_run_that_is_found_ends_the_search_of_all() {
+    fn first_found_run_ends_the_search() {
         let mut progress = Progress::new(2);
         progress.update(0, &SearchProgress::Searched(50));
         progress.update(1, &SearchProgress::InVain(70));
@@ -64,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_over_when_all_have_searched_in_vain() {
+    fn finishes_when_all_workers_found_nothing() {
         let mut progress = Progress::new(2);
         progress.update(0, &SearchProgress::InVain(10));
         assert!(!progress.is_finished());

@@ -1,4 +1,4 @@
-//! Text geometry for the script editor: where parse errors are, and how wide lines are.
+//! Text geometry for the script editor: positions of parse errors, and line widths.
 
 use raftglass_script::script::{FoundText, ScriptError};
 use raftglass_text::scripts as words;
@@ -6,9 +6,9 @@ use raftglass_text::scripts as words;
 /// The size of a text in a monospace font.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Size {
-    /// An empty text has one line.
+    /// Number of lines. An empty text has one.
     pub lines: usize,
-    /// How wide its longest line is, in Latin characters.
+    /// Width of the longest line, in Latin characters.
     pub columns: usize,
 }
 
@@ -25,7 +25,7 @@ impl Size {
 pub struct ErrorMark {
     /// The line breaks since the previous mark, and this line up to the error.
     pub before: String,
-    /// The text to underline; a space where something is missing.
+    /// The text to underline; a space if the error is a missing token.
     pub wrong: String,
     pub rest: String,
     /// A short suggestion, shown after the line.
@@ -33,7 +33,7 @@ pub struct ErrorMark {
 }
 
 impl ErrorMark {
-    /// The width of the line and its hint.
+    /// Returns the width of the line and its hint, in Latin characters.
     #[must_use]
     pub fn columns(&self) -> usize {
         let before = self.before.rsplit('\n').next().unwrap_or_default();
@@ -43,46 +43,46 @@ impl ErrorMark {
 }
 
 fn columns(text: &str) -> usize {
-    let wide = |character| match character {
+    let width = |character| match character {
         '\t' => 8,
         ..'\u{1100}' => 1,
         _ => 2,
     };
-    text.chars().map(wide).sum()
+    text.chars().map(width).sum()
 }
 
-/// The characters between a line and its hint.
+/// Gap between a line and its hint, in characters.
 const HINT_GAP: usize = 2;
 
-/// The marks for a text's errors, to be drawn one after the other.
+/// Returns the marks for a text's parse errors, to be drawn one after the other.
 #[must_use]
-pub fn error_marks(text: &str, mistakes: &[ScriptError]) -> Vec<ErrorMark> {
+pub fn error_marks(text: &str, errors: &[ScriptError]) -> Vec<ErrorMark> {
     let lines: Vec<&str> = text.split('\n').collect();
-    let mut drawn = 1;
+    let mut previous_line = 1;
     let mut marks = Vec::new();
-    for mistake in mistakes {
-        let line = lines.get(mistake.line.saturating_sub(1)).copied().unwrap_or_default();
-        let (at, end) = byte_range(line, mistake);
-        let ends = "\n".repeat(mistake.line.saturating_sub(drawn));
+    for error in errors {
+        let line = lines.get(error.line.saturating_sub(1)).copied().unwrap_or_default();
+        let (at, end) = byte_range(line, error);
+        let newlines = "\n".repeat(error.line.saturating_sub(previous_line));
         let wrong = &line[at..end];
         marks.push(ErrorMark {
-            before: ends + &line[..at],
+            before: newlines + &line[..at],
             wrong: if wrong.is_empty() { " ".to_owned() } else { wrong.to_owned() },
             rest: line[end..].to_owned(),
-            hint: words::mistake_in_short(mistake),
+            hint: words::mistake_in_short(error),
         });
-        drawn = mistake.line;
+        previous_line = error.line;
     }
     marks
 }
 
-/// An error's range in the text, in UTF-16 code units.
+/// Returns an error's range in the text, in UTF-16 code units.
 #[must_use]
-pub fn selection(text: &str, mistake: &ScriptError) -> (usize, usize) {
+pub fn selection(text: &str, error: &ScriptError) -> (usize, usize) {
     let before: usize =
-        text.split('\n').take(mistake.line.saturating_sub(1)).map(|line| utf16_len(line) + 1).sum();
-    let line = text.split('\n').nth(mistake.line.saturating_sub(1)).unwrap_or_default();
-    let (at, end) = byte_range(line, mistake);
+        text.split('\n').take(error.line.saturating_sub(1)).map(|line| utf16_len(line) + 1).sum();
+    let line = text.split('\n').nth(error.line.saturating_sub(1)).unwrap_or_default();
+    let (at, end) = byte_range(line, error);
     (before + utf16_len(&line[..at]), before + utf16_len(&line[..end]))
 }
 
@@ -90,17 +90,17 @@ fn utf16_len(text: &str) -> usize {
     text.encode_utf16().count()
 }
 
-/// An error's range in its line, in bytes.
-fn byte_range(line: &str, mistake: &ScriptError) -> (usize, usize) {
-    let at = byte_offset(line, mistake.error.column.saturating_sub(1));
-    let length = match &mistake.error.found {
+/// Returns an error's range in its line, in bytes.
+fn byte_range(line: &str, error: &ScriptError) -> (usize, usize) {
+    let at = byte_offset(line, error.error.column.saturating_sub(1));
+    let length = match &error.error.found {
         FoundText::End => 0,
         FoundText::Text(found) => found.chars().count(),
     };
     (at, at + byte_offset(&line[at..], length))
 }
 
-/// The text's length for a character past its end.
+/// Returns the byte offset of a character, or the text's length if the character is past the end.
 fn byte_offset(text: &str, character: usize) -> usize {
     text.char_indices().nth(character).map_or(text.len(), |(at, _)| at)
 }
@@ -112,20 +112,20 @@ mod tests {
 
     const TEXT: &str = "elect S1\n\n// 😀 é\ncrush S2\npropose 😀 \"a\"\nwait 5x";
 
-    fn mistakes(text: &str) -> Vec<ScriptError> {
+    fn parse_errors(text: &str) -> Vec<ScriptError> {
         Script::parse(text).unwrap_err()
     }
 
     #[test]
-    fn what_is_drawn_behind_stands_at_the_same_lines_and_columns() {
-        let mistakes = mistakes(TEXT);
-        assert_eq!(mistakes.len(), 3);
-        let marks = error_marks(TEXT, &mistakes);
+    fn error_marks_align_with_the_text() {
+        let errors = parse_errors(TEXT);
+        assert_eq!(errors.len(), 3);
+        let marks = error_marks(TEXT, &errors);
         let mut drawn = String::new();
-        for (mark, mistake) in marks.iter().zip(&mistakes) {
+        for (mark, error) in marks.iter().zip(&errors) {
             drawn += &mark.before;
-            assert_eq!(drawn.split('\n').count(), mistake.line);
-            assert_eq!(drawn.split('\n').next_back().unwrap().chars().count() + 1, mistake.error.column);
+            assert_eq!(drawn.split('\n').count(), error.line);
+            assert_eq!(drawn.split('\n').next_back().unwrap().chars().count() + 1, error.error.column);
             drawn += &mark.wrong;
             drawn += &mark.rest;
             assert!(!mark.hint.is_empty());
@@ -137,25 +137,25 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_at_a_lines_end_is_a_space() {
-        let marks = error_marks("crash", &mistakes("crash"));
+    fn error_at_end_of_line_is_marked_with_a_space() {
+        let marks = error_marks("crash", &parse_errors("crash"));
         assert_eq!((marks[0].before.as_str(), marks[0].wrong.as_str()), ("crash", " "));
     }
 
     #[test]
-    fn a_mistake_is_selected_as_browsers_count() {
-        let mistakes = mistakes(TEXT);
+    fn selection_is_in_utf16_code_units() {
+        let errors = parse_errors(TEXT);
         let utf16: Vec<u16> = TEXT.encode_utf16().collect();
-        let selected: Vec<String> = mistakes
+        let selected: Vec<String> = errors
             .iter()
-            .map(|mistake| selection(TEXT, mistake))
+            .map(|error| selection(TEXT, error))
             .map(|(from, to)| String::from_utf16(&utf16[from..to]).unwrap())
             .collect();
         assert_eq!(selected, ["crush", "😀", "5x"]);
     }
 
     #[test]
-    fn a_text_is_as_large_as_its_lines() {
+    fn size_counts_lines_and_columns() {
         assert_eq!(Size::of(""), Size { lines: 1, columns: 0 });
         assert_eq!(Size::of("a\nbéc\n"), Size { lines: 3, columns: 3 });
         assert_eq!(Size::of("\ta\n领导者"), Size { lines: 2, columns: 9 });

@@ -1,5 +1,5 @@
 use super::*;
-use crate::kit::troubled::{setup, troubled};
+use crate::kit::test_fixture::{run_with_faults, setup};
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, Micros, Place, Setup};
 
@@ -12,7 +12,7 @@ fn record(events: &mut Vec<String>) -> impl FnMut(FollowedEvent<'_>) {
     }
 }
 
-/// Listens with an empty journal.
+/// Calls `EventFollower::listen` with an empty journal.
 fn listen(
     follower: &mut EventFollower,
     history: Option<&History>,
@@ -23,13 +23,13 @@ fn listen(
     follower.listen(&mut Journal::default(), Source { history, branch, head }, report);
 }
 
-/// Records the events of a troubled run directly from its world.
-fn followed_closely(quarters: u32) -> (Vec<String>, World) {
+/// Records the events of a run with faults directly from the simulated cluster.
+fn reference_events(quarters: u32) -> (Vec<String>, World) {
     let mut events = Vec::new();
     let mut number = 0;
-    let world = troubled(quarters, |world| {
-        let news = world.since(number).cloned().collect::<Vec<_>>();
-        for happening in &news {
+    let world = run_with_faults(quarters, |world| {
+        let new_happenings = world.since(number).cloned().collect::<Vec<_>>();
+        for happening in &new_happenings {
             record(&mut events)(FollowedEvent::Happened(happening));
         }
         number = world.happening_count();
@@ -38,51 +38,53 @@ fn followed_closely(quarters: u32) -> (Vec<String>, World) {
 }
 
 #[test]
-fn whoever_listens_now_and_then_hears_what_one_hears_who_always_listens() {
-    let (all, world) = followed_closely(40);
+fn reports_the_same_events_at_any_polling_interval() {
+    let (all, world) = reference_events(40);
     assert!(all.len() > 5_000, "{} events", all.len());
     for every in [1, 7, 100, 2_000, 1_000_000] {
         let mut events = Vec::new();
         let mut follower = EventFollower::from_the_beginning();
         let mut history: Option<History> = None;
-        let mut seen = 0;
+        let mut changes = 0;
         let mut gaps = 0;
-        let mut heard = 0;
-        let end = troubled(40, |world| {
+        let mut last_reported = 0;
+        let end = run_with_faults(40, |world| {
             let history = history.get_or_insert_with(|| History::new(world));
             history.note(world);
-            seen += 1;
-            if seen % every == 0 {
-                gaps += u32::from(world.since(heard).len() as u64 != world.happening_count() - heard);
-                heard = world.happening_count();
+            changes += 1;
+            if changes % every == 0 {
+                gaps += u32::from(
+                    world.since(last_reported).len() as u64 != world.happening_count() - last_reported,
+                );
+                last_reported = world.happening_count();
                 listen(&mut follower, Some(history), BranchId(1), world, &mut record(&mut events));
             }
         });
         listen(&mut follower, history.as_ref(), BranchId(1), &end, &mut record(&mut events));
         assert_eq!(events, all, "listening after every {every}th change");
-        assert!(gaps > 0 || every < 100 || every == 1_000_000, "the world has forgotten nothing");
+        assert!(gaps > 0 || every < 100 || every == 1_000_000, "no happening was evicted between two calls");
     }
-    // Without a history the way is gone from the beginning.
+    // Without a history, the run is replayed from its beginning.
     let mut events = Vec::new();
     listen(&mut EventFollower::from_the_beginning(), None, BranchId(1), &world, &mut record(&mut events));
     assert_eq!(events, all);
 }
 
 #[test]
-fn what_was_before_is_no_news_to_one_who_comes_later() {
-    let (_, world) = followed_closely(8);
+fn late_follower_skips_earlier_events() {
+    let (_, world) = reference_events(8);
     let mut events = Vec::new();
     let mut follower = EventFollower::from_now_on(&world);
     listen(&mut follower, None, BranchId(1), &world, &mut record(&mut events));
     assert_eq!(events, [""; 0]);
-    let mut on = world.clone();
-    on.advance_to(world.now().plus(Micros::from_millis(100)));
-    listen(&mut follower, None, BranchId(1), &on, &mut record(&mut events));
-    assert_eq!(events.len() as u64, on.happening_count() - world.happening_count());
+    let mut later = world.clone();
+    later.advance_to(world.now().plus(Micros::from_millis(100)));
+    listen(&mut follower, None, BranchId(1), &later, &mut record(&mut events));
+    assert_eq!(events.len() as u64, later.happening_count() - world.happening_count());
 }
 
 #[test]
-fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_what_is_new() {
+fn reports_only_new_events_after_forking_or_switching_branch() {
     let mut world = World::new(setup()).expect("a world");
     let mut history = History::new(&world);
     let mut follower = EventFollower::from_the_beginning();
@@ -93,7 +95,7 @@ fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_w
     listen(&mut follower, Some(&history), BranchId(1), &world, &mut record(&mut events));
     let first = events.len();
 
-    // Back to the middle, and a crash there: it is heard, and the second before it is not heard again.
+    // Fork in the middle with a crash: the crash is reported, but not the events before it.
     let seek = |history: &History, branch, until| {
         let mut replay = history.seek(branch, until).expect("a branch");
         while !replay.advance(1_000).expect("it replays") {}
@@ -109,7 +111,7 @@ fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_w
     assert_eq!(events.len() as u64, other.happening_count() - before);
     assert!(events[0].contains("Crashed") || events[0].contains("Done"), "{events:?}");
 
-    // It goes on far enough for the world to forget.
+    // The branch continues until its early happenings are evicted from the recent ones.
     other.advance_to(Micros::from_millis(4_000));
     history.note(&other);
     history.set_head(&other);
@@ -122,20 +124,20 @@ fn of_a_branch_only_what_follows_the_fork_is_news_and_of_one_that_goes_on_only_w
     assert!(numbers.windows(2).all(|pair| pair[1] == pair[0] + 1) && numbers.len() > 256);
     assert_eq!(numbers.last(), Some(&other.happening_count()));
 
-    // The first branch goes on again.
+    // The first branch becomes active again.
     assert!(history.activate(BranchId(1)));
-    let mut again = seek(&history, BranchId(1), ReplayEnd::Place(Place::of(&world)));
+    let mut resumed = seek(&history, BranchId(1), ReplayEnd::Place(Place::of(&world)));
     events.clear();
-    listen(&mut follower, Some(&history), BranchId(1), &again, &mut record(&mut events));
+    listen(&mut follower, Some(&history), BranchId(1), &resumed, &mut record(&mut events));
     assert_eq!(events, [""; 0], "of {first}");
-    again.step();
-    listen(&mut follower, Some(&history), BranchId(1), &again, &mut record(&mut events));
+    resumed.step();
+    listen(&mut follower, Some(&history), BranchId(1), &resumed, &mut record(&mut events));
     assert!(!events.is_empty());
 }
 
 #[test]
-fn a_broken_promise_is_heard_once_at_its_place() {
-    // A server that answers before its vote is on its disk votes twice in a term.
+fn violation_is_reported_once_and_in_order() {
+    // A server that replies before its vote is on disk can vote twice in a term.
     let mut setup = Setup::new(7, 3);
     setup.rules.persist_vote_before_answer = false;
     let mut world = World::new(setup).expect("a world");
@@ -144,7 +146,7 @@ fn a_broken_promise_is_heard_once_at_its_place() {
     for round in 0..40_u8 {
         world.advance_to(world.now().plus(Micros::from_millis(40)));
         let server = ServerId::new(round % 3 + 1).expect("a server");
-        // Not possible where the one before has left nobody to act on.
+        // An action may be rejected in the state that earlier rounds have left.
         let _ = world.act(Action::Timeout { server });
         world.advance_to(world.now().plus(Micros::from_millis(10)));
         let _ = world.act(Action::Reload { server });
@@ -158,6 +160,6 @@ fn a_broken_promise_is_heard_once_at_its_place() {
     assert!(events.is_sorted_by_key(|(event, _)| *event), "not in order");
     let broken: Vec<_> = events.iter().filter_map(|(_, broken)| *broken).collect();
     let expected: Vec<_> = world.violations().iter().map(|violation| violation.invariant).collect();
-    assert!(!broken.is_empty(), "nothing was broken");
+    assert!(!broken.is_empty(), "no property was violated");
     assert_eq!(broken, expected);
 }

@@ -1,7 +1,7 @@
 use super::*;
 use raftglass_sim::{Setup, World};
 
-fn around() -> CompletionContext {
+fn surroundings() -> CompletionContext {
     CompletionContext::of(&World::new(Setup::new(1, 3)).expect("a world"))
 }
 
@@ -14,61 +14,61 @@ fn palette() -> Palette {
     };
     let history = vec!["crash S1".to_owned(), "elect S2".to_owned()];
     let names: Vec<CommandName> = names.map(named).into_iter().chain([lesson]).collect();
-    Palette::new(&names, history, &around())
+    Palette::new(&names, history, &surroundings())
 }
 
 fn typed(line: &str) -> Palette {
     let mut palette = palette();
-    palette.typed(line.to_owned(), line.len(), &around());
+    palette.typed(line.to_owned(), line.len(), &surroundings());
     palette
 }
 
 #[test]
-fn a_line_is_completed_word_by_word_and_run_when_it_is_whole() {
+fn line_is_completed_word_by_word_and_then_run() {
     let mut palette = typed("cra");
-    assert_eq!(palette.enter(&around()), KeyResult::Changed);
+    assert_eq!(palette.enter(&surroundings()), KeyResult::Changed);
     assert_eq!(palette.line(), ("crash ", 6));
     assert_eq!(palette.active(), Some(0));
-    palette.down(&around());
-    assert_eq!(palette.enter(&around()), KeyResult::Changed);
+    palette.down(&surroundings());
+    assert_eq!(palette.enter(&surroundings()), KeyResult::Changed);
     assert_eq!(palette.line().0, "crash S2 ");
     assert!(palette.is_whole() && palette.active().is_none());
-    assert_eq!(palette.enter(&around()), KeyResult::Run("crash S2".to_owned()));
+    assert_eq!(palette.enter(&surroundings()), KeyResult::Run("crash S2".to_owned()));
     assert_eq!(palette.history().last().map(String::as_str), Some("crash S2"));
 }
 
 #[test]
-fn a_whole_line_is_run_although_more_would_fit() {
+fn complete_line_is_run_despite_further_completions() {
     let mut palette = typed("elect S1 ");
     assert_eq!(palette.rows().len(), 1);
-    assert_eq!(palette.enter(&around()), KeyResult::Run("elect S1".to_owned()));
+    assert_eq!(palette.enter(&surroundings()), KeyResult::Run("elect S1".to_owned()));
     let mut palette = typed("elect S1 ");
-    palette.tab(&around());
+    palette.tab(&surroundings());
     assert_eq!(palette.line().0, "elect S1 within ");
     assert!(!palette.is_whole());
 }
 
 #[test]
-fn commands_of_the_page_are_found_by_what_they_begin_with_their_words_and_their_letters() {
+fn finds_page_commands_by_prefix_words_and_letters() {
     for (query, name) in
         [("play", 0), ("shar", 2), ("network", 3), ("nwrn", 4), ("pause", 1), ("old copies", 5)]
     {
         let mut palette = typed(query);
-        assert_eq!(palette.enter(&around()), KeyResult::Page(name), "{query}");
+        assert_eq!(palette.enter(&surroundings()), KeyResult::Page(name), "{query}");
     }
-    // `pause S1` is a line, too.
+    // `pause` is also a script verb.
     assert!(typed("pause").rows().len() > 1);
     assert!(matches!(typed("pause S").rows()[0], Row::Offer(_)));
 }
 
 #[test]
-fn a_question_leads_to_what_has_to_do_with_it() {
+fn question_finds_related_entries() {
     let mut palette = typed("what did this leader count");
-    assert!(palette.is_no_line());
-    assert_eq!(palette.enter(&around()), KeyResult::Page(5));
+    assert!(palette.is_search_query());
+    assert_eq!(palette.enter(&surroundings()), KeyResult::Page(5));
     assert_eq!(typed("why does a leader count").rows(), [Row::Page(5)]);
     assert!(typed("what is a paxos").rows().is_empty());
-    assert!(!typed("crush S1").is_no_line());
+    assert!(!typed("crush S1").is_search_query());
     assert_eq!(typed("leaders copies").rows(), [Row::Page(5)]);
     assert_eq!(
         typed("which copies").rows().first(),
@@ -78,15 +78,15 @@ fn a_question_leads_to_what_has_to_do_with_it() {
 }
 
 #[test]
-fn other_words_lead_to_commands_and_lines() {
+fn synonyms_find_commands_and_script_verbs() {
     let names = [("New run", "reset start over"), ("Theme", "重置 颜色")];
     let named =
         |(name, synonyms): (&str, _)| CommandName { name: name.to_owned(), about: String::new(), synonyms };
-    let mut palette = Palette::new(&names.map(named), Vec::new(), &around());
+    let mut palette = Palette::new(&names.map(named), Vec::new(), &surroundings());
     let mut enter = |line: &str| {
-        palette.typed(line.to_owned(), line.len(), &around());
-        let done = palette.enter(&around());
-        (done, palette.line().0.to_owned())
+        palette.typed(line.to_owned(), line.len(), &surroundings());
+        let result = palette.enter(&surroundings());
+        (result, palette.line().0.to_owned())
     };
     assert_eq!(enter("reset").0, KeyResult::Page(0));
     assert_eq!(enter("重置").0, KeyResult::Page(1));
@@ -96,7 +96,7 @@ fn other_words_lead_to_commands_and_lines() {
 }
 
 #[test]
-fn a_mistake_is_told_where_nothing_fits() {
+fn shows_parse_error_only_without_suggestions() {
     let palette = typed("crush S1");
     assert!(palette.rows().is_empty());
     assert_eq!(palette.error().map(|error| error.error.column), Some(1));
@@ -104,37 +104,37 @@ fn a_mistake_is_told_where_nothing_fits() {
 }
 
 #[test]
-fn above_an_empty_line_is_the_history() {
+fn up_arrow_on_empty_line_recalls_history() {
     let mut palette = palette();
-    assert_eq!(palette.up(&around()), KeyResult::Changed);
+    assert_eq!(palette.up(&surroundings()), KeyResult::Changed);
     assert_eq!(palette.line().0, "elect S2");
-    palette.up(&around());
+    palette.up(&surroundings());
     assert_eq!(palette.line().0, "crash S1");
-    assert_eq!(palette.up(&around()), KeyResult::Nothing);
-    palette.down(&around());
-    palette.down(&around());
+    assert_eq!(palette.up(&surroundings()), KeyResult::Nothing);
+    palette.down(&surroundings());
+    palette.down(&surroundings());
     assert_eq!(palette.line().0, "");
 }
 
 #[test]
-fn a_clients_command_is_a_whole_line_too() {
+fn client_command_is_a_complete_line() {
     let mut palette = typed("set x 5");
     assert_eq!((palette.error(), palette.is_whole()), (None, true));
-    assert_eq!(palette.enter(&around()), KeyResult::Run("set x 5".to_owned()));
+    assert_eq!(palette.enter(&surroundings()), KeyResult::Run("set x 5".to_owned()));
     assert!(typed("network").has_found() && !typed("figure 9").has_found());
 }
 
 #[test]
-fn what_is_taken_goes_where_the_cursor_is() {
+fn completion_is_inserted_at_the_cursor() {
     let mut palette = palette();
-    palette.typed("cra S2".to_owned(), 3, &around());
+    palette.typed("cra S2".to_owned(), 3, &surroundings());
     let row = palette.rows().iter().position(|row| matches!(row, Row::Offer(_))).expect("an offer");
-    palette.take(row, &around());
+    palette.take(row, &surroundings());
     assert_eq!(palette.line(), ("crash S2", 6));
 }
 
 #[test]
-fn places_are_counted_as_the_browser_does() {
+fn converts_utf16_offsets_to_bytes() {
     assert_eq!(byte_at("aé🙂b", 0), 0);
     assert_eq!(byte_at("aé🙂b", 2), 3);
     assert_eq!(byte_at("aé🙂b", 4), 7);

@@ -1,4 +1,4 @@
-//! Converts what clients, testers and timers did in a trace to actions for the page's own cluster.
+//! Converts the client commands, faults and timeouts of a trace into actions for the simulated cluster.
 
 use super::happenings::{Converter, Step, page_id, steps};
 use raftglass_raft::{Body, Decision, Index, Message, Payload, ServerId, ServerSet, Term};
@@ -6,12 +6,12 @@ use raftglass_sim::{Action, Happening, HappeningKind as Happens, Micros};
 use raftglass_trace::{Event, Request, Test};
 use std::collections::BTreeMap;
 
-/// How long a link is cut to lose a vote request or its reply, in microseconds.
-const ELECTION: u64 = 10_000;
+/// Duration for which a link is cut to lose a vote request or its reply, in microseconds.
+const VOTE_CUT_MICROS: u64 = 10_000;
 /// Commands are truncated to this many characters.
-const MAX_COMMAND: usize = 60;
+const MAX_COMMAND_CHARS: usize = 60;
 
-/// Whether new leaders append a no-op.
+/// Returns whether the leaders in a test append no-op entries.
 #[must_use]
 pub fn has_noops(test: &Test) -> bool {
     test.calls().any(|(_, call)| match &call.request {
@@ -22,7 +22,7 @@ pub fn has_noops(test: &Test) -> bool {
     })
 }
 
-/// The actions of a test with their times in the trace, in order.
+/// Returns the actions that reproduce a test, each with its time in the trace, sorted by time.
 #[must_use]
 pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
     let elections = elections(test, members);
@@ -35,10 +35,10 @@ pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
                 let election = elections.get(&(server, term)).copied().unwrap_or_default();
                 for (from, to) in election.lossy_links(server, members) {
                     actions.push((time, Action::Cut { from, to }));
-                    actions.push((time.saturating_add(ELECTION), Action::Heal { from, to }));
+                    actions.push((time.saturating_add(VOTE_CUT_MICROS), Action::Heal { from, to }));
                 }
             }
-            actions.extend(action(&what).map(|action| (time, action)));
+            actions.extend(to_action(&what).map(|action| (time, action)));
         }
         if step == Step::RequestSent
             && let Some(call) = test.events.get(event).and_then(Event::call)
@@ -46,7 +46,7 @@ pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
             && let Some(server) = page_id(members, message.from)
         {
             let last = proposed.entry((server, message.term)).or_default();
-            let commands = commands(message, last).into_iter();
+            let commands = new_commands(message, last).into_iter();
             actions.extend(commands.map(|command| (time, Action::Propose { server, command })));
         }
     }
@@ -54,7 +54,7 @@ pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
     actions
 }
 
-/// The voters that got a candidate's request, and those whose reply came back.
+/// The voters that received a candidate's request, and those whose reply reached the candidate.
 #[derive(Clone, Copy, Default)]
 struct Election {
     reached: ServerSet,
@@ -62,7 +62,7 @@ struct Election {
 }
 
 impl Election {
-    /// The links that lost a request or a reply, as sender and receiver.
+    /// Returns the links that lost a request or a reply, each as sender and receiver.
     fn lossy_links(self, candidate: ServerId, members: &[ServerId]) -> Vec<(ServerId, ServerId)> {
         let voters = members.iter().filter_map(|member| page_id(members, *member));
         let lost = voters.filter(|voter| *voter != candidate && !self.replied.contains(*voter));
@@ -71,7 +71,7 @@ impl Election {
     }
 }
 
-/// The elections of a test, by candidate and term.
+/// Returns the elections of a test, keyed by candidate and term.
 fn elections(test: &Test, members: &[ServerId]) -> BTreeMap<(ServerId, Term), Election> {
     let replies = test.replies_heard();
     let mut elections = BTreeMap::<_, Election>::new();
@@ -90,8 +90,8 @@ fn elections(test: &Test, members: &[ServerId]) -> BTreeMap<(ServerId, Term), El
     elections
 }
 
-fn action(what: &Happens) -> Option<Action> {
-    Some(match *what {
+fn to_action(kind: &Happens) -> Option<Action> {
+    Some(match *kind {
         Happens::Decided { server, decision: Decision::Campaign { .. } } => Action::Timeout { server },
         Happens::Crashed { server } => Action::Crash { server },
         Happens::Started { server, incarnation: 2.., .. } => Action::Restart { server },
@@ -101,16 +101,17 @@ fn action(what: &Happens) -> Option<Action> {
     })
 }
 
-/// The commands of its own term that a leader sends beyond `last`, which is advanced: clients have proposed them.
-fn commands(message: &Message, last: &mut Index) -> Vec<String> {
+/// Returns the commands of the leader's own term that `message` carries beyond the index `last`, and advances
+/// `last`. These are the newly proposed commands.
+fn new_commands(message: &Message, last: &mut Index) -> Vec<String> {
     let Body::AppendEntries { prev_log, entries, .. } = &message.body else { return Vec::new() };
     let mut commands = Vec::new();
-    for (entry, place) in entries.iter().zip(1..) {
-        let index = prev_log.index.plus(place);
+    for (entry, offset) in entries.iter().zip(1..) {
+        let index = prev_log.index.plus(offset);
         if entry.term == message.term && index > *last {
             *last = index;
             if let Payload::Command(command) = &entry.payload {
-                commands.push(String::from_utf8_lossy(command).chars().take(MAX_COMMAND).collect());
+                commands.push(String::from_utf8_lossy(command).chars().take(MAX_COMMAND_CHARS).collect());
             }
         }
     }

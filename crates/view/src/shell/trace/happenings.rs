@@ -1,6 +1,6 @@
 //! Converts the events of a trace to the simulator's [`Happening`]s, which the timeline and the diagram draw.
 
-use crate::timeline::{State, turned};
+use crate::timeline::{State, role_change};
 use raftglass_raft::{Body, Decision, Index, Kind, Matched, Message, ServerId, ServerSet, Term};
 use raftglass_sim::{
     Gist, Happening, HappeningKind as Happens, LossReason, MessageId, MessageSummary, Micros,
@@ -9,7 +9,7 @@ use raftglass_trace::{Call, EventKind, FaultPlace, Outcome, Reply, Request, Test
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A phase of an event; a call has several. Steps at the same time are sorted in this order.
+/// A phase of a trace event; an RPC has several. Steps at the same time are sorted in declaration order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Step {
     RequestSent,
@@ -22,7 +22,7 @@ pub enum Step {
     Other,
 }
 
-/// The steps of these events, in order, each with its time and the number of its event.
+/// Returns the steps of the given events in time order, each with its time and the number of its event.
 #[must_use]
 pub fn steps(test: &Test, events: Range<usize>) -> Vec<(u64, usize, Step)> {
     let replies = test.replies_heard();
@@ -48,7 +48,7 @@ pub fn steps(test: &Test, events: Range<usize>) -> Vec<(u64, usize, Step)> {
                 Outcome::ReplyLost => {}
             },
             EventKind::Call(_) | EventKind::Save(_) | EventKind::Late { .. } => {}
-            // The tester stops all servers in the end.
+            // The tester stops all servers at the end of a test.
             _ if test.end.is_some_and(|end| end <= event.time) => {}
             _ => add(event.time, Step::Other),
         }
@@ -57,21 +57,21 @@ pub fn steps(test: &Test, events: Range<usize>) -> Vec<(u64, usize, Step)> {
     steps
 }
 
-/// The step in which a fault shows.
+/// Returns the step in which a fault becomes visible.
 #[must_use]
-pub fn step_of(shown: FaultPlace) -> Step {
-    match shown {
+pub fn step_of(location: FaultPlace) -> Step {
+    match location {
         FaultPlace::Reply | FaultPlace::Liveness => Step::ReplySent,
         FaultPlace::Request => Step::RequestSent,
         FaultPlace::Apply => Step::Other,
     }
 }
 
-/// Converts step after step, and tracks the servers' roles and terms.
+/// Converts the steps of a trace to happenings, tracking each server's role and term.
 pub struct Converter<'a> {
     members: &'a [ServerId],
     servers: Vec<Server>,
-    /// By the number of the event, and whether the message is its reply.
+    /// Messages in flight, keyed by event number and by whether the message is the reply.
     in_flight: BTreeMap<(usize, bool), MessageSummary>,
     committed: Index,
     last_happening: u64,
@@ -82,12 +82,12 @@ pub struct Converter<'a> {
 struct Server {
     state: State,
     term: Term,
-    /// How often it has started.
+    /// Number of times the server has started.
     incarnation: u32,
 }
 
 impl<'a> Converter<'a> {
-    /// The happenings name servers by their position in `members`: see [`page_id`].
+    /// Creates a converter whose happenings identify servers by their position in `members`; see [`page_id`].
     #[must_use]
     pub fn new(members: &'a [ServerId]) -> Converter<'a> {
         let unknown = Server { state: State::Follower, term: Term::ZERO, incarnation: 0 };
@@ -112,14 +112,14 @@ impl<'a> Converter<'a> {
         self.servers.get(server.position()).copied()
     }
 
-    /// The happenings of a step of an event, all at the time `at`.
+    /// Returns the happenings for one step of an event, all at the time `at`.
     pub fn convert(&mut self, test: &Test, event: usize, step: Step, at: Micros) -> Vec<Happening> {
         let kinds = match test.events.get(event).map(|event| &event.what) {
             Some(EventKind::Call(call)) => self.call(call, event, step, at),
-            other => other.and_then(|other| self.other(other)).map(|kind| vec![kind]),
+            other => other.and_then(|other| self.convert_other(other)).map(|kind| vec![kind]),
         };
         let numbered = kinds.unwrap_or_default().into_iter().map(|what| {
-            if let Some((server, state, term)) = turned(&what)
+            if let Some((server, state, term)) = role_change(&what)
                 && let Some(known) = self.servers.get_mut(server.position())
             {
                 (known.state, known.term) = (state, term.unwrap_or(known.term));
@@ -130,20 +130,24 @@ impl<'a> Converter<'a> {
         numbered.collect()
     }
 
-    fn other(&mut self, what: &EventKind) -> Option<Happens> {
-        match what {
+    fn convert_other(&mut self, kind: &EventKind) -> Option<Happens> {
+        match kind {
             EventKind::Start(server) => {
                 let server = page_id(self.members, *server)?;
                 let known = self.servers.get_mut(server.position())?;
                 known.incarnation += 1;
                 Some(Happens::Started { server, incarnation: known.incarnation, term: known.term })
             }
-            // Some testers stop and cut off each server before its first start.
-            EventKind::Crash(server) => self.running(*server).map(|server| Happens::Crashed { server }),
-            EventKind::Disconnect(server) => {
-                self.running(*server).map(|server| Happens::Disconnected { server })
+            // Some testers stop and disconnect each server before its first start.
+            EventKind::Crash(server) => {
+                self.started_server(*server).map(|server| Happens::Crashed { server })
             }
-            EventKind::Connect(server) => self.running(*server).map(|server| Happens::Connected { server }),
+            EventKind::Disconnect(server) => {
+                self.started_server(*server).map(|server| Happens::Disconnected { server })
+            }
+            EventKind::Connect(server) => {
+                self.started_server(*server).map(|server| Happens::Connected { server })
+            }
             EventKind::Apply { server, index, .. } => {
                 let (server, to) = (page_id(self.members, *server)?, Index(*index));
                 let decision = Decision::FollowCommit { from: to, to, leader_commit: to, matched: to };
@@ -153,7 +157,7 @@ impl<'a> Converter<'a> {
         }
     }
 
-    fn running(&self, server: ServerId) -> Option<ServerId> {
+    fn started_server(&self, server: ServerId) -> Option<ServerId> {
         page_id(self.members, server)
             .filter(|id| self.server(*id).is_some_and(|server| server.incarnation > 0))
     }
@@ -161,7 +165,7 @@ impl<'a> Converter<'a> {
     fn call(&mut self, call: &Call, event: usize, step: Step, at: Micros) -> Option<Vec<Happens>> {
         let (from, to, term) = call.parties()?;
         let (from, to) = (page_id(self.members, from)?, page_id(self.members, to)?);
-        let (kind, gist) = kind(&call.request);
+        let (kind, gist) = request_kind(&call.request);
         let is_vote = kind == Kind::RequestVote;
         let key = (event, matches!(step, Step::ReplySent | Step::ReplyArrives | Step::ReplyLost));
         let request =
@@ -183,7 +187,7 @@ impl<'a> Converter<'a> {
             }
             Step::RequestLost | Step::ReplyLost => {
                 let trip = self.in_flight.remove(&key)?;
-                // Its arrow ends halfway between the lanes.
+                // Choose the planned arrival so that the arrow ends halfway between the lanes.
                 let arrives = at.plus(at.since(trip.arrives)).plus(Micros(2));
                 return Some(vec![Happens::Lost {
                     trip: MessageSummary { arrives, ..trip },
@@ -198,7 +202,8 @@ impl<'a> Converter<'a> {
         Some(kinds)
     }
 
-    /// A server that asks for votes is a candidate, and one that sends entries is a leader.
+    /// Infers decisions from a request: a server that requests votes is a candidate, one that sends entries
+    /// is a leader, and a higher leaderCommit is a commit.
     fn implied_by_request(&mut self, call: &Call, is_vote: bool, from: ServerId, term: Term) -> Vec<Happens> {
         let Some(known) = self.server(from) else { return Vec::new() };
         let majority = self.members.len() / 2 + 1;
@@ -228,7 +233,8 @@ impl<'a> Converter<'a> {
         decisions.into_iter().map(|decision| Happens::Decided { server: from, decision }).collect()
     }
 
-    /// A server that replies with a later term has adopted it; a candidate that answers a leader of its term follows it.
+    /// Infers a decision from a reply: a server that replies with a later term has adopted it, and a
+    /// candidate that replies to a leader of its term follows that leader.
     fn implied_by_reply(&self, is_vote: bool, from: ServerId, to: ServerId, term: Term) -> Option<Happens> {
         let known = self.server(to)?;
         let decision = if term > known.term {
@@ -242,15 +248,15 @@ impl<'a> Converter<'a> {
     }
 }
 
-/// A server's id on the page: its position in `members`, counted from 1.
+/// Returns a trace server's id on the page: its position in `members`, counted from 1.
 #[must_use]
 pub fn page_id(members: &[ServerId], server: ServerId) -> Option<ServerId> {
-    let place = members.iter().position(|member| *member == server)?;
-    ServerId::new(u8::try_from(place).ok()?.checked_add(1)?)
+    let index = members.iter().position(|member| *member == server)?;
+    ServerId::new(u8::try_from(index).ok()?.checked_add(1)?)
 }
 
-/// Snapshots are drawn as entries.
-fn kind(request: &Request) -> (Kind, Gist) {
+/// Returns the message kind and gist with which a request is drawn. Snapshots are drawn as AppendEntries.
+fn request_kind(request: &Request) -> (Kind, Gist) {
     match request {
         Request::Message(message) => (message.body.kind(), Gist::from(&message.body)),
         _ => (Kind::AppendEntries, Gist::Asks),

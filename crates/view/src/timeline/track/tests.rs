@@ -1,25 +1,25 @@
 use super::*;
-use crate::kit::troubled::troubled;
+use crate::kit::test_fixture::run_with_faults;
 use raftglass_sim::{Action, History, Progress, Setup, Source};
 
 const BRANCH: BranchId = BranchId(1);
 
-/// Ten seconds of trouble, seen by somebody who looks after every so many changes.
+/// Runs ten seconds with faults, updating a track after each `every` changes.
 fn tracked(every: u32) -> (World, Track) {
     let (mut track, mut journal, mut changes) = (Track::default(), Journal::default(), 0_u32);
-    let world = troubled(40, |world| {
+    let world = run_with_faults(40, |world| {
         changes += 1;
         if changes.is_multiple_of(every) {
             journal.follow(Source { history: None, branch: BRANCH, head: world });
             track.listen(&journal, world);
         }
     });
-    read(&mut track, &mut journal, Source { history: None, branch: BRANCH, head: &world });
+    catch_up(&mut track, &mut journal, Source { history: None, branch: BRANCH, head: &world });
     (world, track)
 }
 
-/// Reads what is not in memory, a little at a time.
-fn read(track: &mut Track, journal: &mut Journal, source: Source<'_>) -> u32 {
+/// Brings the track up to date by replaying in small slices, and returns their number.
+fn catch_up(track: &mut Track, journal: &mut Journal, source: Source<'_>) -> u32 {
     let mut slices = 0;
     journal.follow(source);
     track.listen(journal, source.head);
@@ -31,21 +31,21 @@ fn read(track: &mut Track, journal: &mut Journal, source: Source<'_>) -> u32 {
     slices
 }
 
-/// Everything that is drawn.
-fn all(track: &Track) -> (Vec<Mark>, String) {
+/// Returns all drawn contents of a track, for comparison.
+fn contents(track: &Track) -> (Vec<Mark>, String) {
     let marks = Kind::ALL.iter().flat_map(|kind| track.marks(*kind).to_vec()).collect();
     (marks, format!("{:?} {:?}", track.spans(), track.role_history()))
 }
 
 #[test]
-fn it_holds_what_happened() {
+fn track_summarizes_the_run() {
     let (world, track) = tracked(1);
     let count = |kind| track.marks(kind).iter().map(|mark| mark.count).sum::<u32>();
     assert!(count(Kind::Election) >= 5, "{}", count(Kind::Election));
     assert_eq!((count(Kind::Crash), count(Kind::Restart)), (5, 5));
     assert!(count(Kind::Commit) >= 15, "{}", count(Kind::Commit));
     assert_eq!(track.spans().term(), views::latest_term(&world));
-    // The one elected last still leads, and before each election there was nobody.
+    // The last elected leader still leads, and a leaderless span precedes each election.
     let spans = track.spans().all();
     assert!(spans.last().is_some_and(|span| span.led));
     assert!(spans.windows(2).all(|pair| !(pair[0].led && pair[1].led)));
@@ -55,20 +55,20 @@ fn it_holds_what_happened() {
 }
 
 #[test]
-fn who_looks_seldom_or_late_sees_the_same() {
-    let (world, often) = tracked(1);
+fn track_is_independent_of_update_frequency() {
+    let (world, reference) = tracked(1);
     for every in [20, 1_000, 3_000] {
-        assert_eq!(all(&tracked(every).1), all(&often), "every {every}");
+        assert_eq!(contents(&tracked(every).1), contents(&reference), "every {every}");
     }
     let (mut track, mut journal) = (Track::default(), Journal::default());
-    let slices = read(&mut track, &mut journal, Source { history: None, branch: BRANCH, head: &world });
+    let slices = catch_up(&mut track, &mut journal, Source { history: None, branch: BRANCH, head: &world });
     assert!(slices > 5, "{slices} slices");
-    assert_eq!(all(&track), all(&often));
+    assert_eq!(contents(&track), contents(&reference));
 }
 
 #[test]
-fn of_a_run_that_cannot_be_made_again_it_has_what_is() {
-    let (world, often) = tracked(1);
+fn uses_current_state_if_replay_is_impossible() {
+    let (world, reference) = tracked(1);
     let (mut track, mut journal) = (Track::default(), Journal::default());
     let history = History::new(&world);
     let source = Source { history: Some(&history), branch: history.root(), head: &world };
@@ -78,12 +78,12 @@ fn of_a_run_that_cannot_be_made_again_it_has_what_is() {
     assert_eq!(journal.read(source, track.last_number() + 1, 100), Progress::Lost);
     track.listen(&journal, &world);
     assert!(!track.is_behind());
-    assert_eq!(track.spans().term(), often.spans().term());
-    assert_eq!(track.role_history().leader(world.now()), often.role_history().leader(world.now()));
+    assert_eq!(track.spans().term(), reference.spans().term());
+    assert_eq!(track.role_history().leader(world.now()), reference.role_history().leader(world.now()));
 }
 
 #[test]
-fn the_way_to_a_mark_ends_there() {
+fn replay_to_a_mark_stops_at_it() {
     let (world, track) = tracked(1);
     let mut history = History::new(&World::new(world.setup().clone()).expect("a world"));
     history.set_head(&world);
@@ -91,16 +91,16 @@ fn the_way_to_a_mark_ends_there() {
         for mark in track.marks(kind) {
             let mut replay = history.seek(history.root(), mark.until(world.record())).expect("a branch");
             while !replay.advance(10_000).expect("it can be replayed") {}
-            let there = replay.into_world();
-            assert_eq!(Place::of(&there), mark.place, "{mark:?}");
-            let last = there.recent().back().expect("something happened");
+            let replayed = replay.into_world();
+            assert_eq!(Place::of(&replayed), mark.place, "{mark:?}");
+            let last = replayed.recent().back().expect("something happened");
             assert_eq!(last.event, mark.place.events);
         }
     }
 }
 
 #[test]
-fn a_branch_shares_what_was_before_it_and_hears_the_rest_itself() {
+fn branch_shares_the_prefix_and_tracks_the_rest() {
     let mut world = World::new(Setup::new(5, 5)).expect("a world");
     let (mut tracks, mut journal, mut history) =
         (Tracks::default(), Journal::default(), History::new(&world));
@@ -130,16 +130,17 @@ fn a_branch_shares_what_was_before_it_and_hears_the_rest_itself() {
     let root = history.root();
     crash(&mut other, 2);
     let branch = history.fork(&other);
-    let (_, leaves) = history.branch(branch).and_then(|branch| branch.parent()).expect("it has left one");
-    let until = ReplayEnd::Steps { events: leaves.events - 1, actions: usize::MAX };
+    let (_, fork) =
+        history.branch(branch).and_then(|branch| branch.parent()).expect("the branch has a parent");
+    let until = ReplayEnd::Steps { events: fork.events - 1, actions: usize::MAX };
     let mut before = history.seek(root, until).expect("a branch");
     while !before.advance(u64::MAX).expect("it can be replayed") {}
-    tracks.branch_off(root, leaves, before.world().happening_count(), branch);
+    tracks.branch_off(root, fork, before.world().happening_count(), branch);
     run(&mut other, &history, &mut tracks, 700);
     let track = tracks.of(branch).expect("it is known");
     let mut expected = Track::default();
-    read(&mut expected, &mut Journal::default(), Source { history: None, branch, head: &other });
-    assert_eq!(all(track).0, all(&expected).0);
+    catch_up(&mut expected, &mut Journal::default(), Source { history: None, branch, head: &other });
+    assert_eq!(contents(track).0, contents(&expected).0);
     assert_eq!(track.spans().all(), expected.spans().all());
     assert_eq!(track.marks(Kind::Crash)[0].about, MarkTarget::Server(ServerId::new(2).expect("S2")));
     tracks.keep(|_| false);

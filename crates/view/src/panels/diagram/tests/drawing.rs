@@ -1,7 +1,7 @@
-//! The drawing and the exported file are valid, standalone SVG.
+//! Tests that the drawing and the exported file are valid, standalone SVG.
 
 use super::super::{DrawingArea, Viewport, VisibleItems, content};
-use super::{Run, troubled};
+use super::{Run, run_with_faults};
 use raftglass_sim::Micros;
 
 fn view(run: &Run, from: u64, to: u64) -> Viewport {
@@ -28,8 +28,8 @@ mod as_xml {
     }
 
     #[test]
-    fn an_exported_picture_stands_by_itself_and_has_an_arrow_of_each_kind() {
-        let run = troubled(7);
+    fn export_is_standalone_and_has_an_arrow_of_each_kind() {
+        let run = run_with_faults(7);
         let file = export(
             &DiagramView::Near(run.chart()),
             &view(&run, 0, 1_500),
@@ -38,9 +38,10 @@ mod as_xml {
         let document = Document::parse(&file).expect("it is XML");
         let root = document.root_element();
         assert_eq!(root.tag_name().namespace(), Some("http://www.w3.org/2000/svg"));
-        let number = |name: &str| root.attribute(name).and_then(|it| it.parse::<f64>().ok());
+        let number = |name: &str| root.attribute(name).and_then(|value| value.parse::<f64>().ok());
         assert!(
-            number("width").is_some_and(|it| it > 600.0) && number("height").is_some_and(|it| it > 400.0)
+            number("width").is_some_and(|value| value > 600.0)
+                && number("height").is_some_and(|value| value > 400.0)
         );
         let drawn = |kind: Kind| {
             document.descendants().filter(|node| node.attribute("data-kind") == Some(kind.name())).count()
@@ -54,7 +55,7 @@ mod as_xml {
         kinds.dedup();
         assert_eq!(kinds.len(), 4);
         assert!(kinds.into_iter().all(|kind| drawn(kind) > 0));
-        // It fetches nothing, and its labels are text.
+        // The file has no external references, and its labels are text.
         assert!(!file.contains("url(") && !file.contains("href"));
         let words: Vec<&str> = document.descendants().filter_map(|node| node.text()).collect();
         for expected in ["seed 7 <&> of 5 servers", "not Raft: <rules>", "S1", "S5", "term 1"] {
@@ -64,32 +65,32 @@ mod as_xml {
     }
 
     #[test]
-    fn every_class_that_is_drawn_has_a_look_in_print() {
-        let run = troubled(7);
+    fn export_has_a_style_for_every_class() {
+        let run = run_with_faults(7);
         let file = export(&DiagramView::Near(run.chart()), &view(&run, 0, 7_000), &origin(None));
         let document = Document::parse(&file).expect("it is XML");
         let style = document.descendants().find(|node| node.has_tag_name("style"));
         let style = style.and_then(|style| style.text()).expect("it has a style");
-        // Names that only tell messages apart, or group.
-        let silent =
+        // Classes that only identify or group elements, and need no style.
+        let unstyled =
             ["asks", "refuses", "dg-lane", "dg-arrows", "dg-marks", "cut-off", "connected", "deposed"];
         for node in document.descendants() {
             for class in
-                classes(&node).into_iter().filter(|class| !class.is_empty() && !silent.contains(class))
+                classes(&node).into_iter().filter(|class| !class.is_empty() && !unstyled.contains(class))
             {
-                assert!(style.contains(&format!(".{class}")), "{class} has no look");
+                assert!(style.contains(&format!(".{class}")), "{class} has no style");
             }
         }
     }
 
     #[test]
-    fn on_the_page_lost_messages_and_signs_are_told_by_attributes() {
-        let run = troubled(7);
+    fn data_attributes_identify_lost_messages_and_marks() {
+        let run = run_with_faults(7);
         let view = view(&run, 0, 7_000);
         let area = DrawingArea::new(view.window, 3_000.0, 300.0, 5);
         let visible = VisibleItems::new(run.chart(), &area, (view.window.from, view.window.to), false);
-        let inside = content(run.chart(), &area, &visible, run.world.servers().next().map(|it| it.id()));
-        let file = format!("<svg>{inside}</svg>");
+        let svg = content(run.chart(), &area, &visible, run.world.servers().next().map(|server| server.id()));
+        let file = format!("<svg>{svg}</svg>");
         let document = Document::parse(&file).expect("it is XML");
         let with = |name: &str, value: &str| {
             document.descendants().filter(|node| node.attribute(name) == Some(value)).count()
@@ -98,34 +99,34 @@ mod as_xml {
         assert_eq!((with("data-mark", "crash"), with("data-mark", "restart")), (1, 1));
         assert_eq!((with("class", "dg-chosen"), with("data-lane", "S5")), (1, 1));
         assert_eq!(document.descendants().filter(|node| classes(node).contains(&"dg-base")).count(), 5);
-        let numbers = inside.split(|other: char| !other.is_ascii_alphanumeric() && other != '.');
+        let numbers = svg.split(|other: char| !other.is_ascii_alphanumeric() && other != '.');
         assert!(!numbers.into_iter().any(|word| word == "NaN" || word == "inf"));
     }
 }
 
 #[test]
-fn what_is_drawn_is_bounded() {
-    let run = troubled(7);
+fn svg_size_is_bounded() {
+    let run = run_with_faults(7);
     let view = view(&run, 0, 7_000);
     let area = DrawingArea::new(view.window, 1_000.0, 300.0, 5);
     let visible = VisibleItems::new(run.chart(), &area, (view.window.from, view.window.to), false);
-    let inside = content(run.chart(), &area, &visible, None);
-    assert!(inside.len() < 200_000, "{} bytes", inside.len());
+    let svg = content(run.chart(), &area, &visible, None);
+    assert!(svg.len() < 200_000, "{} bytes", svg.len());
 }
 
 #[test]
-fn pictures_that_leave_the_page_have_its_light_colours() {
+fn export_uses_the_light_theme_colours() {
     let base = include_str!("../../../../../../www/base.css");
     let light =
         base.split(":root {").nth(1).and_then(|rest| rest.split('}').next()).expect("the light colours");
     let tokens: Vec<(&str, &str)> =
         light.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": ")).collect();
     let print = include_str!("../export.css");
-    let named = print.match_indices('#').map(|(area, _)| &print[area..area + 7]);
-    for colour in named.clone() {
+    let colours = print.match_indices('#').map(|(at, _)| &print[at..at + 7]);
+    for colour in colours.clone() {
         assert!(tokens.iter().any(|(_, value)| *value == colour), "{colour} is no colour of the page");
     }
-    assert!(named.count() > 20);
+    assert!(colours.count() > 20);
     for term in 0..8 {
         let (_, colour) = tokens.iter().find(|(name, _)| *name == format!("--term-{term}")).expect("a term");
         assert!(print.contains(&format!(".term-{term}{{color:{colour}}}")), "term {term} is not {colour}");
@@ -134,10 +135,10 @@ fn pictures_that_leave_the_page_have_its_light_colours() {
 
 /// The page inserts the SVG as markup, so no user input may be in it.
 #[test]
-fn no_command_stands_in_the_picture() {
-    let mut run = troubled(7);
+fn svg_contains_no_command_text() {
+    let mut run = run_with_faults(7);
     run.propose("set x <b>marked</b>");
-    run.pass(1_000);
+    run.advance(1_000);
     let chart = run.chart();
     let view = Viewport::new(run.world.now(), 1_000.0);
     let area = DrawingArea::new(view.window, 1_000.0, 400.0, chart.lanes.len());

@@ -1,7 +1,7 @@
-//! Zoom, pan and follow; merged items; hit testing and keyboard order.
+//! Tests of zooming, panning and following, item merging, hit testing and keyboard order.
 
 use super::super::{DrawingArea, HitTargets, Item, MarkKind, Viewport, VisibleItems, beside, tooltip};
-use super::{server, troubled};
+use super::{run_with_faults, server};
 use raftglass_sim::Micros;
 
 fn millis(number: u64) -> Micros {
@@ -9,43 +9,43 @@ fn millis(number: u64) -> Micros {
 }
 
 #[test]
-fn the_present_stays_in_sight_while_it_is_followed() {
+fn following_keeps_the_current_time_visible() {
     let mut view = Viewport::new(Micros::ZERO, 1_000.0);
     assert_eq!((view.window.from, view.length()), (Micros::ZERO, millis(250)));
     for now in (0..3_000).map(millis) {
         view.follow(now);
         assert!(view.window.shows(now));
-        // Up to the place of the present nothing moves.
+        // The window does not scroll until the current time reaches its anchor position.
         assert_eq!(view.window.from == Micros::ZERO, now <= millis(235), "{now}");
     }
     view.follows = false;
-    let there = view.window;
+    let window = view.window;
     view.follow(millis(9_000));
-    assert_eq!(view.window, there);
+    assert_eq!(view.window, window);
     view.show(millis(9_000));
     assert!(view.window.shows(millis(9_000)));
-    // In the past it goes there as well.
+    // Following also works backward in time.
     view.follows = true;
     view.follow(millis(100));
     assert!(view.window.shows(millis(100)));
 }
 
 #[test]
-fn a_nearer_look_keeps_the_moment_under_the_pointer_and_has_bounds() {
+fn zoom_keeps_its_anchor_and_is_bounded() {
     let mut view = Viewport::new(millis(5_000), 1_000.0);
-    let about = view.window.at(300.0, 1_000.0);
+    let anchor = view.window.at(300.0, 1_000.0);
     for _ in 0..8 {
-        view.zoom(80, about, millis(5_000));
-        assert!((view.window.x(about, 1_000.0) - 300.0).abs() < 0.1);
+        view.zoom(80, anchor, millis(5_000));
+        assert!((view.window.x(anchor, 1_000.0) - 300.0).abs() < 0.1);
     }
-    (0..60).for_each(|_| view.zoom(80, about, millis(5_000)));
-    assert_eq!(view.length(), Viewport::SHORTEST);
-    (0..90).for_each(|_| view.zoom(125, about, millis(5_000)));
+    (0..60).for_each(|_| view.zoom(80, anchor, millis(5_000)));
+    assert_eq!(view.length(), Viewport::MIN_LENGTH);
+    (0..90).for_each(|_| view.zoom(125, anchor, millis(5_000)));
     assert_eq!(view.length(), Viewport::NEAR);
 }
 
 #[test]
-fn it_is_moved_no_further_than_the_run() {
+fn pan_is_limited_to_the_run() {
     let mut view = Viewport::new(millis(5_000), 1_000.0);
     view.pan(-1_000_000, millis(5_000));
     assert_eq!(view.window.to, view.window.from.plus(millis(250)));
@@ -60,8 +60,8 @@ fn it_is_moved_no_further_than_the_run() {
 }
 
 #[test]
-fn crowds_become_one_and_nobody_is_forgotten() {
-    let run = troubled(7);
+fn merging_preserves_the_total_count() {
+    let run = run_with_faults(7);
     let mut view = Viewport::new(run.world.now(), 800.0);
     view.fit(run.world.now());
     let area = DrawingArea::new(view.window, 800.0, 240.0, 5);
@@ -70,19 +70,19 @@ fn crowds_become_one_and_nobody_is_forgotten() {
     let all = run.arrows().len();
     assert!(all > 1_000 && visible.arrows.len() <= 400, "{} of {all}", visible.arrows.len());
     assert_eq!(visible.arrows.iter().map(|drawn| drawn.count as usize).sum::<usize>(), all);
-    // What comes seldom is never hidden by what comes often.
+    // Rare marks are never merged into frequent ones.
     let crashes = visible.marks.iter().filter(|drawn| drawn.what.sign == MarkKind::Crash).count();
     assert_eq!(crashes, 1);
-    let folded = VisibleItems::new(run.chart(), &area, window, true);
-    let kept: usize = folded.arrows.iter().map(|drawn| drawn.count as usize).sum();
+    let without_heartbeats = VisibleItems::new(run.chart(), &area, window, true);
+    let kept: usize = without_heartbeats.arrows.iter().map(|drawn| drawn.count as usize).sum();
     assert!(kept < all / 2 && kept > 20, "{kept} of {all}");
-    assert!(folded.marks.iter().any(|drawn| drawn.what.sign == MarkKind::Beat));
+    assert!(without_heartbeats.marks.iter().any(|drawn| drawn.what.sign == MarkKind::Beat));
     assert!(!visible.marks.iter().any(|drawn| drawn.what.sign == MarkKind::Beat));
 }
 
 #[test]
-fn near_by_every_message_is_drawn_and_found_under_the_pointer() {
-    let run = troubled(7);
+fn every_message_is_drawn_and_hit_when_zoomed_in() {
+    let run = run_with_faults(7);
     let (from, to) = (millis(2_000), millis(2_100));
     let area = DrawingArea::new(crate::timeline::Window { from, to }, 1_000.0, 300.0, 5);
     let visible = VisibleItems::new(run.chart(), &area, (from, to), false);
@@ -107,8 +107,8 @@ fn near_by_every_message_is_drawn_and_found_under_the_pointer() {
 }
 
 #[test]
-fn keys_lead_through_all_that_is_in_sight() {
-    let run = troubled(7);
+fn arrow_keys_visit_every_visible_item() {
+    let run = run_with_faults(7);
     let (from, to) = (millis(2_000), millis(2_060));
     let area = DrawingArea::new(crate::timeline::Window { from, to }, 1_000.0, 300.0, 5);
     let visible = VisibleItems::new(run.chart(), &area, (from, to), false);

@@ -1,10 +1,10 @@
 use super::super::kinds::{Kind, Kinds};
 use super::*;
-use crate::kit::troubled::{setup, troubled};
+use crate::kit::test_fixture::{run_with_faults, setup};
 use raftglass_raft::ServerId;
 use raftglass_sim::{History, Progress, Source, World};
 
-/// Twenty seconds of trouble, with all that happened.
+/// A run of twenty seconds with faults, and the kind and number of each of its happenings.
 struct Run {
     world: World,
     history: History,
@@ -17,7 +17,7 @@ impl Run {
         let mut history = History::new(&World::new(setup()).expect("a world"));
         let mut all: Vec<(Kind, u64)> = Vec::new();
         let mut last_number = 0;
-        let world = troubled(80, |world| {
+        let world = run_with_faults(80, |world| {
             history.note(world);
             let fresh: Vec<&Happening> = world.since(last_number).collect();
             all.extend(classified(&fresh).map(|(kind, happening)| (kind, happening.number)));
@@ -29,7 +29,7 @@ impl Run {
         Run { world, history, journal, all }
     }
 
-    /// Grows the window at an end, with replay if needed; `false` if the run ends there.
+    /// Grows the window at one end, replaying if needed. Returns `false` if the run ends there.
     fn grow(&mut self, window: &mut EventWindow, side: Side, steps: u64) -> bool {
         let more = window.has_more(side, &self.journal);
         while more && !window.grow(side, &self.journal) {
@@ -40,7 +40,7 @@ impl Run {
         more
     }
 
-    /// The numbers that a filter for kinds admits, as the list has to have them.
+    /// Returns the numbers of the happenings that the window must list when filtered by `kinds`.
     fn expected(&self, kinds: Kinds, window: &EventWindow) -> Vec<u64> {
         let listed = self.all.iter().filter(|(kind, number)| kinds.has(*kind) && window.covers(*number));
         listed.map(|(_, number)| *number).collect()
@@ -52,7 +52,7 @@ fn numbers(window: &EventWindow) -> Vec<u64> {
 }
 
 #[test]
-fn all_of_the_run_can_be_read_backwards_from_its_end() {
+fn whole_run_can_be_read_backwards() {
     let mut run = Run::new();
     let mut window = EventWindow::at(&run.journal, run.journal.last(), Filter::default());
     let mut read: Vec<u64> = numbers(&window);
@@ -69,7 +69,7 @@ fn all_of_the_run_can_be_read_backwards_from_its_end() {
 }
 
 #[test]
-fn and_forwards_again() {
+fn whole_run_can_be_read_forwards() {
     let mut run = Run::new();
     let kinds = Kinds::USUAL.toggled(Kind::Heartbeats);
     let mut window = EventWindow::at(&run.journal, 0, Filter { kinds, ..Filter::default() });
@@ -77,12 +77,12 @@ fn and_forwards_again() {
         assert_eq!(numbers(&window), run.expected(kinds, &window));
     }
     assert_eq!(window.to().number, run.journal.last());
-    assert!(window.from().number > 1, "what is too much is forgotten at the other end");
+    assert!(window.from().number > 1, "excess lines are evicted at the other end");
     assert_eq!(window.lines().len(), EventWindow::MAX_LINES);
 }
 
 #[test]
-fn what_is_rare_is_found_however_far_back_it_is() {
+fn search_finds_rare_events_far_back() {
     let mut run = Run::new();
     let filter = Filter { words: "crashes".to_string(), server: ServerId::new(2), ..Filter::default() };
     let mut window = EventWindow::at(&run.journal, run.journal.last(), filter);
@@ -93,15 +93,15 @@ fn what_is_rare_is_found_however_far_back_it_is() {
 }
 
 #[test]
-fn decisions_are_a_servers_own() {
+fn decision_filter_lists_only_the_chosen_server() {
     let mut run = Run::new();
     let server = ServerId::new(3).expect("S3");
     let mut window = EventWindow::at(&run.journal, run.journal.last(), Filter::decisions_of(Some(server)));
     while window.lines().len() < 50 && run.grow(&mut window, Side::Older, 2_000) {}
     assert!(window.lines().len() > 20);
     let own = |line: &Rc<EventLine>| {
-        let Occurrence::Happened(what) = &line.occurrence else { return false };
-        matches!(what, HappeningKind::Decided { server: own, .. } | HappeningKind::VoteRefused { candidate: own, .. } if *own == server)
+        let Occurrence::Happened(kind) = &line.occurrence else { return false };
+        matches!(kind, HappeningKind::Decided { server: own, .. } | HappeningKind::VoteRefused { candidate: own, .. } if *own == server)
     };
     assert!(window.lines().iter().all(own));
 }

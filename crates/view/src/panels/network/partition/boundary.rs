@@ -4,19 +4,20 @@ use super::{Groups, midpoint};
 use crate::kit::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 
-/// How far a boundary extends beyond the ring, in CSS pixels.
+/// Distance by which a boundary extends beyond the ring, in CSS pixels.
 const OVERHANG: f64 = 72.0;
 
-/// The end points of the boundaries: one line for each run of neighbours on the ring that share a group. It crosses
-/// only the links between that run and the other servers, because the servers lie on an ellipse.
+/// Returns the end points of the boundary lines, one line for each sequence of neighbours on the ring that
+/// share a group. A line crosses only the links between those servers and the others, because the servers lie
+/// on an ellipse.
 #[must_use]
 pub fn boundaries(ring: &Ring, groups: &Groups) -> Vec<(Point, Point)> {
     let count = ring.servers.len();
     let group = |index: usize| {
-        // Positions are below nine.
+        // Positions are below nine, so the cast is lossless.
         ServerId::new((index % count) as u8 + 1).map_or(0, |server| groups.index_of(server))
     };
-    // The gaps between neighbours in different groups; gap n is behind the server at n.
+    // The gaps between neighbours in different groups. Gap n follows the server at position n.
     let gaps: Vec<usize> = (0..count).filter(|index| group(*index) != group(index + 1)).collect();
     let next = |index: usize| gaps.get((index + 1) % gaps.len().max(1)).copied().unwrap_or_default();
     let mut pairs: Vec<(usize, usize)> = gaps
@@ -29,13 +30,13 @@ pub fn boundaries(ring: &Ring, groups: &Groups) -> Vec<(Point, Point)> {
     pairs.iter().filter_map(|(one, other)| line_through(ring, *one, *other)).collect()
 }
 
-/// The line through two gaps of the ring.
+/// Returns the line through two gaps of the ring.
 fn line_through(ring: &Ring, one: usize, other: usize) -> Option<(Point, Point)> {
     let (start, end) = (gap_center(ring, one)?, gap_center(ring, other)?);
     let (dx, dy) = (end.x - start.x, end.y - start.y);
     let length = dx.hypot(dy);
     if length < 1.0 {
-        // Two servers have one gap between them: the line stands upright in it.
+        // With two servers both gaps coincide, so draw a vertical line between the servers.
         let half = ring.radius + OVERHANG / 2.0;
         return Some((Point { y: start.y - half, ..start }, Point { y: start.y + half, ..start }));
     }
@@ -55,7 +56,7 @@ mod tests {
     use raftglass_raft::ServerSet;
 
     #[test]
-    fn the_boundary_of_two_groups_of_neighbours_is_a_line_that_makes_them() {
+    fn boundary_line_reproduces_its_partition() {
         for count in 2..=9_u8 {
             let ring = Ring::new(count.into(), 700.0, 420.0);
             let members = ServerSet::up_to(count);
@@ -79,7 +80,8 @@ mod tests {
         assert_eq!(boundaries(&ring, &whole), []);
         let three = whole.moved(id(1), None).split([id(2), id(3)].into_iter().collect());
         assert_eq!(boundaries(&ring, &three).len(), 3);
-        // S1 and S3 together, who are no neighbours: a line around each, which a link between them crosses.
+        // S1 and S3 share a group but are not neighbours, so each gets its own line, which their link
+        // crosses.
         let crossed = whole.split([id(1), id(3)].into_iter().collect());
         assert_eq!(boundaries(&ring, &crossed).len(), 4);
     }

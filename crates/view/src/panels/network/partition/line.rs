@@ -1,19 +1,21 @@
-//! A line drawn on the stage, and the servers on either side of it.
+//! Determines which servers lie on each side of a line drawn on the stage.
 
 use super::distance;
 use crate::kit::geometry::{Point, Ring};
 use raftglass_raft::{ServerId, ServerSet};
 
-/// A line shorter than this is a slip of the hand, in CSS pixels.
+/// Minimum length of a drawn line, in CSS pixels. Shorter drags are treated as accidental.
 const MIN_LENGTH: f64 = 24.0;
 
-/// The direction at a line's end is measured over this length, in CSS pixels: the last few pixels of a drag mislead.
-const TAIL: f64 = 24.0;
+/// Length over which the direction at a line's end is measured, in CSS pixels. The last few pixels of a drag
+/// are unreliable.
+const TAIL_LENGTH: f64 = 24.0;
 
-/// The servers on the other side of a drawn line than S1. `None` if the line is too short, or all stand on one side.
+/// Returns the servers that a drawn line separates from S1, or `None` if the line is too short or all servers
+/// are on one side.
 ///
-/// The polyline is extended straight ahead at both ends, so a stroke through the ring need
-/// not begin or end outside of it. One whose ends come together again is a loop around some of the servers.
+/// The polyline is extended straight ahead at both ends, so it need not begin or end outside the ring. If its
+/// ends nearly meet, it is closed into a loop instead.
 #[must_use]
 pub fn other_side(ring: &Ring, line: &[Point]) -> Option<ServerSet> {
     let length: f64 = line.windows(2).map(|ends| distance(&ends[0], &ends[1])).sum();
@@ -21,10 +23,11 @@ pub fn other_side(ring: &Ring, line: &[Point]) -> Option<ServerSet> {
     if length < MIN_LENGTH {
         return None;
     }
-    let loops = line.len() > 2 && distance(first, last) < length / 5.0;
-    let whole = if loops { [line, &[*first]].concat() } else { extended(line, ring.width + ring.height) };
-    let (home, others) = ring.servers.split_first()?;
-    let across = others.iter().zip(2..).filter(|(server, _)| crossings(&whole, home, server) % 2 == 1);
+    let is_loop = line.len() > 2 && distance(first, last) < length / 5.0;
+    let boundary =
+        if is_loop { [line, &[*first]].concat() } else { extended(line, ring.width + ring.height) };
+    let (s1, others) = ring.servers.split_first()?;
+    let across = others.iter().zip(2..).filter(|(server, _)| crossings(&boundary, s1, server) % 2 == 1);
     let side: ServerSet = across.filter_map(|(_, number)| ServerId::new(number)).collect();
     (!side.is_empty()).then_some(side)
 }
@@ -35,15 +38,15 @@ fn extended(line: &[Point], by: f64) -> Vec<Point> {
     start.into_iter().chain(line.iter().copied()).chain(end).collect()
 }
 
-/// The point `by` pixels beyond the line's first point.
+/// Returns the point `by` pixels beyond the line's first point.
 fn extrapolate<'a>(mut line: impl Iterator<Item = &'a Point> + Clone, by: f64) -> Option<Point> {
     let end = *line.next()?;
-    let far = line.clone().find(|point| distance(point, &end) >= TAIL).or_else(|| line.last())?;
+    let far = line.clone().find(|point| distance(point, &end) >= TAIL_LENGTH).or_else(|| line.last())?;
     let length = distance(far, &end).max(1.0);
     Some(Point { x: end.x + (end.x - far.x) / length * by, y: end.y + (end.y - far.y) / length * by })
 }
 
-/// How often a polyline crosses the segment between two points.
+/// Returns the number of times that a polyline crosses the segment between two points.
 fn crossings(line: &[Point], from: &Point, to: &Point) -> usize {
     let crosses = |one: &Point, other: &Point| {
         left_of(from, to, one) != left_of(from, to, other)
@@ -52,8 +55,8 @@ fn crossings(line: &[Point], from: &Point, to: &Point) -> usize {
     line.windows(2).filter(|ends| crosses(&ends[0], &ends[1])).count()
 }
 
-/// Whether a point lies left of the line through `from` and `to`. A point on that line does not, so that a
-/// corner is on one side for both lines that meet there.
+/// Returns whether a point lies strictly left of the line through `from` and `to`. The test is strict so that
+/// a corner counts on the same side for both segments that meet there.
 fn left_of(from: &Point, to: &Point, point: &Point) -> bool {
     (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) > 0.0
 }
@@ -66,18 +69,18 @@ mod tests {
         points.iter().map(|(x, y)| Point { x: *x, y: *y }).collect()
     }
 
-    /// Five servers: S1 at the top, S2 and S3 at the right, S4 and S5 at the left.
-    fn five() -> Ring {
+    /// Returns a ring of five servers: S1 at the top, S2 and S3 at the right, S4 and S5 at the left.
+    fn ring_of_five() -> Ring {
         Ring::new(5, 600.0, 400.0)
     }
 
     fn side(points: &[(f64, f64)]) -> Vec<u8> {
-        let side = other_side(&five(), &line(points));
+        let side = other_side(&ring_of_five(), &line(points));
         side.map_or_else(Vec::new, |side| side.iter().map(|id| id.number()).collect())
     }
 
     #[test]
-    fn a_straight_line_parts_the_servers_on_its_two_sides() {
+    fn straight_line_separates_its_two_sides() {
         assert_eq!(side(&[(0.0, 120.0), (600.0, 120.0)]), [2, 3, 4, 5]);
         assert_eq!(side(&[(0.0, 260.0), (600.0, 260.0)]), [3, 4]);
         assert_eq!(side(&[(320.0, 0.0), (320.0, 400.0)]), [2, 3], "to the right of S1");
@@ -92,17 +95,17 @@ mod tests {
     #[test]
     fn a_bent_line_goes_around_a_server() {
         // Down the middle, but S4 at the lower left is passed on its left.
-        let ring = five();
+        let ring = ring_of_five();
         let s4 = ring.servers[3];
         let bent = [(320.0, 0.0), (320.0, s4.y - 80.0), (s4.x - 60.0, s4.y - 60.0), (s4.x - 60.0, 400.0)];
         assert_eq!(side(&bent), [2, 3, 4]);
     }
 
     #[test]
-    fn a_loop_catches_what_is_in_it() {
-        let ring = five();
-        let around = |place: usize| {
-            let Point { x, y } = ring.servers[place];
+    fn loop_separates_the_enclosed_servers() {
+        let ring = ring_of_five();
+        let around = |index: usize| {
+            let Point { x, y } = ring.servers[index];
             [
                 (x - 60.0, y - 60.0),
                 (x + 60.0, y - 60.0),
@@ -116,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_beside_all_servers_and_a_slip_of_the_hand_part_nothing() {
+    fn short_or_outside_lines_separate_nothing() {
         assert!(side(&[(0.0, 2.0), (600.0, 2.0)]).is_empty());
         assert!(side(&[(300.0, 200.0), (310.0, 200.0)]).is_empty());
         assert!(side(&[(300.0, 200.0)]).is_empty());
@@ -124,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn every_way_through_the_middle_of_every_ring_leaves_nobody_on_both_sides() {
+    fn line_through_center_separates_correctly_at_any_angle() {
         for count in 2..=9_u8 {
             let ring = Ring::new(count.into(), 600.0, 400.0);
             for step in 0..90 {

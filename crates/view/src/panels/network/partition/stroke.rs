@@ -1,30 +1,32 @@
-//! The drag gesture that partitions the network: it draws a line, or drags a server to another group.
+//! The drag gesture that partitions the network, by drawing a line or by dragging a server to another group.
 
 use super::{Groups, distance, other_side};
 use crate::kit::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 use std::rc::Rc;
 
+/// A drag gesture in progress on the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Stroke {
     ring: Rc<Ring>,
-    /// The server that is dragged.
+    /// The server being dragged; `None` if a line is being drawn.
     pub server: Option<ServerId>,
     /// The pointer's positions, the newest last.
     pub line: Vec<Point>,
 }
 
-/// Shorter moves are ignored, in CSS pixels.
+/// Minimum pointer movement that adds a point to the line, in CSS pixels.
 const MIN_STEP: f64 = 4.0;
 const MAX_POINTS: usize = 2_000;
 
 impl Stroke {
-    /// Drags the server at this point if `drags` allows it, and otherwise draws a line.
+    /// Starts a gesture at `at`. Drags the server at that point if there is one and `can_drag` is set, and
+    /// otherwise draws a line.
     #[must_use]
-    pub fn new(ring: Rc<Ring>, at: Point, drags: bool) -> Stroke {
-        let place = ring.servers.iter().position(|server| drags && distance(server, &at) <= ring.radius);
-        // A ring has at most nine places.
-        let server = place.and_then(|place| ServerId::new(place as u8 + 1));
+    pub fn new(ring: Rc<Ring>, at: Point, can_drag: bool) -> Stroke {
+        let index = ring.servers.iter().position(|server| can_drag && distance(server, &at) <= ring.radius);
+        // A ring has at most nine servers, so the cast is lossless.
+        let server = index.and_then(|index| ServerId::new(index as u8 + 1));
         Stroke { ring, server, line: vec![at] }
     }
 
@@ -35,7 +37,7 @@ impl Stroke {
         }
     }
 
-    /// The groups after the stroke; `None` if it changes nothing.
+    /// Returns the groups that result from the gesture, or `None` if it changes nothing.
     #[must_use]
     pub fn groups(&self, before: &Groups) -> Option<Groups> {
         let after = match self.server {
@@ -45,7 +47,7 @@ impl Stroke {
         (after != *before).then_some(after)
     }
 
-    /// Whether the line has servers on both sides, or the dragged server has left its place.
+    /// Returns whether the line has servers on both sides, or the dragged server has left its disc.
     #[must_use]
     pub fn divides(&self) -> bool {
         match self.server {
@@ -54,11 +56,11 @@ impl Stroke {
         }
     }
 
-    /// The server nearest to the pointer; `Some(None)` if that is the dragged server's own place, and `None`
-    /// while the pointer is still inside its disc.
+    /// Returns the server nearest to the pointer: `Some(None)` if that is the dragged server itself, and
+    /// `None` while the pointer is still inside the dragged server's disc.
     fn drop_target(&self, server: ServerId) -> Option<Option<ServerId>> {
-        let (home, at) = (self.ring.servers.get(server.position())?, self.line.last()?);
-        if distance(home, at) < self.ring.radius {
+        let (origin, at) = (self.ring.servers.get(server.position())?, self.line.last()?);
+        if distance(origin, at) < self.ring.radius {
             return None;
         }
         let others = (1..).filter_map(ServerId::new).zip(&self.ring.servers);
@@ -85,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn a_server_is_dragged_into_the_group_of_the_nearest_or_out_of_all() {
+    fn dragged_server_joins_nearest_group_or_is_isolated() {
         let before = Groups::whole(ServerSet::up_to(5)).split([id(1), id(2)].into_iter().collect());
         let mut stroke = Stroke::new(ring(), at(3), true);
         assert_eq!(stroke.server, Some(id(3)));
@@ -102,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_is_drawn_where_no_server_is_or_none_may_be_dragged() {
+    fn draws_a_line_unless_a_server_can_be_dragged() {
         let whole = Groups::whole(ServerSet::up_to(5));
         let mut stroke = Stroke::new(ring(), at(3), false);
         assert_eq!(stroke.server, None);

@@ -1,4 +1,4 @@
-//! What students ask most, and the answer that each question leads to first.
+//! Tests that the questions students ask most often find the right answer first.
 
 use super::*;
 use raftglass_text::challenges::CHALLENGES;
@@ -6,8 +6,9 @@ use raftglass_text::faq::QUESTIONS;
 use raftglass_text::lessons::LESSONS;
 use raftglass_text::{self as text, Language, hints, palette_synonyms};
 
-/// The name of the first hit, among the answers and what could be mistaken for them.
-fn first(asked: &str) -> String {
+/// Returns the name of the top hit for a query, among the answers and the commands, challenges and lessons
+/// that compete with them.
+fn top_hit(query: &str) -> String {
     let command =
         |name: text::Label, synonyms| CommandName { synonyms, ..CommandName::new(name.to_string()) };
     let commands = [
@@ -23,16 +24,16 @@ fn first(asked: &str) -> String {
         .chain(LESSONS.iter().map(CommandName::from))
         .chain(QUESTIONS.iter().map(CommandName::from))
         .collect();
-    let found = Index::new(&names).find(asked);
-    let number = found.begins.into_iter().chain(found.fits).chain(found.related).next();
+    let found = Index::new(&names).find(query);
+    let number = found.prefix_matches.into_iter().chain(found.full_matches).chain(found.related).next();
     number.map(|number| names[number].name.clone()).unwrap_or_default()
 }
 
-fn each_leads_to_its_answer(asked: &[(&str, &[&str])]) {
+fn assert_top_hits(cases: &[(&str, &[&str])]) {
     let mut wrong = Vec::new();
-    for (answer, questions) in asked {
+    for (answer, questions) in cases {
         for question in *questions {
-            let found = first(question);
+            let found = top_hit(question);
             if !found.contains(answer) {
                 wrong.push(format!("“{question}” leads to “{found}”, not to “{answer}”"));
             }
@@ -42,8 +43,8 @@ fn each_leads_to_its_answer(asked: &[(&str, &[&str])]) {
 }
 
 #[test]
-fn a_question_leads_to_its_answer_whatever_its_small_words_its_endings_and_its_order() {
-    each_leads_to_its_answer(&[
+fn finds_answer_despite_stop_words_endings_and_order() {
+    assert_top_hits(&[
         ("What is Raft?", &["what is raft", "raft vs paxos", "consensus algorithm"]),
         (
             "difference between leader, candidate and follower",
@@ -133,9 +134,9 @@ fn a_question_leads_to_its_answer_whatever_its_small_words_its_endings_and_its_o
 }
 
 #[test]
-fn a_chinese_question_leads_to_its_answer() {
+fn finds_answer_to_chinese_question() {
     text::set_language(Language::Chinese.catalogue());
-    each_leads_to_its_answer(&[
+    assert_top_hits(&[
         ("奇数", &["为什么服务器是奇数个", "奇数", "为什么要奇数台服务器"]),
         ("两个领导者", &["脑裂", "会出现脑裂吗", "能有两个领导者吗"]),
         ("有什么区别", &["领导者 候选人 跟随者", "领导者和跟随者的区别"]),
@@ -158,8 +159,8 @@ fn a_chinese_question_leads_to_its_answer() {
 }
 
 #[test]
-fn what_has_nothing_to_do_with_raft_leads_nowhere() {
-    for asked in ["bananas", "what is the weather in paris", "?", "香蕉"] {
-        assert_eq!(first(asked), "", "{asked}");
+fn unrelated_query_finds_nothing() {
+    for query in ["bananas", "what is the weather in paris", "?", "香蕉"] {
+        assert_eq!(top_hit(query), "", "{query}");
     }
 }

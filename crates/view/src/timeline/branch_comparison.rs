@@ -1,28 +1,29 @@
-//! The comparison of two branches: two worlds side by side.
+//! Compares two branches by showing the states of their servers side by side.
 
 use crate::kit::views::{LogView, ServerView};
 use raftglass_raft::{EntryId, Index, ServerId};
 use raftglass_run::travel::{Difference, contrast};
 use raftglass_sim::{Server, World};
 
-/// A server in one of the worlds.
+/// The state of a server in one of the two compared branches.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Column {
     pub view: ServerView,
-    /// The end of its log, the newest entry last: at most [`Column::TAIL`].
+    /// The last entries of the server's log, oldest first; at most [`Column::TAIL`].
     pub tail: Vec<EntryId>,
 }
 
+/// A row of the branch comparison: one server in both branches.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Row {
     pub server: ServerId,
     pub sides: [Column; 2],
-    /// The most important difference first.
+    /// The differences between the two sides, most important first.
     pub differs: Vec<Difference>,
 }
 
 impl Column {
-    /// How many entries of a log are shown.
+    /// Maximum number of log entries shown per server.
     pub const TAIL: u64 = 4;
 
     fn new(server: &Server, world: &World) -> Column {
@@ -38,7 +39,7 @@ impl Column {
     }
 }
 
-/// The servers of two worlds of one cluster, in order.
+/// Returns a comparison row for each server, given two states of the same cluster.
 #[must_use]
 pub fn rows(one: &World, other: &World) -> Vec<Row> {
     let found = contrast(one, other);
@@ -59,7 +60,7 @@ mod tests {
     use raftglass_sim::{Action, Micros, Setup};
 
     #[test]
-    fn what_differs_stands_beside_what_is_shown() {
+    fn rows_list_the_differences_of_each_server() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
         let leader = views::leader(&world).expect("a leader").0;

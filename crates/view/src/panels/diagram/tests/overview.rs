@@ -1,12 +1,12 @@
-//! The overview agrees with the chart, and its size depends on its pixels.
+//! Tests that the overview agrees with the chart, and that its size depends only on its width in pixels.
 
 use super::super::{DiagramView, DrawingArea, MarkKind, Overview, State, Viewport};
-use super::{Run, server, troubled};
+use super::{Run, run_with_faults, server};
 use crate::timeline::{Counts, Track, Window};
 use raftglass_raft::ServerId;
 use raftglass_sim::{BranchId, Journal, Micros, Source};
 
-/// The timeline's track of a run, or of its first `steps` steps.
+/// Returns the timeline's track of a run, limited to its first `steps` steps.
 fn track_of(run: &Run, steps: u64) -> Track {
     let (mut track, mut journal) = (Track::default(), Journal::default());
     let source = Source { history: None, branch: BranchId(1), head: &run.world };
@@ -37,73 +37,75 @@ fn servers() -> impl Iterator<Item = ServerId> {
 }
 
 #[test]
-fn what_servers_were_is_what_is_seen_near_by() {
-    let run = troubled(7);
+fn role_history_agrees_with_the_chart() {
+    let run = run_with_faults(7);
     let track = track(&run);
     for id in servers() {
         for at in (50..run.world.now().0 / 1_000).map(Micros::from_millis) {
-            let near = run.chart().lanes[id.position()].at(at).map(|it| (it.state, it.term));
-            let far = track.role_history().at(id, at).map(|it| (it.state, it.term));
-            // A term that a server finds on its disk is known a little later.
+            let near = run.chart().lanes[id.position()].at(at).map(|stretch| (stretch.state, stretch.term));
+            let far = track.role_history().at(id, at).map(|stretch| (stretch.state, stretch.term));
+            // The overview learns a term that a server reads from its disk slightly later.
             assert!(
                 near == far
-                    || near.map(|it| it.0) == far.map(|it| it.0) && near.map(|it| it.1) > far.map(|it| it.1),
+                    || near.map(|state| state.0) == far.map(|state| state.0)
+                        && near.map(|state| state.1) > far.map(|state| state.1),
                 "{id} at {at}: {near:?}, {far:?}"
             );
         }
     }
-    // Of two that lead it is the one with the later term.
+    // Of two leaders, the one with the later term is reported.
     let at = run.world.now();
     let leaders = servers().filter_map(|id| Some((track.role_history().at(id, at)?, id)));
-    let leads = leaders.filter(|(it, _)| it.state == State::Leader).max_by_key(|(it, _)| it.term);
+    let leads =
+        leaders.filter(|(stretch, _)| stretch.state == State::Leader).max_by_key(|(stretch, _)| stretch.term);
     assert_eq!(track.role_history().leader(at), leads.map(|(_, id)| id));
 }
 
 #[test]
 fn every_message_is_counted_once() {
-    let run = troubled(7);
+    let run = run_with_faults(7);
     let track = track(&run);
     let end = run.world.now();
     let arrows = run.arrows();
     for id in servers() {
-        let mine = || arrows.iter().filter(|arrow| arrow.trip.from == id);
+        let sent = || arrows.iter().filter(|arrow| arrow.trip.from == id);
         let mut sum = Counts::default();
         for (_, counts) in track.traffic().of(id, Micros::ZERO, end) {
             sum.routine += counts.routine;
             sum.others += counts.others;
             sum.lost += counts.lost;
         }
-        let routine = mine().filter(|arrow| arrow.routine).count() as u32;
-        let lost = mine().filter(|arrow| arrow.is_lost()).count() as u32;
+        let routine = sent().filter(|arrow| arrow.routine).count() as u32;
+        let lost = sent().filter(|arrow| arrow.is_lost()).count() as u32;
         assert!(routine > 0 && lost > 0, "{id}");
-        assert_eq!(sum, Counts { routine, others: mine().count() as u32 - routine, lost }, "{id}");
-        // A column has the mean of its cells.
+        assert_eq!(sum, Counts { routine, others: sent().count() as u32 - routine, lost }, "{id}");
+        // A column holds the mean of its time buckets.
         let area = area(&run, 40.0);
         let columns = overview(&run, &track).columns(id, &area, false);
-        let most = track.traffic().of(id, Micros::ZERO, end).map(|(_, it)| it.routine + it.others).max();
+        let max =
+            track.traffic().of(id, Micros::ZERO, end).map(|(_, counts)| counts.routine + counts.others).max();
         assert!(
-            columns
-                .iter()
-                .all(|column| column.messages <= f64::from(most.unwrap_or(0))
-                    && column.lost <= column.messages)
+            columns.iter().all(
+                |column| column.messages <= f64::from(max.unwrap_or(0)) && column.lost <= column.messages
+            )
         );
     }
 }
 
 #[test]
-fn signs_stand_where_things_happened() {
-    let run = troubled(7);
+fn marks_agree_with_the_chart() {
+    let run = run_with_faults(7);
     let track = track(&run);
     let (overview, area) = (overview(&run, &track), area(&run, 4_000.0));
     let marks = overview.marks(&area);
-    for sign in [MarkKind::Crash, MarkKind::Elected] {
+    for kind in [MarkKind::Crash, MarkKind::Elected] {
         let far: Vec<_> = marks
             .iter()
-            .filter(|merged| merged.sign == sign)
+            .filter(|merged| merged.sign == kind)
             .map(|merged| (merged.mark.place.at, merged.server))
             .collect();
-        let near: Vec<_> = run.marks(sign).iter().map(|mark| (mark.at, mark.server)).collect();
-        assert_eq!(far, near, "{sign:?}");
+        let near: Vec<_> = run.marks(kind).iter().map(|mark| (mark.at, mark.server)).collect();
+        assert_eq!(far, near, "{kind:?}");
     }
     let commits = marks.iter().filter(|merged| merged.sign == MarkKind::Commit);
     assert!(commits.clone().count() > 5 && commits.clone().all(|merged| merged.server.is_some()));
@@ -124,8 +126,8 @@ fn signs_stand_where_things_happened() {
 }
 
 #[test]
-fn a_drawing_is_as_large_as_its_pixels_and_not_as_its_run() {
-    let run = troubled(3);
+fn drawing_size_is_bounded_by_its_width() {
+    let run = run_with_faults(3);
     let track = track(&run);
     let size = |width: f64, end: Micros| {
         let area = DrawingArea::new(Window { from: Micros::ZERO, to: end }, width, 240.0, 5);
@@ -141,7 +143,7 @@ fn a_drawing_is_as_large_as_its_pixels_and_not_as_its_run() {
         let overview = overview(&run, &track);
         let pieces = overview.pieces(id, &area);
         assert!(pieces.len() <= 102 && overview.columns(id, &area, true).len() <= 100, "{id}");
-        // They lie beside each other, from one edge to the other.
+        // The pieces do not overlap, and span the full width.
         assert!(pieces.windows(2).all(|pair| pair[0].to <= pair[1].from + 0.001), "{id}: {pieces:?}");
         assert!(pieces.first().is_some_and(|piece| piece.from <= 0.0), "{id}");
         assert!(pieces.last().is_some_and(|piece| (piece.to - 100.0).abs() < 0.001), "{id}: {pieces:?}");
@@ -149,8 +151,8 @@ fn a_drawing_is_as_large_as_its_pixels_and_not_as_its_run() {
 }
 
 #[test]
-fn what_is_not_known_yet_is_not_drawn() {
-    let run = troubled(7);
+fn draws_only_the_summarized_part() {
+    let run = run_with_faults(7);
     let track = track_of(&run, 800);
     assert!(track.is_behind());
     let (overview, area) = (overview(&run, &track), area(&run, 1_000.0));
@@ -165,7 +167,7 @@ fn what_is_not_known_yet_is_not_drawn() {
 }
 
 #[test]
-fn the_whole_run_stays_in_sight_while_it_goes_on() {
+fn whole_run_stays_visible_as_it_grows() {
     let mut view = Viewport::new(Micros::ZERO, 800.0);
     view.fit(Micros::from_millis(60_000));
     assert!(view.whole && view.is_far() && view.window.from == Micros::ZERO);
@@ -175,11 +177,11 @@ fn the_whole_run_stays_in_sight_while_it_goes_on() {
         view.follow(now);
         windows += usize::from(view.window != before);
         assert!(view.window.from == Micros::ZERO && view.window.shows(now), "{now}");
-        // Most of it is the run.
+        // The run fills most of the window.
         assert!(view.length().0 * 7 < now.0 * 10, "{now}");
     }
     assert!(windows < 24, "{windows} windows in an hour");
-    // From there nearer, and no further than the run.
+    // Zooming in leaves whole-run mode, and zooming out is limited by the run's length.
     let end = Micros::from_millis(3_600_000);
     view.zoom(50, end, end);
     assert!(!view.whole && view.is_far());

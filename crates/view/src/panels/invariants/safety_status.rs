@@ -1,18 +1,19 @@
-//! The safety properties as the page shows them: which hold, and which server and event violated one.
+//! The status of each safety property, and the servers and log entry to highlight for a violation.
 
 use raftglass_raft::{Index, ServerId, ServerSet};
 use raftglass_sim::{Invariant, Violation, World};
 use std::rc::Rc;
 
+/// A summary of a run's violations, grouped by safety property.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SafetyStatus {
     /// The violated properties, in the order of their first violations.
     pub broken: Rc<[ViolatedProperty]>,
-    /// The violations that `broken` was made from.
+    /// The violations from which `broken` was computed.
     violations: Rc<[Violation]>,
 }
 
-/// A violated property: its first violation, and how many there are.
+/// A violated property, with its first violation and the number of violations.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct ViolatedProperty {
     pub first: Violation,
@@ -20,7 +21,7 @@ pub struct ViolatedProperty {
 }
 
 impl SafetyStatus {
-    /// Reads the world's violations again; `true` if they changed.
+    /// Updates the summary from the cluster's violations, and returns whether they changed.
     pub fn refresh(&mut self, world: &World) -> bool {
         let violations = world.violations();
         if *self.violations == *violations {
@@ -37,7 +38,7 @@ impl SafetyStatus {
         true
     }
 
-    /// `None` if the property holds.
+    /// Returns the violations of a property, or `None` if it holds.
     #[must_use]
     pub fn of(&self, invariant: Invariant) -> Option<&ViolatedProperty> {
         self.broken.iter().find(|broken| broken.first.invariant == invariant)
@@ -49,14 +50,15 @@ impl SafetyStatus {
 pub struct Highlight {
     /// The server that violated the property.
     pub server: ServerId,
-    /// The servers that it conflicts with.
+    /// The other servers involved in the violation.
     pub others: ServerSet,
-    /// The entry in their logs; 0 for none.
+    /// Index of the log entry involved; 0 for none.
     pub index: Index,
 }
 
 impl Highlight {
-    /// For the gravest violation of the last event; those of Figure 3 come first.
+    /// Returns the highlight for the most serious violation of the last event. The properties of Figure 3
+    /// rank first.
     #[must_use]
     pub fn at(violations: &[Violation]) -> Option<Highlight> {
         let &Violation { server, others, index, .. } = Violation::gravest(violations)?;
@@ -77,27 +79,27 @@ mod tests {
     const SCRIPT: &str = include_str!("../../../../../tests/scripts/figure_8_without_its_rule.raft");
 
     #[test]
-    fn what_is_broken_is_told_once_with_its_first_event() {
+    fn lists_each_violated_property_once_with_its_first_violation() {
         let script = Script::parse(SCRIPT).unwrap();
         let mut world = script.world().unwrap();
-        let mut promises = SafetyStatus::default();
-        assert!(!promises.refresh(&world));
+        let mut status = SafetyStatus::default();
+        assert!(!status.refresh(&world));
         let mut performance = ScriptPlayer::new(&script);
-        let mut news = 0;
+        let mut changes = 0;
         while performance.run(1, &mut world) {
-            news += usize::from(promises.refresh(&world));
+            changes += usize::from(status.refresh(&world));
         }
-        assert!(news >= 2, "{news}");
-        assert!(!promises.refresh(&world), "nothing new");
-        let own_term = promises.of(Invariant::CommitOwnTerm).expect("it is broken first");
+        assert!(changes >= 2, "{changes}");
+        assert!(!status.refresh(&world), "nothing new");
+        let own_term = status.of(Invariant::CommitOwnTerm).expect("it is broken first");
         assert_eq!(own_term.first, world.violations()[0]);
-        assert_eq!(promises.of(Invariant::ElectionSafety), None);
-        let times: usize = promises.broken.iter().map(|broken| broken.times).sum();
+        assert_eq!(status.of(Invariant::ElectionSafety), None);
+        let times: usize = status.broken.iter().map(|broken| broken.times).sum();
         assert_eq!(times, world.violations().len());
     }
 
     #[test]
-    fn the_pointer_is_at_the_gravest_of_the_last_event() {
+    fn highlights_most_serious_violation_of_last_event() {
         let script = Script::parse(SCRIPT).unwrap();
         let mut world = script.world().unwrap();
         let mut performance = ScriptPlayer::new(&script);

@@ -1,5 +1,5 @@
-//! Replays a test of a trace on the page's own cluster, with the same crashes, disconnections, commands and election
-//! timeouts, and finds where the two runs diverge.
+//! Replays a test of a trace on the simulated cluster, with the same crashes, disconnections, commands and
+//! election timeouts, and finds where the two runs diverge.
 
 use super::actions::{actions, has_noops};
 use super::happenings::{Step, page_id, steps};
@@ -12,15 +12,16 @@ use std::collections::VecDeque;
 use std::fmt::Write as _;
 
 /// The interval at which the two runs are compared, in microseconds like all times here.
-const INTERVAL: u64 = 100_000;
-/// A difference counts when this many comparisons in a row find it: messages may be in flight.
-const REPEATS: usize = 3;
-/// The longest time that is compared.
-const LONGEST: u64 = 120_000_000;
-/// The time that the page's cluster gets for its own reply to the faulty event.
+const COMPARE_INTERVAL: u64 = 100_000;
+/// Number of consecutive comparisons that must find the same difference for it to count, since messages may
+/// be in flight.
+const REQUIRED_REPEATS: usize = 3;
+/// Maximum duration of the compared part of a test.
+const MAX_DURATION: u64 = 120_000_000;
+/// Time allowed for the simulated cluster's own reply to the faulty event.
 const REPLY_TIME: u64 = 20_000;
-/// How long after a candidate that cannot win a server that can times out.
-const TIMEOUT: u64 = 50_000;
+/// Delay between the timeout of a candidate that cannot win and that of a server that can.
+const ELECTION_DELAY: u64 = 50_000;
 
 /// A script that replays a test up to the first divergence.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -31,38 +32,42 @@ pub struct ReplayScript {
     pub divergence: Divergence,
 }
 
-/// Where the trace and its replay first differ.
+/// The reason for the first difference between a trace and its replay.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Divergence {
+    /// The runs do not differ.
     Nowhere,
-    /// At the first wrong event of the trace.
+    /// The runs differ at the first faulty event of the trace.
     Wrong,
-    /// Before that, by chance.
+    /// The runs differ before any faulty event, because of timing or randomness.
     Chance,
 }
 
 impl ReplayScript {
-    /// Whether the page can simulate the test's cluster.
+    /// Returns whether the simulator can reproduce the test's cluster.
     #[must_use]
     pub fn is_possible(test: &Test) -> bool {
-        // The page's own servers begin with nothing on their disks.
+        // Simulated servers start with empty disks.
         test.told.is_empty() && (1..=usize::from(Setup::MAX_SERVERS)).contains(&test.members().len())
     }
 
-    /// `None` for more servers than the page can have.
+    /// Replays a test and builds its script. Returns `None` if the test cannot be replayed, for example
+    /// because it has too many servers.
     #[must_use]
     pub fn new(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<ReplayScript> {
         let members = members(trace, test);
         let mut replay = Replay::new(trace, test, &members)?;
         let names = &names_on_page(trace, test);
-        let wrong =
+        let first_fault =
             judgement.fault().and_then(|(event, fault)| Some((end_time(test.events.get(event)?), fault)));
-        let ends = wrong.map_or(replay.ends, |(time, _)| time).min(replay.begins.saturating_add(LONGEST));
-        if let Some((until, difference)) = replay.compare_until(test, ends) {
+        let end = first_fault
+            .map_or(replay.end, |(time, _)| time)
+            .min(replay.start_time.saturating_add(MAX_DURATION));
+        if let Some((until, difference)) = replay.compare_until(test, end) {
             replay.end_with_note(until, &names.rename(&difference));
             return Some(ReplayScript { script: replay.script, until, divergence: Divergence::Chance });
         }
-        let Some((time, fault)) = wrong else {
+        let Some((time, fault)) = first_fault else {
             replay.end_with_note(replay.waited, &words::ALIKE);
             return Some(ReplayScript {
                 script: replay.script,
@@ -78,7 +83,7 @@ impl ReplayScript {
         replay.act_until(time.saturating_add(1));
         replay.actions.retain(|(_, action)| matches!(action, Action::Heal { .. }));
         replay.act_until(time.saturating_add(REPLY_TIME));
-        let until = Micros(time.saturating_sub(replay.begins).saturating_add(REPLY_TIME));
+        let until = Micros(time.saturating_sub(replay.start_time).saturating_add(REPLY_TIME));
         let note = words::fault(names, fault).sentence;
         let note = words::right_here(names, fault)
             .map_or_else(|| words::wrong_here(&note), |right| words::right_and_wrong(&right, &note));
@@ -87,7 +92,7 @@ impl ReplayScript {
     }
 }
 
-/// The servers of a test in the order of their ids on the page, which count from 1: S0 comes last.
+/// Returns the servers of a test in the order of their ids on the page. These count from 1, so S0 comes last.
 #[must_use]
 pub fn members(trace: &Trace, test: &Test) -> Vec<ServerId> {
     let mut members: Vec<ServerId> = test.members().iter().collect();
@@ -97,7 +102,7 @@ pub fn members(trace: &Trace, test: &Test) -> Vec<ServerId> {
     members
 }
 
-/// A trace without tests that only renames servers to their ids on the page.
+/// Returns a trace without tests, which serves only to rename the servers to their ids on the page.
 #[must_use]
 pub fn names_on_page(trace: &Trace, test: &Test) -> Trace {
     let members = members(trace, test);
@@ -105,16 +110,16 @@ pub fn names_on_page(trace: &Trace, test: &Test) -> Trace {
     Trace::with_names(names.collect())
 }
 
-/// The first server whose name in the trace is not its id on the page, with both.
+/// Returns the page id and the trace name of the first server for which the two differ.
 #[must_use]
 pub fn first_renamed(trace: &Trace, test: &Test) -> Option<(ServerId, String)> {
     let members = members(trace, test);
     let names =
         members.iter().filter_map(|member| Some((page_id(&members, *member)?, trace.name_of(*member))));
-    names.into_iter().find(|(here, name)| here.to_string() != *name)
+    names.into_iter().find(|(id, name)| id.to_string() != *name)
 }
 
-/// The page's own cluster, and the script of what was done to it.
+/// The simulated cluster of a replay, and the script of the actions applied to it.
 struct Replay<'a> {
     members: &'a [ServerId],
     world: World,
@@ -123,8 +128,8 @@ struct Replay<'a> {
     waited: Micros,
     /// The remaining actions, with the trace's times.
     actions: VecDeque<(u64, Action)>,
-    begins: u64,
-    ends: u64,
+    start_time: u64,
+    end: u64,
 }
 
 impl<'a> Replay<'a> {
@@ -132,7 +137,7 @@ impl<'a> Replay<'a> {
         let actions = VecDeque::from(actions(test, members));
         let noop = if has_noops(test) { "on" } else { "off" };
         let other = first_renamed(trace, test);
-        let about = words::retried(other.as_ref().map(|(here, name)| (*here, &**name)));
+        let about = words::retried(other.as_ref().map(|(id, name)| (*id, &**name)));
         let setup = format!(
             "raftglass servers={} noop={noop} election-timeout=60..60s heartbeat=100ms latency=1..2ms disk=0..0ms",
             members.len()
@@ -142,20 +147,23 @@ impl<'a> Replay<'a> {
         Some(Replay {
             script: format!("{setup}\n// {about}\n"),
             waited: Micros::ZERO,
-            begins: actions.front().map_or(0, |(time, _)| *time),
-            ends: actions.back().map_or(0, |(time, _)| time.saturating_add(INTERVAL * (REPEATS as u64 + 1))),
+            start_time: actions.front().map_or(0, |(time, _)| *time),
+            end: actions
+                .back()
+                .map_or(0, |(time, _)| time.saturating_add(COMPARE_INTERVAL * (REQUIRED_REPEATS as u64 + 1))),
             members,
             world,
             actions,
         })
     }
 
-    /// Times out a server that can win, as Figure 2 requires, soon after the next candidate that cannot. Returns that time.
+    /// Schedules a timeout of `server`, which can win and which Figure 2 requires to time out, shortly after
+    /// the next timeout of a candidate that cannot. Returns the scheduled time.
     fn start_election(&mut self, server: ServerId, after: u64) -> Option<u64> {
-        let asks =
+        let is_later_timeout =
             |(time, action): &&(u64, Action)| *time > after && matches!(action, Action::Timeout { .. });
-        let (next, _) = self.actions.iter().find(asks)?;
-        let time = next.saturating_add(TIMEOUT);
+        let (next, _) = self.actions.iter().find(is_later_timeout)?;
+        let time = next.saturating_add(ELECTION_DELAY);
         self.act_until(time);
         self.actions.push_front((time, Action::Timeout { server: page_id(self.members, server)? }));
         Some(time)
@@ -166,14 +174,19 @@ impl<'a> Replay<'a> {
             if time >= until {
                 return self.actions.push_front((time, action));
             }
-            let at = self.wait_for_leader(&action, Micros(time - self.begins), Micros(until - self.begins));
+            let at = self.wait_for_leader(
+                &action,
+                Micros(time - self.start_time),
+                Micros(until - self.start_time),
+            );
             if self.world.act(action.clone()).is_ok() {
                 self.write(at, &print_action(&action));
             }
         }
     }
 
-    /// Advances to the time of an action. A command waits for the end of an election, which may take a little longer here.
+    /// Advances to the time of an action, and returns that time. A command is delayed until its server's
+    /// election ends, which may take slightly longer in the simulation.
     fn wait_for_leader(&mut self, action: &Action, at: Micros, until: Micros) -> Micros {
         let mut at = Micros(at.0 / 1_000 * 1_000).max(self.world.now());
         self.world.advance_to(at);
@@ -188,24 +201,24 @@ impl<'a> Replay<'a> {
         at
     }
 
-    /// Replays until `ends`. At the first lasting difference, cuts the script off where that began and returns its time and
-    /// its description.
-    fn compare_until(&mut self, test: &Test, ends: u64) -> Option<(Micros, String)> {
-        let intervals = ends.saturating_sub(self.begins) / INTERVAL;
+    /// Replays until `end`, comparing the runs. At the first lasting difference, truncates the script to
+    /// where the difference began, and returns that time and a description.
+    fn compare_until(&mut self, test: &Test, end: u64) -> Option<(Micros, String)> {
+        let intervals = end.saturating_sub(self.start_time) / COMPARE_INTERVAL;
         let times: Vec<u64> =
-            (1..=intervals).map(|number| self.begins.saturating_add(number * INTERVAL)).collect();
-        let senders = senders(test, self.members, self.begins, times.len());
+            (1..=intervals).map(|number| self.start_time.saturating_add(number * COMPARE_INTERVAL)).collect();
+        let senders = senders(test, self.members, self.start_time, times.len());
         let (mut difference, mut repeats, mut start) = (None, 0, (Micros::ZERO, 0, Micros::ZERO));
         for ((time, states), senders) in times.iter().zip(test.states_at(&times)).zip(senders) {
             self.act_until(*time);
-            let at = Micros(time - self.begins);
+            let at = Micros(time - self.start_time);
             self.world.advance_to(at);
             let found = states.iter().find_map(|state| self.difference(state, senders));
             if found != difference {
                 (difference, repeats, start) = (found, 0, (at, self.script.len(), self.waited));
             }
             repeats += 1;
-            if let Some(difference) = difference.take_if(|_| repeats == REPEATS) {
+            if let Some(difference) = difference.take_if(|_| repeats == REQUIRED_REPEATS) {
                 let (at, length, waited) = start;
                 self.script.truncate(length);
                 self.waited = waited;
@@ -215,7 +228,7 @@ impl<'a> Replay<'a> {
         None
     }
 
-    /// Describes how a server of the trace differs from its twin on the page, if it is one of `senders`.
+    /// Describes how a server of the trace differs from its simulated counterpart, if it is one of `senders`.
     fn difference(&self, state: &ServerState, senders: ServerSet) -> Option<String> {
         let server = state.server;
         let raft =
@@ -259,8 +272,9 @@ fn end_time(event: &Event) -> u64 {
     event.call().and_then(|call| call.handled()).map_or(event.time, |(end, _)| end)
 }
 
-/// The servers that sent a request or a reply, for each interval. Of the others the trace has only an earlier state.
-fn senders(test: &Test, members: &[ServerId], begins: u64, intervals: usize) -> Vec<ServerSet> {
+/// Returns, for each interval, the servers that sent a request or a reply. For the other servers, the trace
+/// reveals only an earlier state.
+fn senders(test: &Test, members: &[ServerId], start_time: u64, intervals: usize) -> Vec<ServerSet> {
     let mut senders = vec![ServerSet::EMPTY; intervals];
     for (time, event, step) in steps(test, 0..test.events.len()) {
         let parties = test.events.get(event).and_then(|event| event.call()?.parties());
@@ -269,7 +283,8 @@ fn senders(test: &Test, members: &[ServerId], begins: u64, intervals: usize) -> 
             Step::ReplySent => page_id(members, to),
             _ => None,
         });
-        let interval = usize::try_from(time.saturating_sub(begins) / INTERVAL).unwrap_or(usize::MAX);
+        let interval =
+            usize::try_from(time.saturating_sub(start_time) / COMPARE_INTERVAL).unwrap_or(usize::MAX);
         if let Some((sender, interval)) = sender.zip(senders.get_mut(interval)) {
             interval.insert(sender);
         }

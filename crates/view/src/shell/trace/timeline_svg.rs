@@ -1,7 +1,7 @@
 //! Draws a test of a trace as SVG with the page's own timeline and space-time diagram.
 
+use super::event_view::is_listed;
 use super::happenings::{Converter, Step, page_id, step_of, steps};
-use super::moment::is_listed;
 use crate::panels::diagram::{
     ChartBuilder, DiagramView, DrawingArea, Item, Lane, MarkKind, Overview, VisibleItems, content_with,
     outline,
@@ -17,32 +17,33 @@ use std::collections::VecDeque;
 use std::fmt::Write as _;
 
 /// The height of a lane in the timeline, in CSS pixels.
-const TIMELINE_LANE: f64 = 32.0;
-/// The same in the message diagram.
-const DIAGRAM_LANE: f64 = 48.0;
+const TIMELINE_LANE_HEIGHT: f64 = 32.0;
+/// The height of a lane in the message diagram, in CSS pixels.
+const DIAGRAM_LANE_HEIGHT: f64 = 48.0;
 /// The distance between two steps in the diagram, in CSS pixels.
-const STEP: f64 = 14.0;
-/// The same in the diagram's artificial time, in microseconds.
-const APART: u64 = 1_000;
-/// How many steps are drawn on each side of the selected one.
-const AROUND: u64 = 60;
-/// From how many events on each side these steps are taken.
-const EVENTS: usize = 40;
+const STEP_WIDTH: f64 = 14.0;
+/// The distance between two steps on the diagram's artificial time axis, in microseconds.
+const STEP_MICROS: u64 = 1_000;
+/// Number of steps drawn on each side of the selected one.
+const CONTEXT_STEPS: u64 = 60;
+/// Number of events on each side of the selected one from which steps are taken.
+const CONTEXT_EVENTS: usize = 40;
 
+/// The timeline of one test in a trace, with a lane for each server.
 #[derive(Clone, Debug)]
 pub struct TestTimeline {
-    /// In the order of the lanes.
+    /// The test's servers, in the order of their lanes.
     pub members: Vec<ServerId>,
     /// The time of the first event in the trace, in microseconds.
-    begins: u64,
+    start: u64,
     length: Micros,
     track: Track,
-    /// Disconnected servers, from when to when.
+    /// Periods in which a server was disconnected: the server, the start and the end.
     cuts: Vec<(ServerId, Micros, Micros)>,
     notes: Vec<Note>,
 }
 
-/// The space-time diagram of the messages around an event, which is in the middle.
+/// The space-time diagram of the messages around a trace event, which is at its center.
 #[derive(Clone, Debug)]
 pub struct MessageDiagram {
     /// The children of an `<svg>` element.
@@ -54,17 +55,17 @@ pub struct MessageDiagram {
 }
 
 impl TestTimeline {
-    /// `notes` are the tester's checks and faults for this test.
+    /// Builds the timeline of a test. `notes` are the tester's checks and injected faults.
     #[must_use]
     pub fn new(test: &Test, judgement: &Judgement, notes: Vec<Note>) -> TestTimeline {
         let members: Vec<ServerId> = test.members().iter().collect();
         let steps = steps(test, 0..test.events.len());
-        // Calls that are not understood have no steps.
+        // Unrecognized calls have no steps, so include the event times too.
         let times = || steps.iter().map(|(time, ..)| *time).chain(test.events.iter().map(|event| event.time));
-        let (begins, ends) = (times().min().unwrap_or_default(), times().max().unwrap_or_default());
+        let (start, end) = (times().min().unwrap_or_default(), times().max().unwrap_or_default());
         let mut timeline = TestTimeline {
-            begins,
-            length: Micros(ends.saturating_sub(begins)),
+            start,
+            length: Micros(end.saturating_sub(start)),
             track: Track::default(),
             cuts: Vec::new(),
             notes,
@@ -72,11 +73,11 @@ impl TestTimeline {
         };
         let mut converter = Converter::new(&timeline.members);
         for (time, event, step) in steps {
-            let at = Micros(time - begins);
+            let at = Micros(time - start);
             for happening in converter.convert(test, event, step, at) {
                 timeline.track.fold(&happening);
             }
-            if let Some(server) = timeline.culprit(judgement, event, step) {
+            if let Some(server) = timeline.faulty_server(judgement, event, step) {
                 timeline.track.accuse(raftglass_sim::Place { at, events: event as u64 + 1 }, server);
             }
         }
@@ -84,12 +85,12 @@ impl TestTimeline {
         timeline
     }
 
-    fn since(&self, time: u64) -> Micros {
-        Micros(time.saturating_sub(self.begins))
+    fn relative_time(&self, time: u64) -> Micros {
+        Micros(time.saturating_sub(self.start))
     }
 
-    /// The lane of the server whose fault shows in this step.
-    fn culprit(&self, judgement: &Judgement, event: usize, step: Step) -> Option<ServerId> {
+    /// Returns the page id of the server whose fault becomes visible in this step.
+    fn faulty_server(&self, judgement: &Judgement, event: usize, step: Step) -> Option<ServerId> {
         let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = judgement.verdicts.get(event)? else {
             return None;
         };
@@ -108,28 +109,29 @@ impl TestTimeline {
             let Some(lane) = page_id(&self.members, server) else { continue };
             let Some(since) = open.get_mut(lane.position()) else { continue };
             if cut {
-                since.get_or_insert(self.since(event.time));
+                since.get_or_insert(self.relative_time(event.time));
             } else if let Some(since) = since.take() {
-                cuts.push((lane, since, self.since(event.time)));
+                cuts.push((lane, since, self.relative_time(event.time)));
             }
         }
-        let ends = test.end.map_or(self.length, |end| self.since(end));
+        let end = test.end.map_or(self.length, |end| self.relative_time(end));
         let last = open.into_iter().zip(1_u8..);
-        cuts.extend(last.filter_map(|(since, lane)| Some((ServerId::new(lane)?, since?, ends))));
+        cuts.extend(last.filter_map(|(since, lane)| Some((ServerId::new(lane)?, since?, end))));
         cuts.retain(|(_, from, to)| from < to);
         cuts
     }
 
-    /// The whole test, with a margin after its end.
+    /// Returns the time range of the whole test, with a margin after its end.
     fn window(&self) -> Window {
         Window { from: Micros::ZERO, to: self.length.plus(Micros(self.length.0 / 32 + 1_000)) }
     }
 
-    /// The whole test at this width: the children of an `<svg>` element, and its height.
+    /// Renders the whole test at the given width. Returns the children of an `<svg>` element, and its height.
     #[must_use]
     pub fn draw(&self, width: i32) -> (String, i32) {
         let lanes = self.members.len() + usize::from(self.has_notes());
-        let area = DrawingArea::new(self.window(), f64::from(width), height(lanes, TIMELINE_LANE), lanes);
+        let area =
+            DrawingArea::new(self.window(), f64::from(width), height(lanes, TIMELINE_LANE_HEIGHT), lanes);
         let mut svg = String::new();
         for (server, from, to) in &self.cuts {
             let (x, y) = (area.x(*from), area.y(*server) - area.lane() / 2.0);
@@ -146,19 +148,19 @@ impl TestTimeline {
         (svg, area.height as i32)
     }
 
-    /// Whether the tester's notes have a lane of their own, below the servers.
+    /// Returns whether there are tester's notes, which get their own lane below the servers.
     #[must_use]
     pub fn has_notes(&self) -> bool {
         !self.notes.is_empty()
     }
 
-    /// The tester's lane: checks in its lower half, what it did to the servers in the upper.
+    /// Writes the tester's lane, with injected faults in the upper half and checks in the lower.
     fn write_notes(&self, svg: &mut String, area: &DrawingArea) {
         let half = area.lane() / 2.0;
         let top = area.bottom() - 2.0 * half;
         for note in &self.notes {
             let Some((from, to)) = note.time else { continue };
-            let (x, to) = (area.x(self.since(from)), area.x(self.since(to)));
+            let (x, to) = (area.x(self.relative_time(from)), area.x(self.relative_time(to)));
             let (class, y) = match note.check {
                 Some(true) => ("lane-check", top + half),
                 Some(false) => ("lane-check has-failed", top + half),
@@ -172,7 +174,7 @@ impl TestTimeline {
         }
     }
 
-    /// The tester's notes that span the time of an event.
+    /// Returns the tester's notes whose time range contains an event.
     #[must_use]
     pub fn notes_at(&self, test: &Test, event: usize) -> Vec<&str> {
         let Some(event) = test.events.get(event) else { return Vec::new() };
@@ -180,66 +182,74 @@ impl TestTimeline {
         self.notes.iter().filter(spans).map(|note| &*note.text).collect()
     }
 
-    /// The time of an event and the end of the timeline, in milliseconds from the test's start.
+    /// Returns the time of an event and the end of the timeline, in milliseconds from the test's start.
     #[must_use]
     pub fn millis(&self, test: &Test, event: usize) -> (u64, u64) {
-        let at = test.events.get(event).map_or(0, |event| self.since(event.time).0);
+        let at = test.events.get(event).map_or(0, |event| self.relative_time(event.time).0);
         (at.min(self.length.0) / 1_000, self.window().to.0 / 1_000)
     }
 
-    /// The listed event nearest to a time in milliseconds from the test's start.
+    /// Returns the listed event nearest to a time in milliseconds from the test's start.
     #[must_use]
     pub fn nearest(&self, test: &Test, millis: u64) -> Option<usize> {
-        let wanted = self.begins.saturating_add(millis.saturating_mul(1_000));
+        let wanted = self.start.saturating_add(millis.saturating_mul(1_000));
         let listed = test.events.iter().enumerate().filter(|(_, event)| is_listed(event, None));
         listed.min_by_key(|(_, event)| event.time.abs_diff(wanted)).map(|(number, _)| number)
     }
 
-    /// The diagram around an event; `None` if the event has no step. Steps are evenly spaced, not to scale: the pause between
-    /// two heartbeats is longer than a hundred messages take.
+    /// Renders the message diagram around an event, or returns `None` if the event has no step. Steps are
+    /// evenly spaced, not to scale, because the pause between two heartbeats is longer than a hundred
+    /// messages take.
     #[must_use]
     pub fn messages(&self, test: &Test, judgement: &Judgement, event: usize) -> Option<MessageDiagram> {
         let listed = |number: &usize| test.events.get(*number).is_some_and(|event| is_listed(event, None));
-        let first = (0..event).rev().filter(listed).take(EVENTS).last().unwrap_or(event);
-        let last = (event..test.events.len()).filter(listed).take(EVENTS).last().unwrap_or(event);
+        let first = (0..event).rev().filter(listed).take(CONTEXT_EVENTS).last().unwrap_or(event);
+        let last = (event..test.events.len()).filter(listed).take(CONTEXT_EVENTS).last().unwrap_or(event);
         let steps = steps(test, first..last + 1);
         let middle = middle(&steps, event)?;
-        let at = |place: usize| Micros((place as u64 + AROUND) * APART);
-        let begins = steps.first().map_or(0, |(time, ..)| *time);
+        let at = |index: usize| Micros((index as u64 + CONTEXT_STEPS) * STEP_MICROS);
+        let start = steps.first().map_or(0, |(time, ..)| *time);
         let mut converter = Converter::new(&self.members);
-        let mut gatherer = ChartBuilder::of(self.lanes(&mut converter, begins), Micros::ZERO);
-        for (place, (_, event, step)) in steps.iter().enumerate() {
-            let converted = converter.convert(test, *event, *step, at(place));
-            converted.iter().for_each(|happening| gatherer.fold(happening));
-            if let Some((server, last)) = self.culprit(judgement, *event, *step).zip(converted.last()) {
-                gatherer.accuse(server, last);
+        let mut builder = ChartBuilder::of(self.lanes(&mut converter, start), Micros::ZERO);
+        for (index, (_, event, step)) in steps.iter().enumerate() {
+            let converted = converter.convert(test, *event, *step, at(index));
+            converted.iter().for_each(|happening| builder.fold(happening));
+            if let Some((server, last)) = self.faulty_server(judgement, *event, *step).zip(converted.last()) {
+                builder.accuse(server, last);
             }
         }
         let clock = |at: Micros| {
-            let place = (at.0 / APART).checked_sub(AROUND).and_then(|place| usize::try_from(place).ok());
-            let step = place.and_then(|place| steps.get(place));
-            step.map(|(time, ..)| text::seconds(self.since(*time).0)).unwrap_or_default()
+            let index =
+                (at.0 / STEP_MICROS).checked_sub(CONTEXT_STEPS).and_then(|index| usize::try_from(index).ok());
+            let step = index.and_then(|index| steps.get(index));
+            step.map(|(time, ..)| text::seconds(self.relative_time(*time).0)).unwrap_or_default()
         };
-        let half = AROUND * APART;
+        let half = CONTEXT_STEPS * STEP_MICROS;
         let window = Window { from: Micros(at(middle).0 - half), to: Micros(at(middle).0 + half) };
         let lanes = self.members.len();
-        let area = DrawingArea::new(window, 2.0 * AROUND as f64 * STEP, height(lanes, DIAGRAM_LANE), lanes);
-        let chart = gatherer.chart();
+        let area = DrawingArea::new(
+            window,
+            2.0 * CONTEXT_STEPS as f64 * STEP_WIDTH,
+            height(lanes, DIAGRAM_LANE_HEIGHT),
+            lanes,
+        );
+        let chart = builder.chart();
         let visible = VisibleItems::new(chart, &area, (window.from, window.to), false);
         let mut svg = content_with(chart, &area, &visible, None, clock);
         for mark in visible.marks.iter().map(|drawn| drawn.what) {
             if let Some(word) = tooltip(mark.sign) {
-                let around = outline(chart, &area, &Item::Mark(mark));
-                let _ = write!(svg, "<path class=\"lane-sign\" d=\"{around}\"><title>{word}</title></path>");
+                let path = outline(chart, &area, &Item::Mark(mark));
+                let _ = write!(svg, "<path class=\"lane-sign\" d=\"{path}\"><title>{word}</title></path>");
             }
         }
         let events = steps.into_iter().map(|(_, event, _)| event).collect();
         Some(MessageDiagram { svg, size: (area.width as i32, area.height as i32), events, middle })
     }
 
-    /// Starts the lanes, and `converter`, with the roles and terms that the servers had just before `time`.
+    /// Returns the initial lanes, and initializes `converter`, with the roles and terms that the servers had
+    /// just before `time`.
     fn lanes(&self, converter: &mut Converter<'_>, time: u64) -> Vec<Lane> {
-        let before = Micros(self.since(time).0.saturating_sub(1));
+        let before = Micros(self.relative_time(time).0.saturating_sub(1));
         let unknown = Stretch { from: Micros::ZERO, state: State::Follower, term: Term::ZERO };
         let begin = |server: ServerId| {
             let stretch = self.track.role_history().at(server, before).copied().unwrap_or(unknown);
@@ -250,9 +260,9 @@ impl TestTimeline {
     }
 }
 
-/// `None` for the signs that no trace has.
-fn tooltip(sign: MarkKind) -> Option<&'static str> {
-    Some(match sign {
+/// Returns the tooltip of a mark, or `None` for kinds that do not occur in traces.
+fn tooltip(kind: MarkKind) -> Option<&'static str> {
+    Some(match kind {
         MarkKind::Violation => words::WRONG.say(),
         MarkKind::Crash => key(Key::Crash),
         MarkKind::Restart => mark_kind(Kind::Restart),
@@ -274,22 +284,22 @@ fn tooltip(sign: MarkKind) -> Option<&'static str> {
 }
 
 impl MessageDiagram {
-    /// The event this many CSS pixels to the right of the middle.
+    /// Returns the event drawn `pixels` CSS pixels to the right of the diagram's center.
     #[must_use]
     pub fn event_at(&self, pixels: f64) -> Option<usize> {
-        let place = self.middle as f64 + (pixels / STEP).round();
+        let index = self.middle as f64 + (pixels / STEP_WIDTH).round();
         let last = self.events.len().checked_sub(1)?;
-        self.events.get(place.clamp(0.0, last as f64) as usize).copied()
+        self.events.get(index.clamp(0.0, last as f64) as usize).copied()
     }
 }
 
-/// The step that stands for an event: its reply if it has one, else its first step.
+/// Returns the index of the step that represents an event: its reply if it has one, otherwise its first step.
 fn middle(steps: &[(u64, usize, Step)], event: usize) -> Option<usize> {
     let of = |wanted: Step| steps.iter().position(|(_, number, step)| *number == event && *step == wanted);
     of(Step::ReplySent).or_else(|| steps.iter().position(|(_, number, _)| *number == event))
 }
 
-/// The height of a picture, including its axis.
+/// Returns the height of a drawing, including its axis.
 fn height(lanes: usize, lane: f64) -> f64 {
     lane * lanes as f64 + 8.0 + DrawingArea::AXIS
 }
@@ -300,7 +310,7 @@ mod tests {
     use raftglass_trace::Trace;
 
     /// Server 0 is elected, sends a heartbeat that is lost, and is cut off; server 1 votes for 2 in the same term.
-    const LINES: &str = r#"{"t":1000,"event":"start","at":0}
+    const TRACE_LINES: &str = r#"{"t":1000,"event":"start","at":0}
 {"t":1000,"event":"start","at":1}
 {"t":1000,"event":"start","at":2}
 {"t":5000,"n":1,"way":100,"us":50,"at":1,"rpc":"RequestVote","args":{"Term":1,"CandidateId":0,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}}
@@ -310,17 +320,17 @@ mod tests {
 
     #[test]
     fn the_whole_test_and_the_messages_around_the_wrong_answer_are_drawn() {
-        let trace = Trace::read(LINES.as_bytes()).expect("a trace");
+        let trace = Trace::read(TRACE_LINES.as_bytes()).expect("a trace");
         let test = &trace.tests[0];
         let judgement = test.judge();
         let first = judgement.first.expect("a second vote");
         let timeline = TestTimeline::new(test, &judgement, Vec::new());
         let (svg, _) = timeline.draw(1_000);
-        for sign in ["lane-cut", "dg-leads term-1", "dg-mark elected", "dg-mark violation"] {
-            assert!(svg.contains(sign), "{sign} is not in {svg}");
+        for expected in ["lane-cut", "dg-leads term-1", "dg-mark elected", "dg-mark violation"] {
+            assert!(svg.contains(expected), "{expected} is not in {svg}");
         }
         let messages = timeline.messages(test, &judgement, first).expect("a diagram");
-        for sign in [
+        for expected in [
             "data-end=\"lost\"",
             "data-from=\"S3\" data-to=\"S2\"",
             "dg-mark violation",
@@ -328,7 +338,7 @@ mod tests {
             "dg-mark cut-off",
             "<title>disconnected</title>",
         ] {
-            assert!(messages.svg.contains(sign), "{sign} is not in {}", messages.svg);
+            assert!(messages.svg.contains(expected), "{expected} is not in {}", messages.svg);
         }
         assert_eq!((messages.event_at(0.0), messages.event_at(-9_999.0)), (Some(first), Some(0)));
         assert_eq!((timeline.nearest(test, 0), timeline.nearest(test, 6)), (Some(0), Some(5)));
@@ -336,7 +346,8 @@ mod tests {
 
     #[test]
     fn no_text_of_the_trace_or_the_tester_is_drawn() {
-        let lines = LINES.replace("\"Entries\":null", "\"Entries\":[{\"Term\":1,\"Command\":\"<img>\"}]");
+        let lines =
+            TRACE_LINES.replace("\"Entries\":null", "\"Entries\":[{\"Term\":1,\"Command\":\"<img>\"}]");
         let trace = Trace::read(lines.as_bytes()).expect("a trace");
         let test = &trace.tests[0];
         let judgement = test.judge();

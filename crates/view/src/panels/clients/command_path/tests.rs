@@ -1,9 +1,9 @@
-//! Tests of commands' paths, on scripted runs.
+//! Tests of client command histories, on scripted runs.
 
 use super::*;
 use raftglass_script::script::{Script, run};
 
-/// The world at the end of a script.
+/// Runs a script and returns the resulting cluster.
 fn world(script: &str) -> World {
     let script = Script::parse(script).map_err(|errors| errors[0].to_string()).expect("a script");
     run(&script).expect("a run")
@@ -14,15 +14,15 @@ const TWICE: &str = include_str!("../../../../../../tests/scripts/retried_comman
 const REDIRECTED: &str = include_str!("../../../../../../tests/scripts/client_finds_the_leader.raft");
 
 fn paths(world: &World) -> Vec<CommandPath> {
-    let copies = CommandEntries::of(world);
-    world.journeys().map(|journey| copies.path(journey)).collect()
+    let entries = CommandEntries::of(world);
+    world.journeys().map(|journey| entries.path(journey)).collect()
 }
 
 fn id(number: u8) -> ServerId {
     ServerId::new(number).expect("a server")
 }
 
-/// Server, reason, and the index and fate of the entry.
+/// A delivery's server and reason, and the index and fate of its entry.
 type Summary = (u8, WhyAsked, Option<(u64, EntryFate)>);
 
 fn summary(path: &CommandPath) -> Vec<Summary> {
@@ -31,14 +31,14 @@ fn summary(path: &CommandPath) -> Vec<Summary> {
 }
 
 #[test]
-fn a_command_that_is_in_the_log_twice_was_done_once() {
+fn duplicate_entry_is_executed_once() {
     let paths = paths(&world(ONCE));
     let [path] = &paths[..] else { panic!("{paths:?}") };
     let known = |number: u8, reason, index, fate| (number, reason, Some((index, fate)));
-    let of_log: Vec<_> = summary(path).into_iter().filter(|(.., entry)| entry.is_some()).collect();
+    let with_entry: Vec<_> = summary(path).into_iter().filter(|(.., entry)| entry.is_some()).collect();
     let second = path.deliveries.last().expect("it was asked");
-    assert_eq!(of_log.first(), Some(&known(1, WhyAsked::SentOn, 2, EntryFate::Done)));
-    assert_eq!(of_log.last(), Some(&known(2, second.reason, 4, EntryFate::Suppressed)));
+    assert_eq!(with_entry.first(), Some(&known(1, WhyAsked::SentOn, 2, EntryFate::Done)));
+    assert_eq!(with_entry.last(), Some(&known(2, second.reason, 4, EntryFate::Suppressed)));
     assert_eq!(path.state, CommandState::Done);
     assert!(path.outcome.ends_with(": 1"), "{}", path.outcome);
     assert!(path.repeated.as_ref().is_some_and(|text| text.contains("2 times in the log, executed once")));
@@ -49,16 +49,16 @@ fn a_command_that_is_in_the_log_twice_was_done_once() {
 }
 
 #[test]
-fn without_a_duplicate_table_it_was_done_twice() {
+fn duplicate_entry_is_executed_twice_without_duplicate_table() {
     let paths = paths(&world(TWICE));
     let [path] = &paths[..] else { panic!("{paths:?}") };
-    let copies: Vec<EntryFate> = path.deliveries.iter().filter_map(|one| Some(one.entry?.fate)).collect();
-    assert_eq!(copies, [EntryFate::Done, EntryFate::Again]);
+    let fates: Vec<EntryFate> = path.deliveries.iter().filter_map(|one| Some(one.entry?.fate)).collect();
+    assert_eq!(fates, [EntryFate::Done, EntryFate::Again]);
     assert!(path.repeated.as_ref().is_some_and(|text| text.contains("executed 2 times")));
 }
 
 #[test]
-fn a_server_that_does_not_lead_says_who_does() {
+fn follower_redirects_to_the_leader() {
     let paths = paths(&world(REDIRECTED));
     let [_, second] = &paths[..] else { panic!("{paths:?}") };
     assert_eq!(
@@ -72,16 +72,17 @@ fn a_server_that_does_not_lead_says_who_does() {
 }
 
 #[test]
-fn what_is_on_its_way_lost_or_replaced_is_told_as_such() {
-    let begin = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
-    let fresh = paths(&world(&format!("{begin}ask c1 \"incr x\"")));
+fn reports_in_flight_lost_and_replaced_commands() {
+    let prelude = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
+    let fresh = paths(&world(&format!("{prelude}ask c1 \"incr x\"")));
     assert_eq!(
         (fresh[0].deliveries[0].fate, fresh[0].deliveries[0].reply_received),
         (LegOutcome::Asked, None)
     );
     assert_eq!(fresh[0].state, CommandState::Waiting);
 
-    let crashed = paths(&world(&format!("{begin}crash S1\ncrash S2\ncrash S3\nask c1 \"incr x\"\nwait 12s")));
+    let crashed =
+        paths(&world(&format!("{prelude}crash S1\ncrash S2\ncrash S3\nask c1 \"incr x\"\nwait 12s")));
     let path = &crashed[0];
     assert!(
         path.deliveries.iter().all(|one| (one.fate, one.reply_received) == (LegOutcome::Lost, Some(false)))
@@ -89,8 +90,8 @@ fn what_is_on_its_way_lost_or_replaced_is_told_as_such() {
     assert_eq!((path.state, path.deliveries.len()), (CommandState::Unknown, 20));
     assert!(path.deliveries[1..].iter().all(|one| one.reason == WhyAsked::Again));
 
-    // S1 alone has it, and another entry is committed there.
-    let cut = format!("{begin}partition S1 | S2 S3\nask c1 \"incr x\"\nwait until S1 durable 2\n");
+    // Only S1 has the entry, and another entry is then committed at its index.
+    let cut = format!("{prelude}partition S1 | S2 S3\nask c1 \"incr x\"\nwait until S1 durable 2\n");
     let waiting = world(&cut);
     let entry =
         |world: &World| paths(world)[0].deliveries.iter().find_map(|one| one.entry).expect("S1 took it");
@@ -100,12 +101,12 @@ fn what_is_on_its_way_lost_or_replaced_is_told_as_such() {
 }
 
 #[test]
-fn a_number_that_was_typed_by_hand_counts_as_well() {
-    let begin = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
+fn manually_tagged_commands_are_deduplicated() {
+    let prelude = "raftglass servers=3\nelect S1\nwait until all commit 1\n";
     let line = "propose S1 \"c7#1 incr x\"\nwait 100ms\n";
-    let world = world(&format!("{begin}{line}{line}propose S1 \"incr x\"\nwait 100ms"));
-    let copies = CommandEntries::of(&world);
+    let world = world(&format!("{prelude}{line}{line}propose S1 \"incr x\"\nwait 100ms"));
+    let entries = CommandEntries::of(&world);
     let fates: Vec<EntryFate> =
-        world.requests().iter().map(|request| copies.of_request(request).fate).collect();
+        world.requests().iter().map(|request| entries.of_request(request).fate).collect();
     assert_eq!(fates, [EntryFate::Done, EntryFate::Suppressed, EntryFate::Done]);
 }

@@ -5,19 +5,20 @@ use raftglass_raft::{Body, Index, Message, ServerId, ServerSet};
 use raftglass_trace::{Condition, Event, EventKind, Request, ServerState, Test};
 use std::rc::Rc;
 
+/// The state of the traced servers just before one event.
 #[derive(Clone, Debug)]
 pub struct Moment {
     pub servers: Rc<[ServerView]>,
-    /// In the order of `servers`.
+    /// The servers' logs, in the order of `servers`.
     pub logs: Rc<[LogView]>,
     /// The servers whose logs may have entries that the trace does not show.
     pub may_have_more: ServerSet,
-    /// The index that the event is about; the logs scroll to it.
+    /// The log index that the event concerns, to which the logs scroll.
     pub compared: Option<Index>,
 }
 
 impl Moment {
-    /// The servers just before an event.
+    /// Builds the views of the servers from their `states` just before an event.
     #[must_use]
     pub fn before(test: &Test, event: usize, states: &[ServerState]) -> Moment {
         let members: ServerSet = states.iter().map(|state| state.server).collect();
@@ -57,13 +58,14 @@ impl Moment {
             marks: None,
         });
         let more = states.iter().filter(|state| state.may_have_more).map(|state| state.server);
-        let compared = test.events.get(event).and_then(|event| compared(event, states));
+        let compared = test.events.get(event).and_then(|event| compared_index(event, states));
         Moment { servers: servers.collect(), logs: logs.collect(), may_have_more: more.collect(), compared }
     }
 }
 
-/// The index that an event is about: the end of the shorter log for a vote, the entry before the new ones for an AppendEntries.
-fn compared(event: &Event, states: &[ServerState]) -> Option<Index> {
+/// Returns the log index that an event concerns: the applied index, the end of the shorter log for a vote, or
+/// prevLogIndex for an AppendEntries.
+fn compared_index(event: &Event, states: &[ServerState]) -> Option<Index> {
     if let EventKind::Apply { index, .. } = event.what {
         return Some(Index(index));
     }
@@ -86,7 +88,7 @@ fn role(condition: Condition) -> RoleView {
     }
 }
 
-/// Whether a server is connected just before an event.
+/// Returns whether a server is connected just before an event.
 fn is_connected(test: &Test, event: usize, server: ServerId) -> bool {
     let last_change = test.events.iter().take(event).rev().find_map(|event| match event.what {
         EventKind::Connect(at) if at == server => Some(true),
@@ -96,10 +98,11 @@ fn is_connected(test: &Test, event: usize, server: ServerId) -> bool {
     last_change.unwrap_or(true)
 }
 
-/// Whether the event list shows an event, with a filter for one server. It never shows writes and late replies.
+/// Returns whether the event list shows an event, optionally filtered by server. Disk writes and late replies
+/// are never listed.
 #[must_use]
 pub fn is_listed(event: &Event, filter: Option<ServerId>) -> bool {
-    let ends = match &event.what {
+    let participants = match &event.what {
         EventKind::Save(_) | EventKind::Late { .. } => return false,
         EventKind::Call(call) => match &call.request {
             Request::Other { from, to, .. } => [*from, *to],
@@ -111,10 +114,11 @@ pub fn is_listed(event: &Event, filter: Option<ServerId>) -> bool {
         | EventKind::Disconnect(server)
         | EventKind::Apply { server, .. } => [Some(*server), None],
     };
-    filter.is_none() || ends.contains(&filter)
+    filter.is_none() || participants.contains(&filter)
 }
 
-/// The fields of a call's request and reply by their names in Figure 2; `None` for other events.
+/// Formats the fields of a call's request and reply under their names in Figure 2. Returns `None` for other
+/// events.
 #[must_use]
 pub fn message_fields(event: &Event) -> Option<String> {
     let call = event.call()?;

@@ -5,15 +5,15 @@ use raftglass_embed::Speed;
 /// The first digits of the speeds in a decade, times ten.
 const DECADE: [u32; 10] = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80];
 
-/// The decades below real time: 1/1000 to 1.
+/// Number of decades below real time, from 1/1000 to 1.
 const DECADES_BELOW: u32 = 3;
 
 /// The slider's last position; the first is 0.
 pub const LAST: u32 = (DECADES_BELOW + 1) * 10;
 
-/// The speed at a position, which is clamped to [`LAST`].
+/// Returns the playback speed at a slider position, which is clamped to [`LAST`].
 ///
-/// Below real time the speeds are 1/n for round n, above they are round themselves.
+/// Below real time the speeds are 1/n for a round number n; above, they are round numbers themselves.
 #[must_use]
 pub fn speed_at(position: u32) -> Speed {
     let position = position.min(LAST);
@@ -27,7 +27,7 @@ pub fn speed_at(position: u32) -> Speed {
     Speed::from_millionths(millionths).unwrap_or(Speed::REAL)
 }
 
-/// The position whose speed is the nearest, by ratio.
+/// Returns the slider position whose speed is nearest to `speed` by ratio.
 #[must_use]
 pub fn position_of(speed: Speed) -> u32 {
     let ratio = |position: &u32| {
@@ -38,7 +38,7 @@ pub fn position_of(speed: Speed) -> u32 {
     (0..=LAST).min_by_key(ratio).unwrap_or(LAST)
 }
 
-/// The slider's next speed above or below `speed`, within its range.
+/// Returns the slider's next speed above or below `speed`, clamped to its range.
 #[must_use]
 pub fn beside(speed: Speed, faster: bool) -> Speed {
     if faster {
@@ -48,7 +48,7 @@ pub fn beside(speed: Speed, faster: bool) -> Speed {
     }
 }
 
-/// Ten times the round number `steps` steps above one.
+/// Returns ten times the round number that is `steps` slider steps above 1.
 fn round_number(steps: u32) -> u32 {
     DECADE[(steps % 10) as usize] * 10_u32.pow(steps / 10)
 }
@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_dial_runs_from_a_thousandth_to_ten_and_only_rises() {
+    fn speeds_increase_from_minimum_to_maximum() {
         assert_eq!((speed_at(0), speed_at(LAST), speed_at(99)), (Speed::MIN, Speed::MAX, Speed::MAX));
         for position in 0..LAST {
             assert!(speed_at(position) < speed_at(position + 1), "at {position}");
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn every_speed_of_the_dial_is_found_again_and_is_short_to_write() {
+    fn every_speed_round_trips_and_has_a_short_label() {
         for position in 0..=LAST {
             let speed = speed_at(position);
             assert_eq!(position_of(speed), position);

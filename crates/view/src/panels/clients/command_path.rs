@@ -6,6 +6,7 @@ use raftglass_sim::{Journey, JourneyEnd, LegOutcome, Request, Server, World};
 use raftglass_text::{CommandState, clients as words};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The outcome of a log entry that holds a client's command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EntryFate {
     /// In a log, not committed yet.
@@ -16,7 +17,7 @@ pub enum EntryFate {
     Suppressed,
     /// Committed and executed a second time, because there is no duplicate table.
     Again,
-    /// No log has it, or another entry was committed in its place.
+    /// The entry is in no log, or another entry was committed at its index.
     Gone,
 }
 
@@ -35,11 +36,12 @@ pub struct Delivery {
     pub server: ServerId,
     pub reason: WhyAsked,
     pub fate: LegOutcome,
-    /// Whether the client received the reply; `None` while it still can.
+    /// Whether the client received the reply; `None` while it is still waiting.
     pub reply_received: Option<bool>,
     pub entry: Option<CommandEntry>,
 }
 
+/// The reason why a client sent a command to a particular server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WhyAsked {
     /// The client's first guess at the leader.
@@ -50,23 +52,24 @@ pub enum WhyAsked {
     Again,
 }
 
+/// The history of a client's command: its deliveries to servers and its outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommandPath {
     pub tag: RequestTag,
     pub command: String,
-    /// When the client got the command, in microseconds.
+    /// Virtual time at which the client was given the command, in microseconds.
     pub at: u64,
-    /// How many earlier deliveries the simulator has dropped from its history.
+    /// Number of earlier deliveries that the simulator has dropped from its history.
     pub omitted: u32,
     pub deliveries: Vec<Delivery>,
     pub state: CommandState,
     /// The answer, or why there is none.
     pub outcome: String,
-    /// A sentence on how often it was sent and is in the log, if more than once.
+    /// Sentence that states how often the command was sent and committed, if either happened more than once.
     pub repeated: Option<String>,
 }
 
-/// Works out which of a command's entries were executed.
+/// An index of committed entries by client command, used to determine which entries were executed.
 pub struct CommandEntries<'a> {
     world: &'a World,
     /// The committed entries of each command, in log order.
@@ -75,11 +78,12 @@ pub struct CommandEntries<'a> {
 
 impl<'a> CommandEntries<'a> {
     pub fn of(world: &'a World) -> CommandEntries<'a> {
-        let asked = world.journeys().flat_map(|journey| journey.entries().map(|entry| (journey.tag, entry)));
-        let by_hand =
-            world.requests().iter().filter_map(|request| Some((tag(&request.command)?, request.entry)));
+        let from_clients =
+            world.journeys().flat_map(|journey| journey.entries().map(|entry| (journey.tag, entry)));
+        let from_user =
+            world.requests().iter().filter_map(|request| Some((parse_tag(&request.command)?, request.entry)));
         let mut committed: BTreeMap<RequestTag, BTreeSet<EntryId>> = BTreeMap::new();
-        for (tag, entry) in asked.chain(by_hand).filter(|(_, entry)| is_committed(world, *entry)) {
+        for (tag, entry) in from_clients.chain(from_user).filter(|(_, entry)| is_committed(world, *entry)) {
             committed.entry(tag).or_default().insert(entry);
         }
         CommandEntries { world, committed }
@@ -105,9 +109,9 @@ impl<'a> CommandEntries<'a> {
             let entries = self.committed.get(&tag).into_iter().flatten();
             entries.map(|one| one.index).any(|index| index < entry.index)
         };
-        let of_client = RequestTag { serial: u64::MAX, ..tag };
+        let last_of_client = RequestTag { serial: u64::MAX, ..tag };
         // An entry that follows a later serial number of its client is stale.
-        let is_duplicate = self.committed.range(tag..=of_client).any(|(tag, _)| before(*tag));
+        let is_duplicate = self.committed.range(tag..=last_of_client).any(|(tag, _)| before(*tag));
         match (is_duplicate, self.world.setup().clients.duplicate_table) {
             (true, true) => EntryFate::Suppressed,
             (true, false) if before(tag) => EntryFate::Again,
@@ -115,11 +119,12 @@ impl<'a> CommandEntries<'a> {
         }
     }
 
-    /// The entry of a request that the user proposed directly.
+    /// Returns the log entry of a request that the user proposed directly.
     pub fn of_request(&self, request: &Request) -> CommandEntry {
-        self.entry(tag(&request.command), request.entry, request.server)
+        self.entry(parse_tag(&request.command), request.entry, request.server)
     }
 
+    /// Builds the history of a simulated client's command.
     pub fn path(&self, journey: &Journey) -> CommandPath {
         let deliveries =
             (0..journey.legs.len()).filter_map(|number| self.delivery(journey, number)).collect();
@@ -151,12 +156,12 @@ impl<'a> CommandEntries<'a> {
             _ => WhyAsked::Again,
         };
         // A client ignores replies once it has asked the next server or has stopped waiting.
-        let over = journey.end.is_some() || number + 1 < journey.legs.len();
+        let abandoned = journey.end.is_some() || number + 1 < journey.legs.len();
         Some(Delivery {
             server: leg.server,
             reason,
             fate: leg.fate,
-            reply_received: (leg.heard || over).then_some(leg.heard),
+            reply_received: (leg.heard || abandoned).then_some(leg.heard),
             entry: leg.fate.entry().map(|entry| self.entry(Some(journey.tag), entry, leg.server)),
         })
     }
@@ -168,23 +173,23 @@ impl<'a> CommandEntries<'a> {
     }
 }
 
-/// The client and serial number in front of a command, as in `c7#1 incr x`.
-fn tag(command: &str) -> Option<RequestTag> {
-    // Saves parsing most commands.
+/// Parses the client and serial number at the start of a command, as in `c7#1 incr x`.
+fn parse_tag(command: &str) -> Option<RequestTag> {
+    // Most commands have no tag, so skip parsing them.
     command.contains('#').then(|| command.parse().ok()).flatten().and_then(|proposal: Proposal| proposal.tag)
 }
 
-/// The log in memory, or on disk if the server is stopped.
+/// Returns the server's log in memory, or the one on disk if the server is stopped.
 fn log_of(server: &Server) -> &Log {
     server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
 }
 
-/// Whether a server knows that an entry is committed, or did.
+/// Returns whether any server has ever marked the entry as committed.
 fn is_committed(world: &World, entry: EntryId) -> bool {
-    let knows = |server: &Server| {
+    let has_committed = |server: &Server| {
         server.raft().is_some_and(|raft| raft.commit_index() >= entry.index && raft.log().contains(entry))
     };
-    world.servers().any(knows) || world.committed(entry).is_some()
+    world.servers().any(has_committed) || world.committed(entry).is_some()
 }
 
 #[cfg(test)]

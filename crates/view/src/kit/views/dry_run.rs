@@ -1,25 +1,26 @@
-//! A dry run of a message in flight: what its receiver would do if it arrived now, found by delivering it to a clone.
+//! A dry run of a message in flight: predicts the receiver's reaction by delivering the message to a clone.
 
 use super::log_view::marks;
 use raftglass_raft::{Decision, Message, Output};
 use raftglass_sim::{World, refuses_vote, vote_refused};
 use raftglass_text::{self as text, Sentence};
 
+/// The predicted reaction of a receiver if a message in flight arrived now.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Expected {
     pub decisions: Vec<Sentence>,
-    /// How a leader would update matchIndex and nextIndex of the sender.
+    /// Sentence that describes how a leader would update the sender's matchIndex and nextIndex.
     pub noted: Option<String>,
-    /// The replies: each with its title, and its fields by the paper's names.
+    /// The replies, each with its title and its fields under their names in the paper.
     pub answers: Vec<(&'static str, Vec<(&'static str, String)>)>,
-    /// Whether the reply would wait for its disk.
+    /// Whether the receiver would write to disk, which delays its reply.
     pub waits: bool,
     /// Whether the message is a request.
     pub asks: bool,
 }
 
 impl Expected {
-    /// `None` if the receiver does not run.
+    /// Predicts the reaction to `message`. Returns `None` if the receiver is not running.
     #[must_use]
     pub fn of(message: &Message, world: &World) -> Option<Expected> {
         let mut receiver = world.server(message.to)?.raft()?.clone();
@@ -45,7 +46,7 @@ impl Expected {
         })
     }
 
-    /// Whether the receiver would neither change nor reply.
+    /// Returns whether the receiver would neither change its state nor reply.
     #[must_use]
     pub fn changes_nothing(&self) -> bool {
         self.decisions.is_empty() && self.noted.is_none() && self.answers.is_empty()
@@ -59,7 +60,7 @@ mod tests {
     use raftglass_sim::{HappeningKind, Micros, Setup};
 
     #[test]
-    fn what_is_expected_is_what_comes() {
+    fn prediction_matches_actual_decisions() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         let mut compared = 0;
         while world.now() < Micros::from_millis(2_000) {
@@ -74,10 +75,10 @@ mod tests {
             if due != Some(world.now()) || flight.doomed.is_some() {
                 continue;
             }
-            // What was decided in this event is what was told before, word for word.
-            let describe = |what: &HappeningKind| {
-                matches!(what, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
-                    .then(|| text::happening(what))
+            // The decisions of this event match the prediction word for word.
+            let describe = |kind: &HappeningKind| {
+                matches!(kind, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
+                    .then(|| text::happening(kind))
             };
             let recent = world.recent().iter().filter(|happening| happening.event == events + 1);
             let decided: Vec<Sentence> = recent.filter_map(|happening| describe(&happening.what)).collect();
@@ -88,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reply_is_not_replied_to_but_noted() {
+    fn reply_updates_follower_progress() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         let mut noted = 0;
         while noted == 0 {
@@ -102,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn asking_changes_nothing() {
+    fn dry_run_leaves_the_cluster_unchanged() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         while !world.in_flight().any(|flight| flight.message.is_heartbeat()) {
             world.step();

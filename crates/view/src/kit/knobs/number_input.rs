@@ -1,19 +1,19 @@
-//! Numbers as people type and paste them: `12.5`, `12,5`, `1 500 ms`, `１５０`.
+//! Parses the numbers that users type or paste into a knob's field: `12.5`, `12,5`, `1 500 ms`, `１５０`.
 
 use super::{Knob, Unit};
 use raftglass_sim::Dials;
 use raftglass_text as text;
 
-/// Why a typed number is rejected.
+/// The reason why a typed number is rejected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum InvalidNumber {
-    /// It is no number in the dial's unit.
+    /// The text is not a number in the knob's unit.
     NotANumber,
     /// The comma may be a thousands separator or a decimal comma.
     Ambiguous {
-        /// With the comma between thousands: `1500`.
+        /// The value if the comma separates thousands: `1500`.
         thousands: String,
-        /// With a decimal comma: `1.5`.
+        /// The value if the comma is a decimal comma: `1.5`.
         decimal: String,
     },
     OutOfRange {
@@ -23,33 +23,34 @@ pub enum InvalidNumber {
 }
 
 impl Knob {
-    /// Parses and validates a typed value; `most` is its maximum.
+    /// Parses a typed value into microseconds or parts per million, and checks it against the knob's minimum
+    /// and the maximum `most`.
     ///
     /// # Errors
-    /// If it is no number, ambiguous, or out of range.
+    /// Returns an error if the text is not a number, is ambiguous, or is out of range.
     pub fn typed(self, text: &str, most: u64) -> Result<u64, InvalidNumber> {
-        let parts = self.parts(text)?;
+        let value = self.parse_unbounded(text)?;
         let least = self.least();
-        // What is typed has fewer digits than a float holds.
-        let within = (least as f64..=most as f64).contains(&parts);
-        if within { Ok(parts as u64) } else { Err(InvalidNumber::OutOfRange { least, most }) }
+        // The bounds are small enough to be exact as floats.
+        let within = (least as f64..=most as f64).contains(&value);
+        if within { Ok(value as u64) } else { Err(InvalidNumber::OutOfRange { least, most }) }
     }
 
     /// Parses to microseconds or parts per million, without checking bounds.
-    pub(super) fn parts(self, text: &str) -> Result<f64, InvalidNumber> {
-        let text: String = text.trim().chars().map(narrow).collect();
-        let number = text.trim_end_matches(|sign: char| sign.is_alphabetic() || sign == '%');
+    pub(super) fn parse_unbounded(self, text: &str) -> Result<f64, InvalidNumber> {
+        let text: String = text.trim().chars().map(to_ascii).collect();
+        let number = text.trim_end_matches(|c: char| c.is_alphabetic() || c == '%');
         let unit = &text[number.len()..];
-        let parts = match (self.unit(), unit.to_lowercase().as_str()) {
+        let scale = match (self.unit(), unit.to_lowercase().as_str()) {
             (_, "") | (Unit::Milliseconds, "ms" | "毫秒") | (Unit::Percent, "%") => self.one(),
             (Unit::Milliseconds, "s" | "sec" | "秒") => 1_000_000,
             (Unit::Milliseconds, "us" | "µs" | "μs" | "微秒") => 1,
             _ => return Err(InvalidNumber::NotANumber),
         };
-        Ok((decimal(number.trim_end())? * parts as f64).round())
+        Ok((parse_decimal(number.trim_end())? * scale as f64).round())
     }
 
-    /// The value of 1 ms or 1 %.
+    /// Returns the raw value of one display unit: 1 ms in microseconds, or 1 % in parts per million.
     #[must_use]
     pub fn one(self) -> u64 {
         match self.unit() {
@@ -58,7 +59,7 @@ impl Knob {
         }
     }
 
-    /// The maximum given the other dials: two knobs may share a limit.
+    /// Returns the knob's maximum given the other dials, since two knobs may share a limit.
     #[must_use]
     pub fn most_beside(self, dials: &Dials) -> u64 {
         let other = match self {
@@ -74,7 +75,7 @@ impl Knob {
 }
 
 impl InvalidNumber {
-    /// The validation message.
+    /// Returns the validation message for the rejected input `typed`.
     #[must_use]
     pub fn message(&self, knob: Knob, typed: &str) -> String {
         let unit = knob.unit().sign();
@@ -88,10 +89,10 @@ impl InvalidNumber {
     }
 }
 
-/// Maps full-width and typographic characters, as input methods write them, to ASCII.
-fn narrow(sign: char) -> char {
-    match sign {
-        '！'..='～' => char::from_u32(u32::from(sign) - 0xfee0).unwrap_or(sign),
+/// Maps full-width and typographic characters, as input methods produce them, to ASCII.
+fn to_ascii(c: char) -> char {
+    match c {
+        '！'..='～' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
         '。' => '.',
         '、' => ',',
         '−' | '–' => '-',
@@ -101,23 +102,23 @@ fn narrow(sign: char) -> char {
 }
 
 /// Parses a number with a decimal point or comma and optional thousands separators.
-fn decimal(text: &str) -> Result<f64, InvalidNumber> {
+fn parse_decimal(text: &str) -> Result<f64, InvalidNumber> {
     let last = text.rfind(['.', ',']).filter(|last| text.matches(&text[*last..=*last]).count() == 1);
     let (whole, fraction) = last.map_or((text, ""), |last| (&text[..last], &text[last + 1..]));
-    let is_between = |sign: char| matches!(sign, '.' | ',' | '\'') || sign.is_whitespace();
+    let is_separator = |c: char| matches!(c, '.' | ',' | '\'') || c.is_whitespace();
     let digits = whole.trim_start_matches(['-', '+']);
-    let mut thousands = digits.split(is_between);
+    let mut thousands = digits.split(is_separator);
     let first = thousands.next().unwrap_or_default();
-    let apart = digits.contains(is_between);
-    if apart && (!(1..=3).contains(&first.len()) || thousands.any(|digits| digits.len() != 3)) {
+    let has_separators = digits.contains(is_separator);
+    if has_separators && (!(1..=3).contains(&first.len()) || thousands.any(|digits| digits.len() != 3)) {
         return Err(InvalidNumber::NotANumber);
     }
-    let whole: String = whole.chars().filter(|sign| !is_between(*sign)).collect();
+    let whole: String = whole.chars().filter(|c| !is_separator(*c)).collect();
     let number = if fraction.is_empty() { whole.clone() } else { format!("{whole}.{fraction}") };
     let value: f64 = number.parse().map_err(|_| InvalidNumber::NotANumber)?;
     let comma = last.is_some_and(|last| text[last..].starts_with(','));
     let could_be_thousands = (1..=3).contains(&first.len()) && !first.starts_with('0') && fraction.len() == 3;
-    if comma && !apart && could_be_thousands {
+    if comma && !has_separators && could_be_thousands {
         let thousands = format!("{whole}{fraction}");
         return Err(InvalidNumber::Ambiguous { thousands, decimal: value.to_string() });
     }
@@ -155,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_number_or_two_is_not_taken() {
+    fn rejects_invalid_and_ambiguous_numbers() {
         let texts = "| |x|-|,|.|1,2,3|1 5|1.2.3|12,34,567|5 %|5 kg|NaN|inf|infinity|--5|1-5|5..10";
         for text in texts.split('|') {
             assert_eq!(typed(Knob::Latency, text), Err(InvalidNumber::NotANumber), "{text}");
@@ -166,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_out_of_range_is_not_taken() {
+    fn rejects_out_of_range_values() {
         let outside = |least, most| Err(InvalidNumber::OutOfRange { least, most });
         for text in ["-5", "−5", "100000", "60000.1", "61 s", "1e30"] {
             assert_eq!(typed(Knob::Latency, text), outside(0, Setup::MAX_DURATION.0), "{text}");

@@ -1,4 +1,4 @@
-//! Lays out marks, commit ticks and term bands on the strip, merging those that would overlap.
+//! Lays out marks, commit ticks and term bands on the timeline strip, merging those that would overlap.
 
 use super::marks::{Kind, Mark, MarkTarget};
 use super::spans::{Span, Spans};
@@ -9,7 +9,7 @@ use raftglass_sim::Micros;
 /// The icon of one or more marks.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Glyph {
-    /// Its middle, in CSS pixels from the strip's left edge.
+    /// Center of the icon, in CSS pixels from the strip's left edge.
     pub x: f64,
     pub sign: Sign,
     /// The first of the merged marks.
@@ -17,28 +17,29 @@ pub struct Glyph {
     pub count: u32,
 }
 
+/// The icon that a [`Glyph`] shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sign {
     Kind(Kind),
-    /// In the colour of a term.
+    /// An election, drawn in the colour of its term.
     Elected(Term),
 }
 
 /// A segment of the band of terms.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Band {
-    /// Its left edge, in CSS pixels from the strip's.
+    /// Left edge of the segment, in CSS pixels from the strip's left edge.
     pub x: f64,
     pub width: f64,
     pub term: Term,
-    /// Whether it has a leader.
+    /// Whether the term has a leader during this segment.
     pub led: bool,
 }
 
-/// In CSS pixels.
+/// Width of a mark's icon, in CSS pixels.
 const GLYPH_WIDTH: f64 = 12.0;
 
-/// In CSS pixels.
+/// Width below which a band segment is merged with the next, in CSS pixels.
 const MIN_BAND_WIDTH: f64 = 1.0;
 
 fn visible(marks: &[Mark], window: Window) -> impl Iterator<Item = &Mark> {
@@ -46,8 +47,8 @@ fn visible(marks: &[Mark], window: Window) -> impl Iterator<Item = &Mark> {
     marks.iter().skip(first).take_while(move |mark| mark.place.at <= window.to)
 }
 
-/// Lays out marks, given by kind with the most important kind first: where two would touch, the more important one stands for
-/// both.
+/// Lays out the icons for marks, which are grouped by kind with the most important kind first. Where two
+/// icons would touch, the more important one represents both.
 #[must_use]
 pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, width: f64) -> Vec<Glyph> {
     let mut placed: Vec<Glyph> = Vec::new();
@@ -70,21 +71,22 @@ pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, w
     placed
 }
 
-/// The x of each visible mark, in whole pixels that are at least `apart` from one another.
+/// Returns the x coordinates of the visible marks in whole pixels, skipping those closer than `min_gap` to
+/// the previous one.
 #[must_use]
-pub fn ticks(marks: &[Mark], window: Window, width: f64, apart: i32) -> Vec<i32> {
+pub fn ticks(marks: &[Mark], window: Window, width: f64, min_gap: i32) -> Vec<i32> {
     let mut ticks: Vec<i32> = Vec::new();
     for mark in visible(marks, window) {
         // Between 0 and the strip's width.
         let x = window.x(mark.place.at, width).round() as i32;
-        if ticks.last().is_none_or(|last| x - last >= apart) {
+        if ticks.last().is_none_or(|last| x - last >= min_gap) {
             ticks.push(x);
         }
     }
     ticks
 }
 
-/// The band of terms up to `end`. Segments narrower than a pixel are merged.
+/// Lays out the band of terms up to `end`. Segments narrower than a pixel are merged.
 #[must_use]
 pub fn bands(spans: &Spans, end: Micros, window: Window, width: f64) -> Vec<Band> {
     let all = spans.all();
@@ -100,7 +102,7 @@ pub fn bands(spans: &Spans, end: Micros, window: Window, width: f64) -> Vec<Band
         if let Some(last) = bands.last_mut() {
             last.width = x - last.x;
             if last.width < MIN_BAND_WIDTH {
-                // The later one takes its place.
+                // Replace the narrow segment with the later one.
                 *last = Band { x: last.x, width: 0.0, term: *term, led: *led };
                 continue;
             }
@@ -129,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn signs_never_touch_and_the_weightier_one_is_drawn() {
+    fn glyphs_never_overlap_and_the_more_important_wins() {
         let crashes = marks(Kind::Crash, &[100, 500]);
         let restarts = marks(Kind::Restart, &[105, 109, 113, 300, 491, 800]);
         let drawn = glyphs([&crashes[..], &restarts[..]], WINDOW, 1000.0);
@@ -144,14 +146,14 @@ mod tests {
                 (800.0, Kind::Restart, 1)
             ]
         );
-        let crowd = marks(Kind::Restart, &(0..1000).collect::<Vec<_>>());
-        let drawn = glyphs([&crowd[..]], WINDOW, 400.0);
+        let dense = marks(Kind::Restart, &(0..1000).collect::<Vec<_>>());
+        let drawn = glyphs([&dense[..]], WINDOW, 400.0);
         assert!(drawn.windows(2).all(|pair| pair[1].x - pair[0].x >= GLYPH_WIDTH));
         assert_eq!(drawn.iter().map(|glyph| glyph.count).sum::<u32>(), 1000);
     }
 
     #[test]
-    fn ticks_are_at_most_one_a_few_pixels() {
+    fn ticks_keep_their_minimum_gap() {
         let commits = marks(Kind::Commit, &(0..=1000).collect::<Vec<_>>());
         let drawn = ticks(&commits, WINDOW, 300.0, 3);
         assert_eq!(drawn.len(), 101);

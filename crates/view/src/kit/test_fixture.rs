@@ -8,15 +8,16 @@ pub fn setup() -> Setup {
     Setup::new(7, 5)
 }
 
-/// Runs for this many quarters of a second. `each` is called with the new world, and after each event and each action.
-pub fn troubled(quarters: u32, mut each: impl FnMut(&World)) -> World {
+/// Simulates `quarters` rounds of 250 ms, with a crash, restart, command or timeout after each. Calls
+/// `observe` with the initial cluster, and after each event and each action.
+pub fn run_with_faults(quarters: u32, mut observe: impl FnMut(&World)) -> World {
     let mut world = World::new(setup()).expect("a world");
-    each(&world);
+    observe(&world);
     for round in 0..quarters {
         let end = world.now().plus(Micros::from_millis(250));
         while world.next_event_at().is_some_and(|at| at <= end) {
             world.step();
-            each(&world);
+            observe(&world);
         }
         world.advance_to(end);
         let leader = views::leader(&world).map(|(leader, _)| leader);
@@ -27,9 +28,9 @@ pub fn troubled(quarters: u32, mut each: impl FnMut(&World)) -> World {
             (_, Some(server), _) => Action::Propose { server, command: format!("set x {round}") },
             _ => Action::Timeout { server: ServerId::new(2).expect("S2") },
         };
-        // Not possible while S2 is down.
+        // The timeout is rejected while S2 is down.
         let _ = world.act(action);
-        each(&world);
+        observe(&world);
     }
     world
 }
