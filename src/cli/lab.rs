@@ -34,7 +34,7 @@ pub(super) enum Lab {
 /// The tests to run, and on what.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Order {
-    /// The places of the tests in [`ALL`], in their order.
+    /// The places of the tests in [`PROGRESS_MAX`], in their order.
     tests: Vec<usize>,
     /// The first seed, and how many there are.
     seeds: (u64, u64),

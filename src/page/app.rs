@@ -1,22 +1,22 @@
 //! The root component: the state that outlives a run, such as dialogs, notices, theme and keyboard.
 
-mod loading;
 mod notices_and_dialog;
 mod orders;
 mod update;
+mod view_loading;
 
-use super::arrivals::inbox::Inbox;
-use super::arrivals::{self};
 use super::empty_state::EmptyState;
+use super::imports::inbox::Inbox;
+use super::imports::{self};
 use super::lazy::{self, Views};
 use super::loading::Loading;
 use super::notices::Notices;
 use super::open_run::OpenRun;
-use super::runs::SavedRun;
+use super::saved_runs::SavedRun;
 use super::theme::Theme;
-use super::{keyboard, languages, opening, remembered};
-use crate::page::browser::{AnimationLoop, Leaving, NextFrame};
-use crate::page::dom::address;
+use super::{keyboard, languages, opening, preferences};
+use crate::page::browser::{AnimationLoop, NextFrame, PageHideListener};
+use crate::page::dom::url;
 use crate::page::message::order::{Order, OrderResult, Outcome, RunSource, Ticket};
 use crate::page::message::{Dialog, Msg};
 use crate::page::widgets::dialog;
@@ -31,56 +31,62 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, classes, html};
 
-/// Owns the open run. All other components get values of it, and send it a [`Msg`].
+/// The root component. Owns the open run; all other components receive values from it and send it a [`Msg`].
 pub struct App {
     options: Options,
     empty_state: EmptyState,
     run: Option<OpenRun>,
-    /// The order that is being opened, or has failed.
+    /// The order to open a run that is in progress, or has failed.
     pending: Option<PendingOrder>,
+    /// The source of tickets for orders. A new ticket cancels the previous order.
     ticket: Ticket,
-    arrivals: Inbox,
+    inbox: Inbox,
     /// Whether the animation loop requests another frame; shared with the loop.
     animating: Rc<Cell<bool>>,
-    frames: Option<AnimationLoop>,
+    animation_loop: Option<AnimationLoop>,
     notices: Rc<[AttrValue]>,
-    /// The notices about how the run was opened: they go with it.
+    /// The notices about how the run was opened, which are removed when it closes.
     run_notices: Vec<AttrValue>,
     theme: Option<Theme>,
     _keyboard: Option<[EventListener; 2]>,
-    _leaving: Option<Leaving>,
+    _unload_listener: Option<PageHideListener>,
     /// Whether the web server has a newer version of the page.
     outdated: bool,
-    keys_on: Rc<Cell<bool>>,
+    /// Whether single-key shortcuts are enabled; shared with the keyboard listener.
+    shortcuts_enabled: Rc<Cell<bool>>,
+    /// The loading state of the lazily loaded views.
     loading: Loading,
-    /// Set if the views failed to load: the host page's next call tries again.
-    next_call: Option<EventListener>,
+    /// A listener that retries loading the views on the host page's next call. Set after loading has failed.
+    retry_listener: Option<EventListener>,
     /// The value of `data-digest`.
     digest: Option<String>,
     dialog: Option<Dialog>,
     /// Whether the dialog's content was loaded after it opened.
-    dialog_filled: bool,
-    /// Speed and layout carry over to the next run.
+    dialog_needs_reopen: bool,
+    /// The playback speed for the next run. Speed and layout carry over from one run to the next.
     speed: Speed,
     layout: Layout,
-    /// Only the language that was chosen last takes effect.
-    language: Ticket,
-    /// The seed that the dialog for a new run suggests, and its fields.
-    seed: u64,
-    stored: Rc<[SavedRun]>,
-    fields: (NodeRef, NodeRef),
+    /// The source of tickets for language changes, so that only the latest choice takes effect.
+    language_ticket: Ticket,
+    /// The seed that the *New run* dialog suggests.
+    suggested_seed: u64,
+    saved_runs: Rc<[SavedRun]>,
+    /// The *New run* dialog's fields for the number of servers and the seed.
+    new_run_fields: (NodeRef, NodeRef),
     root: NodeRef,
     on: Callback<Msg>,
 }
 
+/// A message for the root component: a [`Msg`] from a child, or the result of an asynchronous task.
 pub enum AppMsg {
     Page(Msg),
-    /// `None` if they could not be fetched.
-    Loaded(Option<Views>),
+    /// The lazily loaded views have arrived; `None` if they could not be fetched.
+    ViewsLoaded(Option<Views>),
+    /// An asynchronous step of the order with this ticket has finished.
     OrderResult(Ticket, OrderResult),
-    /// Whether the other tab has released the run of that order.
-    Free(Ticket, bool),
-    /// The catalogue of a language; the outer `None` if it could not be fetched.
+    /// The result of polling the lock that another tab holds on the ordered run: `true` if it was released.
+    LockPolled(Ticket, bool),
+    /// A language's catalogue has been fetched: `Some(None)` for English, `None` if the fetch failed.
     Language(Ticket, Language, Option<Option<Catalogue>>),
 }
 
@@ -96,48 +102,48 @@ impl Component for App {
 
     fn create(ctx: &Context<App>) -> App {
         let window = web_sys::window();
-        let arrived = arrivals::arrived();
-        let (options, problems) = embed::parse(&address::query());
+        let startup_source = imports::startup_source();
+        let (options, problems) = embed::parse(&url::query());
         let on = ctx.link().callback(AppMsg::Page);
         let animating = Rc::new(Cell::new(false));
-        let leaving = on.clone();
-        let keys_on = Rc::new(Cell::new(true));
+        let on_unload = on.clone();
+        let shortcuts_enabled = Rc::new(Cell::new(true));
         let mut app = App {
             empty_state: EmptyState::default(),
             run: None,
             pending: None,
             ticket: Ticket::default(),
-            arrivals: Inbox::new(&on),
-            frames: frames(&on, &animating),
+            inbox: Inbox::new(&on),
+            animation_loop: new_animation_loop(&on, &animating),
             animating,
             notices: problems.iter().map(|problem| AttrValue::from(problem.to_string())).collect(),
             run_notices: Vec::new(),
-            theme: Theme::new(remembered::theme(&options)),
-            _keyboard: window.map(|window| keyboard::listen(&window, on.clone(), keys_on.clone())),
-            _leaving: Leaving::new(move || leaving.emit(Msg::Unload)),
+            theme: Theme::new(preferences::theme(&options)),
+            _keyboard: window.map(|window| keyboard::listen(&window, on.clone(), shortcuts_enabled.clone())),
+            _unload_listener: PageHideListener::new(move || on_unload.emit(Msg::Unload)),
             outdated: false,
-            keys_on,
+            shortcuts_enabled,
             loading: Loading::default(),
-            next_call: None,
+            retry_listener: None,
             digest: None,
             dialog: options.learn.then_some(Dialog::Learn),
-            dialog_filled: false,
-            speed: remembered::speed(&options),
-            layout: remembered::layout(&options),
-            language: Ticket::default(),
+            dialog_needs_reopen: false,
+            speed: preferences::speed(&options),
+            layout: preferences::layout(&options),
+            language_ticket: Ticket::default(),
             options,
-            seed: opening::another_seed(),
-            stored: Rc::default(),
-            fields: (NodeRef::default(), NodeRef::default()),
+            suggested_seed: opening::random_seed(),
+            saved_runs: Rc::default(),
+            new_run_fields: (NodeRef::default(), NodeRef::default()),
             root: NodeRef::default(),
             on,
         };
-        if languages::wanted() != text::language() {
-            app.notice(text::LANGUAGE_NOT_FETCHED.say());
+        if languages::preferred() != text::language() {
+            app.show_notice(text::LANGUAGE_NOT_FETCHED.say());
         }
-        app.order(ctx, Order::of(arrived.unwrap_or(RunSource::Visit)));
+        app.submit_order(ctx, Order::new(startup_source.unwrap_or(RunSource::Visit)));
         if app.dialog.is_some() {
-            app.load(ctx);
+            app.load_views(ctx);
         }
         app
     }
@@ -145,23 +151,23 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<App>, msg: AppMsg) -> bool {
         let changed = match msg {
             AppMsg::Page(msg) => self.react(ctx, msg),
-            AppMsg::Loaded(views) => {
-                self.loaded(views);
+            AppMsg::ViewsLoaded(views) => {
+                self.on_views_loaded(views);
                 true
             }
-            AppMsg::OrderResult(ticket, result) if ticket.is_wanted() => {
+            AppMsg::OrderResult(ticket, result) if ticket.is_current() => {
                 self.continue_order(ctx, result);
                 true
             }
-            AppMsg::Free(ticket, free) if ticket.is_wanted() => {
-                self.free(ctx, free);
+            AppMsg::LockPolled(ticket, released) if ticket.is_current() => {
+                self.on_lock_polled(ctx, released);
                 false
             }
-            AppMsg::Language(ticket, language, catalogue) if ticket.is_wanted() => {
+            AppMsg::Language(ticket, language, catalogue) if ticket.is_current() => {
                 self.set_language(language, catalogue);
                 true
             }
-            AppMsg::OrderResult(..) | AppMsg::Free(..) | AppMsg::Language(..) => false,
+            AppMsg::OrderResult(..) | AppMsg::LockPolled(..) | AppMsg::Language(..) => false,
         };
         if changed {
             self.set_digest(None);
@@ -170,9 +176,9 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<App>, _: bool) {
-        let covered = self.arrivals.covers();
-        // It opens anew, so that the focus is where it is in one that opens at once.
-        if std::mem::take(&mut self.dialog_filled) {
+        let covered = self.inbox.covers_page();
+        // Reopen the dialog, so that its newly loaded content gets the initial focus.
+        if std::mem::take(&mut self.dialog_needs_reopen) {
             dialog::close();
         }
         if let Some(root) = self.root.cast::<Element>().filter(|_| covered || self.dialog.is_some()) {
@@ -181,18 +187,18 @@ impl Component for App {
         let Some(run) = &mut self.run else {
             let problem = lazy::views().and_then(|views| (views.closed)(&self.empty_state, &self.on));
             if let (Some(problem), Some(pending)) = (problem, &mut self.pending) {
-                pending.order.options.tell(Outcome::Failed(&problem));
+                pending.order.options.report(Outcome::Failed(&problem));
             }
             return;
         };
-        run.drawn(&self.root);
+        run.after_render(&self.root);
         let digest = run.digest();
-        // A program that is tested needs the processor for itself.
-        let rests = covered || self.dialog == Some(Dialog::WriteRaft);
-        let playing = run.playback.playing && !rests;
+        // Pause while *Write Raft* is open, because its tests need the CPU.
+        let suspended = covered || self.dialog == Some(Dialog::WriteRaft);
+        let playing = run.playback.playing && !suspended;
         self.set_digest(digest);
         self.animating.set(playing);
-        if let Some(frames) = self.frames.as_ref().filter(|_| playing) {
+        if let Some(frames) = self.animation_loop.as_ref().filter(|_| playing) {
             frames.wake();
         }
     }
@@ -203,7 +209,7 @@ impl Component for App {
         let introduction = self.run.as_ref().and_then(OpenRun::introduction_class);
         let speed = playback.map_or(self.speed, |playback| playback.speed);
         let Options { embed, panels, .. } = &self.options;
-        let covered = self.arrivals.covers();
+        let covered = self.inbox.covers_page();
         let notices = if covered { self.page_notices() } else { self.notices.clone() };
         let notices = part(Notices { notices, on: self.on.clone() });
         let (above, notices) = if covered { (notices, Html::default()) } else { (Html::default(), notices) };
@@ -216,16 +222,16 @@ impl Component for App {
             >
                 { match (&self.run, &self.pending) {
                     (Some(run), _) => {
-                        let dark = self.theme.as_ref().is_some_and(Theme::dark);
+                        let dark = self.theme.as_ref().is_some_and(Theme::is_dark);
                         run.view(notices, dark, &self.options, self.loading)
                     },
-                    (None, Some(ordered)) => html! {
-                        <>{ self.empty_state.view(&ordered.order, &self.on) }<div class="notices">{ notices }</div></>
+                    (None, Some(pending)) => html! {
+                        <>{ self.empty_state.view(&pending.order, &self.on) }<div class="notices">{ notices }</div></>
                     },
                     (None, None) => Html::default(),
                 } }
-                { self.dialogs() }
-                { self.arrivals.view(above) }
+                { self.view_dialog() }
+                { self.inbox.view(above) }
                 { self.progress_bar() }
             </div>
         }
@@ -244,15 +250,17 @@ impl App {
     }
 }
 
-/// Boxed, because yew compiles `send_future` once for each type of future.
-fn spawn<M: Into<AppMsg> + 'static>(ctx: &Context<App>, what: Pin<Box<dyn Future<Output = M>>>) {
-    ctx.link().send_future(async move { what.await.into() });
+/// Runs a future and sends its output to the app. The future is boxed because yew's `send_future` is compiled
+/// once for each future type.
+fn spawn<M: Into<AppMsg> + 'static>(ctx: &Context<App>, future: Pin<Box<dyn Future<Output = M>>>) {
+    ctx.link().send_future(async move { future.await.into() });
 }
 
-fn frames(on: &Callback<Msg>, animating: &Rc<Cell<bool>>) -> Option<AnimationLoop> {
+/// Creates the animation loop, which emits `Msg::Frame` and continues while `animating` is set.
+fn new_animation_loop(on: &Callback<Msg>, animating: &Rc<Cell<bool>>) -> Option<AnimationLoop> {
     let (on, animating) = (on.clone(), animating.clone());
-    AnimationLoop::new(move |passed| {
-        on.emit(Msg::Frame(passed));
+    AnimationLoop::new(move |elapsed_ms| {
+        on.emit(Msg::Frame(elapsed_ms));
         if animating.get() { NextFrame::Frame } else { NextFrame::Rest }
     })
 }

@@ -1,39 +1,48 @@
-//! Browser APIs: animation frames, localStorage, locks between tabs, workers. The stored format is that of [`run`](raftglass_run).
+//! Browser APIs: animation frames, localStorage, locks between tabs, workers. The storage format is defined
+//! in [`run`](raftglass_run).
 //!
-//! | to read | look into |
+//! | topic | files |
 //! |---|---|
 //! | opening a stored run; importing one from a link or file | `page_session.rs`; `import.rs` |
-//! | keeping the open file across a reload | `kept_file.rs` |
-//! | storage, preferences, metadata of runs | `web_storage.rs`, `preferences.rs`, `run_notes.rs` |
-//! | only one tab writes a run | `lock.rs` |
+//! | caching the open file across a reload | `file_cache.rs` |
+//! | storage, preferences, metadata of runs | `web_storage.rs`, `preferences.rs`, `run_metadata.rs` |
+//! | ensuring that only one tab writes a run | `lock.rs` |
 //! | unload, reload, new versions; the panic hook | `lifecycle.rs`; `rescue.rs` |
 
 mod animation;
 mod code_splitting;
+mod file_cache;
 mod import;
-mod kept_file;
 mod lifecycle;
 mod lock;
 mod page_session;
 mod preferences;
 pub mod random;
 pub mod rescue;
-mod run_notes;
+mod run_metadata;
 mod wait;
 mod web_storage;
 pub mod worker;
 
 pub use animation::{AnimationLoop, NextFrame};
 pub(crate) use code_splitting::fetched_with;
+pub use file_cache::{forget_file, has_kept_file, keep_file, kept_file};
 pub use import::{ImportSource, RunSlot, early_file, import, take_early_file};
-pub use kept_file::{forget_file, has_kept_file, keep_file, kept_file};
-pub use lifecycle::{Leaving, cannot_answer, is_outdated, reload};
+pub use lifecycle::{PageHideListener, is_outdated, reject_host_call, reload};
 pub use lock::{Locked, TabLock, lock};
 pub use page_session::{
-    Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun, anew,
-    delete_run, fast_forward, last_here, open, runs,
+    Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun, delete_run,
+    fast_forward, last_run_of_tab, open, replace_run, runs,
 };
 pub use preferences::{preference, set_preference};
-pub use run_notes::{moment, note_use, run_note, set_run_note, used_last};
-pub use wait::{drawn, pause};
+pub use run_metadata::{format_date_time, last_used, record_use, run_note, set_run_note};
+pub use wait::{wait_for_paint, yield_now};
 pub use web_storage::{Area, WebStorage};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    PageHideListener as Leaving, format_date_time as moment, last_run_of_tab as last_here,
+    last_used as used_last, record_use as note_use, reject_host_call as cannot_answer, replace_run as anew,
+    wait_for_paint as drawn, yield_now as pause,
+};

@@ -1,4 +1,4 @@
-//! The command line: proposes to the leader, or to another server to see what it answers.
+//! The command line, which proposes a client command to the leader or to a chosen server.
 
 use crate::page::message::Msg;
 use crate::page::widgets::part::{Part, on_enter};
@@ -11,36 +11,37 @@ use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _
 /// The status of the last command.
 #[derive(Clone, PartialEq)]
 pub struct CommandStatus {
-    pub standing: CommandState,
-    pub sentence: AttrValue,
+    pub state: CommandState,
+    pub message: AttrValue,
 }
 
+/// The input field for client commands, with its target selector and status line.
 #[derive(PartialEq)]
 pub struct CommandLine {
     pub servers: u8,
     /// The server that gets the command; `None` for the leader.
     pub target: Option<ServerId>,
-    pub answer: Option<CommandStatus>,
+    pub status: Option<CommandStatus>,
     pub field: NodeRef,
     pub on: Callback<Msg>,
 }
 
 impl Part for CommandLine {
     fn view(&self) -> Html {
-        let CommandLine { servers, target, answer, field, on } = self;
-        let propose = propose(field, on);
+        let CommandLine { servers, target, status, field, on } = self;
+        let propose = propose_callback(field, on);
         // Enter selects the text that was sent, so that the next command replaces it.
-        let (typed, enter) = (field.clone(), propose.clone());
+        let (input, enter) = (field.clone(), propose.clone());
         let enter = Callback::from(move |()| {
             enter.emit(());
-            if let Some(field) = typed.cast::<HtmlInputElement>() {
+            if let Some(field) = input.cast::<HtmlInputElement>() {
                 field.select();
             }
         });
         let choose_target = on.reform(|event: Event| {
             let number =
                 event.target_dyn_into::<HtmlSelectElement>().and_then(|list| list.value().parse().ok());
-            Msg::Target(number.and_then(ServerId::new))
+            Msg::SetTarget(number.and_then(ServerId::new))
         });
         html! {
             <div class="command">
@@ -55,14 +56,15 @@ impl Part for CommandLine {
                 </select>
                 <button class="main" type="button" aria-label={text::propose_to(*target)}
                     onclick={propose.reform(|_: MouseEvent| ())}>{ text::PROPOSE }</button>
-                <output class={answer.as_ref().map_or("answer", class)} for="command" aria-live="polite">
-                    { answer.as_ref().map(|answer| answer.sentence.clone()) }
+                <output class={status.as_ref().map_or("answer", status_class)} for="command" aria-live="polite">
+                    { status.as_ref().map(|status| status.message.clone()) }
                 </output>
             </div>
         }
     }
 }
 
+/// Moves the keyboard focus to the command line.
 pub fn focus() {
     let document = web_sys::window().and_then(|window| window.document());
     let field = document.and_then(|document| document.get_element_by_id("command"));
@@ -71,19 +73,19 @@ pub fn focus() {
     }
 }
 
-fn propose(field: &NodeRef, on: &Callback<Msg>) -> Callback<()> {
+fn propose_callback(field: &NodeRef, on: &Callback<Msg>) -> Callback<()> {
     let (field, on) = (field.clone(), on.clone());
     Callback::from(move |()| {
         let Some(field) = field.cast::<HtmlInputElement>() else { return };
         // An empty field proposes its placeholder.
-        let typed = field.value();
-        let command = if typed.trim().is_empty() { text::COMMAND_HINT.say() } else { typed.trim() };
+        let text = field.value();
+        let command = if text.trim().is_empty() { text::COMMAND_HINT.say() } else { text.trim() };
         on.emit(Msg::Propose(command.into()));
     })
 }
 
-fn class(answer: &CommandStatus) -> &'static str {
-    match answer.standing {
+fn status_class(status: &CommandStatus) -> &'static str {
+    match status.state {
         CommandState::Waiting => "answer waiting",
         CommandState::Done => "answer done",
         CommandState::Failed => "answer failed",

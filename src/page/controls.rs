@@ -1,8 +1,8 @@
 //! The playback controls: play, pause, step, the speed slider, and the clock.
 
-use crate::page::context::Playback;
 use crate::page::message::Msg;
-use crate::page::widgets::buttons::picture_button;
+use crate::page::run_state::Playback;
+use crate::page::widgets::buttons::icon_button;
 use crate::page::widgets::icons;
 use crate::page::widgets::part::{Part, on_event};
 use raftglass_text as text;
@@ -10,7 +10,7 @@ use raftglass_view::shell::speed_slider;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
-/// The clock's text is written by [`motion`](crate::page::stage::motion).
+/// The playback controls. The clock's text is written by [`motion`](crate::page::stage::motion).
 #[derive(PartialEq)]
 pub struct Controls {
     pub playback: Playback,
@@ -27,9 +27,9 @@ impl Part for Controls {
         });
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
-                { time_button("play", playback.playing, on) }
-                { picture_button("step", text::hints::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
-                { picture_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
+                { play_pause_button("play", playback.playing, on) }
+                { icon_button("step", text::hints::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
+                { icon_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
                 <input class="dial" type="range" min="0" max={speed_slider::LAST.to_string()} step="1"
                     value={speed_slider::position_of(playback.speed).to_string()}
                     aria-label={text::SPEED} aria-valuetext={speed.clone()} {oninput} />
@@ -43,8 +43,8 @@ impl Part for Controls {
     }
 }
 
-/// The play/pause button.
-pub fn time_button(class: &'static str, playing: bool, on: &Callback<Msg>) -> Html {
-    let (name, picture) = if playing { (text::PAUSE, icons::PAUSE) } else { (text::PLAY, icons::PLAY) };
-    picture_button(class, name, picture, None, on, Msg::PlayPause)
+/// Renders the play/pause button.
+pub fn play_pause_button(class: &'static str, playing: bool, on: &Callback<Msg>) -> Html {
+    let (name, icon) = if playing { (text::PAUSE, icons::PAUSE) } else { (text::PLAY, icons::PLAY) };
+    icon_button(class, name, icon, None, on, Msg::PlayPause)
 }

@@ -4,7 +4,7 @@ use raftglass_embed::{Dock, Layout};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 
-/// The sizes that were written last.
+/// The dock sizes that were last written to the DOM.
 #[derive(Default)]
 pub struct DockSizes(Option<[Option<u16>; Dock::ALL.len()]>);
 
@@ -18,7 +18,7 @@ impl DockSizes {
     }
 }
 
-/// `size` is in CSS pixels; `None` for the style sheet's default.
+/// Sets a dock's size in CSS pixels; `None` restores the style sheet's default.
 pub fn set(page: &Element, dock: Dock, size: Option<u16>) {
     let Some(page) = page.dyn_ref::<HtmlElement>() else { return };
     let (name, sized) = match dock {

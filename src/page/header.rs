@@ -1,9 +1,9 @@
 //! The page's header: title, leader, save status, and the toolbar.
 
-use super::controls::time_button;
+use super::controls::play_pause_button;
 use super::languages;
 use crate::page::message::{Dialog, Msg};
-use crate::page::widgets::buttons::{Button, picture_button};
+use crate::page::widgets::buttons::{Button, icon_button};
 use crate::page::widgets::icons;
 use crate::page::widgets::part::Part;
 use raftglass_text::first_minute::SKIP;
@@ -14,17 +14,17 @@ use yew::{AttrValue, Callback, Html, html};
 #[derive(PartialEq)]
 pub struct Header {
     pub leadership: Leadership,
-    /// The tooltip of the badge for a cluster whose rules differ from Raft.
+    /// The tooltip of the badge for a cluster whose rules differ from Raft; `None` hides the badge.
     pub modified: Option<AttrValue>,
     /// The save status, in a few words.
-    pub keeping: Label,
+    pub save_status: Label,
     pub dark: bool,
-    /// `Some(playing)` during the introduction.
+    /// Whether the run is playing during the introduction; `None` outside of the introduction.
     pub introduction: Option<bool>,
     /// Whether the page is in another page's iframe.
     pub embedded: bool,
     /// The URL of the full page, for an iframe.
-    pub whole: Option<AttrValue>,
+    pub full_page_url: Option<AttrValue>,
     pub on: Callback<Msg>,
 }
 
@@ -36,28 +36,28 @@ impl Part for Header {
             <header class="head">
                 <h1>{ text::NAME }</h1>
                 if let Some(playing) = self.introduction {
-                    { time_button("quiet bare", playing, on) }
+                    { play_pause_button("quiet bare", playing, on) }
                     { Button::new(SKIP, Msg::EndIntroduction).view(on) }
                 } else {
                     <div class="leads" title={self.leadership.name()}>{ self.leadership.name() }</div>
                     if let Some(modified) = &self.modified {
                         <div class="modified" title={modified}>{ text::NOT_RAFT }</div>
                     }
-                    <div class={if self.keeping == text::SAVED_RUN { "keeping saved" } else { "keeping" }}>{ self.keeping }</div>
-                    if let Some(whole) = &self.whole {
-                        <a class="whole" href={whole} target="_blank" rel="noopener">{ text::OPEN_FULL }</a>
+                    <div class={if self.save_status == text::SAVED_RUN { "keeping saved" } else { "keeping" }}>{ self.save_status }</div>
+                    if let Some(full_page_url) = &self.full_page_url {
+                        <a class="whole" href={full_page_url} target="_blank" rel="noopener">{ text::OPEN_FULL }</a>
                     }
                     if !self.embedded {
-                        { picture_button("quiet", text::lessons::LEARN, icons::LEARN, Some(text::lessons::LEARN), on, open(Dialog::Learn)) }
+                        { icon_button("quiet", text::lessons::LEARN, icons::LEARN, Some(text::lessons::LEARN), on, open(Dialog::Learn)) }
                     }
-                    { picture_button("quiet", text::NEW_RUN, icons::NEW_RUN, Some(text::NEW_RUN), on, open(Dialog::NewRun)) }
-                    { picture_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
-                    { picture_button("quiet bare", text::palette::PALETTE, icons::PALETTE, None, on, open(Dialog::Palette)) }
+                    { icon_button("quiet", text::NEW_RUN, icons::NEW_RUN, Some(text::NEW_RUN), on, open(Dialog::NewRun)) }
+                    { icon_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
+                    { icon_button("quiet bare", text::palette::PALETTE, icons::PALETTE, None, on, open(Dialog::Palette)) }
                 }
                 { languages::menu(on) }
-                { picture_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
+                { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
                 if self.introduction.is_none() {
-                    { picture_button("quiet bare", text::KEYS, icons::KEYS, None, on, open(Dialog::Help)) }
+                    { icon_button("quiet bare", text::KEYS, icons::KEYS, None, on, open(Dialog::Help)) }
                 }
             </header>
         }

@@ -9,24 +9,25 @@ use raftglass_text::{self as text, Catalogue, Language};
 use web_sys::{Element, HtmlSelectElement};
 use yew::{Callback, Event, Html, TargetCast as _, html};
 
-/// `visit.js` reads it, too.
+/// The name of the language preference, which `visit.js` also reads.
 const PREFERENCE_KEY: &str = "language";
 
-/// The language to start with.
-pub fn wanted() -> Language {
+/// Returns the user's first preferred language that the page supports, or English.
+pub fn preferred() -> Language {
     let tags = root().and_then(|root| root.get_attribute("data-languages")).unwrap_or_default();
     tags.split(' ').find_map(Language::of_tag).unwrap_or_default()
 }
 
-/// Switches to the language of this catalogue; to English without one.
-pub fn say(catalogue: Option<Catalogue>) {
+/// Switches the page to the language of this catalogue, or to English for `None`.
+pub fn activate(catalogue: Option<Catalogue>) {
     text::set_language(catalogue);
     if let Some(root) = root() {
         root.set_attribute("lang", text::language().tag()).ok();
     }
 }
 
-pub fn remember(language: Language) {
+/// Stores the user's choice of language.
+pub fn save_preference(language: Language) {
     browser::set_preference(PREFERENCE_KEY, language.tag());
 }
 
@@ -34,16 +35,16 @@ fn root() -> Option<Element> {
     web_sys::window()?.document()?.document_element()
 }
 
-/// The menu of languages, by their own names.
+/// Renders the language menu, which lists each language by its native name.
 pub fn menu(on: &Callback<Msg>) -> Html {
-    let now = text::language();
+    let current = text::language();
     let on = on.clone();
     let choose = move |event: Event| {
         let Some(menu) = event.target_dyn_into::<HtmlSelectElement>() else { return };
         let chosen = Language::of_tag(&menu.value());
-        // The fetch of its catalogue may fail.
-        menu.set_value(now.tag());
-        // The next key is meant for the cluster.
+        // Show the current language until the new catalogue has arrived, since the fetch may fail.
+        menu.set_value(current.tag());
+        // Let the next key act as a shortcut.
         menu.blur().ok();
         if let Some(language) = chosen {
             on.emit(Msg::Language(language));
@@ -51,7 +52,7 @@ pub fn menu(on: &Callback<Msg>) -> Html {
     };
     // An option that the user has picked ignores `selected`, so the key replaces it with a new element.
     let option = |language: Language| {
-        let (tag, selected) = (language.tag(), language == now);
+        let (tag, selected) = (language.tag(), language == current);
         html! { <option key={format!("{tag} {selected}")} value={tag} lang={tag} {selected}>{ language.own_name() }</option> }
     };
     html! {
@@ -62,14 +63,15 @@ pub fn menu(on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Puts each language's catalogue into a wasm chunk of its own.
+/// Defines `fetch`, and puts each language's catalogue into its own WebAssembly chunk.
 macro_rules! fetched_apart {
     ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
         $(
             browser::fetched_with!($module, $module() -> Catalogue { text::$module::catalogue() });
         )+
 
-        /// The argument for [`say`]; `None` if the fetch has failed.
+        /// Fetches a language's catalogue for [`activate`]. Returns `Some(None)` for English, and `None` if
+        /// the fetch fails.
         pub async fn fetch(language: Language) -> Option<Option<Catalogue>> {
             match language {
                 Language::English => Some(None),

@@ -1,20 +1,21 @@
-//! The parts of the page's program that are loaded lazily:
+//! The WebAssembly chunks of the page, and the functions that load them lazily.
 //!
-//! | part | what is in it | when it is loaded |
+//! | chunk | contents | loaded |
 //! |---|---|---|
-//! | the program | the run that is open, with its past and its safety checks; what shows an election | at once |
-//! | `later` | panels, dialogs, scripts and lessons, links and files, the page around this one | when the first picture is drawn, or when it is asked for |
-//! | `trace` | what reads and shows traces of other Rafts | with the first of them |
+//! | main program | the open run with its history and safety checks; the views that show an election | at once |
+//! | `later` | panels, dialogs, scripts and lessons, links and files, the host page's interface | after the first paint, or on demand |
+//! | `trace` | the parser and viewer for traces of other Rafts | with the first trace |
 //! | `write` | *Write Raft* and the lab's tests | when its dialog opens |
-//! | a language each | the sentences of another language than English | when it is chosen |
+//! | one per language | the catalogue of a language other than English | when the language is chosen |
 //!
-//! What is reached only through [`load`], or through a function below that is marked as fetched, lies in `later`:
-//! `tools/split.mjs` cuts there. Until it is loaded, [`Loading`](super::loading::Loading) stands in its place.
+//! Code that is reachable only through a `fetched_with!` function below belongs to that function's chunk;
+//! `tools/split.mjs` splits the program there. Until `later` is loaded, [`Loading`](super::loading::Loading)
+//! shows a placeholder.
 
-use super::arrivals::{inbox, traces};
 use super::dialogs::{self, DialogProps};
 use super::empty_state::EmptyState;
-use super::runs::{self, SavedRun};
+use super::imports::{inbox, traces};
+use super::saved_runs::{self, SavedRun};
 use super::tools::{Tools, closed, toolbox};
 use super::{opening, style_sheet, write_raft};
 use crate::page::browser::{self, ImportSource};
@@ -36,20 +37,22 @@ use yew::{Callback, Html};
 
 type MakeTools = fn(&mut PanelContext, Option<Script>, Option<Rc<ScriptStart>>) -> Box<dyn Tools>;
 
-/// What the part `later` makes and draws.
+/// The entry points of the lazily loaded chunk `later`.
 #[derive(Clone, Copy)]
 pub struct Views {
-    /// The tools of a run that is open: see [`toolbox::tools`].
+    /// Creates the tools of an open run; see [`toolbox::tools`].
     pub tools: MakeTools,
-    /// The inside of a dialog.
+    /// Renders the contents of a dialog.
     pub dialog: fn(Dialog, &DialogProps) -> Html,
-    /// The runs that this browser keeps; the argument is the one that is open.
-    pub stored: fn(Option<&RunId>) -> Rc<[SavedRun]>,
-    /// Why no run is open, unless one is being opened. The page in whose frame this one stands is told.
+    /// Lists the runs that are saved in this browser, given the ID of the open one.
+    pub saved_runs: fn(Option<&RunId>) -> Rc<[SavedRun]>,
+    /// Reports to the host page why no run is open, and returns that error; `None` while a run is being
+    /// opened.
     pub closed: fn(&EmptyState, &Callback<Msg>) -> Option<ScriptProblem>,
 }
 
-const VIEWS: Views = Views { tools: toolbox::tools, dialog: dialogs::dialog, stored: runs::stored, closed };
+const VIEWS: Views =
+    Views { tools: toolbox::create_tools, dialog: dialogs::dialog, saved_runs: saved_runs::list, closed };
 
 browser::fetched_with!(later, fetch_views() -> Views { VIEWS });
 browser::fetched_with!(later, fetch_search() -> () { worker::serve() });
@@ -65,21 +68,21 @@ thread_local! {
     static LOADED: Cell<Option<Views>> = const { Cell::new(None) };
 }
 
-/// The views, once they are loaded.
+/// Returns the views if they have been loaded.
 pub fn views() -> Option<Views> {
     LOADED.get()
 }
 
-/// Loads the views, with their style sheets; `None` if they do not come.
+/// Loads the views and their style sheets. Returns `None` if the views cannot be fetched.
 pub async fn load(on: &Callback<Msg>) -> Option<Views> {
     if let Some(loaded) = views() {
         return Some(loaded);
     }
     let Some(fetched) = fetch_views().await.ok() else {
-        opening::find_out_why(on).await;
+        opening::check_outdated(on).await;
         return None;
     };
-    // Without them everything works, and looks plain.
+    // A missing style sheet is not an error: the views still work, unstyled.
     style_sheet::fetch(&[
         "later.css",
         "palette.css",
@@ -94,21 +97,22 @@ pub async fn load(on: &Callback<Msg>) -> Option<Views> {
     Some(fetched)
 }
 
-/// Does what a worker of the browser is for: it tests a student's program, or searches for runs that break.
-pub async fn work() {
-    // The page hears nothing of a worker that cannot begin: it searches by itself.
-    match write_raft::is_tested_here() {
+/// Runs a Web Worker's job: either testing a student's program, or searching for runs that violate a safety
+/// property.
+pub async fn run_worker() {
+    // A search worker that fails to load sends nothing, and the page then searches on its own thread.
+    match write_raft::is_test_worker() {
         true => match fetch_tests().await {
             Ok(tests) => tests.await,
-            // What is no news says that.
+            // The page treats a message that it cannot decode as `TestProgress::NotLoaded`.
             Err(_) => browser::worker::tell_page(&JsValue::NULL),
         },
         false => _ = fetch_search().await,
     }
 }
 
-/// Reads the script or the exam question that the address names.
-pub fn addressed(options: Options, on: Callback<Msg>) -> Fetching {
+/// Loads the script or the exam question that the URL names.
+pub fn load_url_script(options: Options, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         match (load(&on).await, read_address(options).await) {
             (Some(_), Ok(reading)) => reading.await,
@@ -121,8 +125,8 @@ pub fn addressed(options: Options, on: Callback<Msg>) -> Fetching {
 pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         if views().is_none() {
-            let doing = if let ImportSource::File(_) = source { text::ARRIVING_FILE } else { text::ARRIVING };
-            on.emit(Msg::Progress(ticket.clone(), doing, (0, 0)));
+            let label = if let ImportSource::File(_) = source { text::ARRIVING_FILE } else { text::ARRIVING };
+            on.emit(Msg::Progress(ticket.clone(), label, (0, 0)));
         }
         match (load(&on).await, open_import(source, ticket, on).await) {
             (Some(_), Ok(opening)) => opening.await,
@@ -131,14 +135,14 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
     })
 }
 
-/// Loads what reads and shows traces, with its style sheet; `None` if it does not come.
+/// Loads the trace parser and viewer with their style sheet. Returns `None` if the fetch fails.
 pub async fn load_traces() -> Option<traces::TraceReader> {
     let read = fetch_trace().await.ok()?;
     style_sheet::fetch(&["trace.css"]).await;
     Some(read)
 }
 
-/// Loads *Write Raft*; `None` if it does not come.
+/// Loads *Write Raft* with its style sheet. Returns `None` if the fetch fails.
 pub async fn load_write_raft() -> Option<write_raft::Draw> {
     style_sheet::fetch(&["write/write.css"]).await;
     fetch_write_raft().await.ok()

@@ -6,31 +6,36 @@ use crate::page::widgets::dialog::dialog_header;
 use raftglass_text::{self as text, Label, lessons, palette, write_raft};
 use yew::{Callback, Html, html};
 
+/// The loading state of the lazily loaded views.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Loading {
-    /// Not requested yet.
+    /// The views have not been requested yet.
     #[default]
-    Waits,
+    NotRequested,
     Fetching,
-    Missing {
+    /// The views could not be fetched.
+    Failed {
         /// Whether the cause is a newer version on the web server.
         outdated: bool,
     },
 }
 
 impl Loading {
+    /// Renders a progress bar, or the error with a retry button.
     pub fn view(self, on: &Callback<Msg>) -> Html {
-        let Loading::Missing { outdated } = self else { return progress(text::FETCHING, (0, 0)) };
-        let why = if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED };
-        html! { <><p role="alert">{ why }</p>{ try_again(outdated, Msg::LoadViews, on) }</> }
+        let Loading::Failed { outdated } = self else { return progress_bar(text::FETCHING, (0, 0)) };
+        let reason = if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED };
+        html! { <><p role="alert">{ reason }</p>{ retry_button(outdated, Msg::LoadViews, on) }</> }
     }
 
+    /// Renders the placeholder for a panel.
     pub fn panel(self, on: &Callback<Msg>) -> Html {
         html! { <div class="panel hint">{ self.view(on) }</div> }
     }
 
-    pub fn dialog(self, which: Dialog, on: &Callback<Msg>) -> Html {
-        let title = match which {
+    /// Renders the placeholder for a dialog, with its title.
+    pub fn dialog(self, kind: Dialog, on: &Callback<Msg>) -> Html {
+        let title = match kind {
             Dialog::Learn => lessons::LEARN,
             Dialog::NewRun => text::NEW_RUN,
             Dialog::Share => text::SHARE_TITLE,
@@ -49,14 +54,15 @@ impl Loading {
     }
 }
 
-/// A progress bar; indeterminate if `all` is 0.
-pub fn progress(doing: Label, (done, all): (u64, u64)) -> Html {
-    let (max, value) = if all > 0 { (Some(all.to_string()), Some(done.to_string())) } else { (None, None) };
-    html! { <><p role="status">{ doing }</p><progress {max} {value} aria-label={doing}></progress></> }
+/// Renders a progress bar, which is indeterminate if `total` is 0.
+pub fn progress_bar(label: Label, (done, total): (u64, u64)) -> Html {
+    let (max, value) =
+        if total > 0 { (Some(total.to_string()), Some(done.to_string())) } else { (None, None) };
+    html! { <><p role="status">{ label }</p><progress {max} {value} aria-label={label}></progress></> }
 }
 
-/// The retry button. An outdated page has to be reloaded instead.
-pub fn try_again(outdated: bool, again: Msg, on: &Callback<Msg>) -> Html {
-    let (word, msg) = if outdated { (text::RELOAD, Msg::Reload) } else { (text::TRY_AGAIN, again) };
-    html! { <p class="choices">{ Button { class: "main", ..Button::new(word, msg) }.view(on) }</p> }
+/// Renders the retry button. For an outdated page, the button reloads the page instead.
+pub fn retry_button(outdated: bool, retry: Msg, on: &Callback<Msg>) -> Html {
+    let (label, msg) = if outdated { (text::RELOAD, Msg::Reload) } else { (text::TRY_AGAIN, retry) };
+    html! { <p class="choices">{ Button { class: "main", ..Button::new(label, msg) }.view(on) }</p> }
 }

@@ -1,6 +1,6 @@
 //! The messages that components send to the app: [`Msg`] for the run and the page, [`ToolMsg`] for a panel or a tool.
 
-pub mod arrivals;
+pub mod imports;
 pub mod learning;
 pub mod order;
 pub mod panels;
@@ -18,7 +18,7 @@ use raftglass_view::kit::keys::Command;
 use std::rc::Rc;
 use yew::AttrValue;
 
-use arrivals::{ArrivalMsg, TraceMsg};
+use imports::{ImportMsg, TraceMsg};
 use learning::{LearnMsg, TaskMsg};
 use order::{Order, Ticket};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
@@ -27,72 +27,80 @@ use tools::{
     EmbedMsg, FileMsg, FirstThingsMsg, HostMsg, MenuMsg, PaletteMsg, PictureMsg, PresenterMsg, ShareMsg,
 };
 
+/// A message from a component to the app, for the page or for the open run.
 #[derive(Clone, Debug)]
 pub enum Msg {
-    /// An animation frame, with the milliseconds since the last one.
+    /// An animation frame has started, with the milliseconds since the last one.
     Frame(f64),
     /// The next slice of the timeline's replay is due, in a paused run.
     Replay,
+    /// Applies an action to the simulated cluster.
     Act(Action),
     ActAll(Rc<[Action]>),
-    /// A client's command goes to the chosen target.
+    /// Proposes a client command to the selected target.
     Propose(String),
-    /// The target of commands: a server, or the leader.
-    Target(Option<ServerId>),
+    /// Sets the server that receives commands; `None` for the leader.
+    SetTarget(Option<ServerId>),
     /// Targets this server, and focuses the command line.
-    TypeFor(ServerId),
+    FocusCommandLine(ServerId),
     PlayPause,
     /// Steps to the next event.
     Step,
     /// Steps to the next narrated event.
     StepToNarration,
-    /// Toggles the rule behind the narrated decision.
-    Why,
+    /// Shows or hides the rule behind the narrated decision.
+    ToggleWhy,
     Speed(Speed),
     Select(Selection),
-    /// The hovered log entry.
+    /// Sets the log entry under the pointer.
     Hover(Option<(ServerId, Index)>),
-    Show(Panel),
-    Arrange(Layout),
+    /// Brings a panel to the front of its dock.
+    ShowPanel(Panel),
+    /// Sets the layout of the panels.
+    SetLayout(Layout),
     Tool(Rc<ToolMsg>),
-    Arrival(Rc<ArrivalMsg>),
+    Import(Rc<ImportMsg>),
     Trace(TraceMsg),
     /// Loads the lazy views now.
     LoadViews,
+    /// Opens a dialog; `None` closes it.
     Dialog(Option<Dialog>),
-    /// The browser has closed a dialog. A key for the next one may have come first.
+    /// The browser has closed a dialog. A shortcut may have opened the next one in the meantime.
     DialogClosed,
+    /// Opens a run, cancelling any pending order.
     Open(Box<Order>),
-    /// The progress of an order: label, done and total.
+    /// Reports the progress of opening a run: a label, and the work done and in total.
     Progress(Ticket, Label, (u64, u64)),
     Language(Language),
-    /// `None` toggles between light and dark.
+    /// Sets the theme; `None` toggles between light and dark.
     Theme(Option<Theme>),
-    /// *Next* in the introduction.
+    /// *Next* was pressed in the introduction.
     IntroductionNext,
-    /// *Back* in the introduction.
+    /// *Back* was pressed in the introduction.
     IntroductionBack,
-    /// The answer to the introduction's question: whether the command is lost.
+    /// The reader has answered the introduction's question: `true` for "the command is lost".
     IntroductionAnswer(bool),
     EndIntroduction,
     DeleteRuns(Vec<RunId>),
-    /// Whether all runs were deleted.
-    Deleted(bool),
+    /// Deleting saved runs has finished: `true` if all were deleted.
+    RunsDeleted(bool),
     /// The page is being unloaded.
     Unload,
     /// The web server has a newer version of the page.
     Outdated,
     /// Reloads the page, and keeps its run.
     Reload,
+    /// Shows a notice at the top of the page.
     Notice(String),
-    Dismiss(AttrValue),
-    /// A keyboard shortcut.
+    /// Removes the notice with this text.
+    DismissNotice(AttrValue),
+    /// A keyboard shortcut was pressed.
     Key(Command),
-    /// A shortcut's command from a button, menu or palette.
+    /// Runs a shortcut's command from a button, a menu or the palette.
     Command(Command),
-    /// Turns the keyboard shortcuts on or off.
-    KeysOn(bool),
-    /// The stage's size in CSS pixels.
+    /// Enables or disables single-key shortcuts.
+    EnableShortcuts(bool),
+    /// The stage was resized to this width and height, in CSS pixels.
     StageSize(f64, f64),
 }
 
@@ -134,9 +142,9 @@ tool_messages! {
     Share(ShareMsg),
 }
 
-impl From<ArrivalMsg> for Msg {
-    fn from(msg: ArrivalMsg) -> Msg {
-        Msg::Arrival(Rc::new(msg))
+impl From<ImportMsg> for Msg {
+    fn from(msg: ImportMsg) -> Msg {
+        Msg::Import(Rc::new(msg))
     }
 }
 
@@ -146,14 +154,14 @@ impl From<TraceMsg> for Msg {
     }
 }
 
-/// What the inspector shows.
+/// The selected server, message, link or log entry, which the inspector shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Selection {
     #[default]
     Nothing,
     Server(ServerId),
     Message(MessageId),
-    /// A link, its end with the lower number first.
+    /// A link between two servers, with the lower ID first.
     Link(ServerId, ServerId),
     /// An entry of a server's log.
     Entry(ServerId, Index),
@@ -168,14 +176,15 @@ impl Selection {
     }
 }
 
+/// A modal dialog of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dialog {
     /// The keyboard shortcuts.
     Help,
     NewRun,
-    /// Links and files that hold the run.
+    /// Sharing the run as a link or file.
     Share,
-    /// A part of the run as a moving picture.
+    /// Exporting a part of the run as an animated image.
     Picture,
     /// The fallback for a download that may be blocked.
     File,
@@ -184,15 +193,16 @@ pub enum Dialog {
     Panels,
     Palette,
     Learn,
-    /// How to debug a Raft of one's own.
+    /// Instructions for debugging the user's own Raft implementation.
     Debug,
-    /// An editor for a Raft of one's own, with tests.
+    /// An editor with tests, for writing a Raft implementation.
     WriteRaft,
 }
 
+/// A user-facing error from loading a script or opening a run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ScriptProblem {
-    /// Its line and column, from 1 on.
-    pub place: Option<(usize, usize)>,
-    pub sentence: String,
+    /// The line and column of the error in the script, starting at 1.
+    pub position: Option<(usize, usize)>,
+    pub message: String,
 }

@@ -1,7 +1,7 @@
 //! Dismissible notifications at the top of the page, such as problems with the URL or the storage.
 
 use crate::page::message::Msg;
-use crate::page::widgets::buttons::{Button, picture_button};
+use crate::page::widgets::buttons::{Button, icon_button};
 use crate::page::widgets::icons;
 use crate::page::widgets::part::Part;
 use raftglass_text as text;
@@ -16,16 +16,16 @@ pub struct Notices {
 
 impl Part for Notices {
     fn view(&self) -> Html {
-        let notice = |sentence: &AttrValue| {
+        let notice = |message: &AttrValue| {
             html! {
                 <p class="notice" role="alert">
-                    <span>{ sentence }</span>
-                    if *sentence == text::OUTDATED.say() {
+                    <span>{ message }</span>
+                    if *message == text::OUTDATED.say() {
                         { Button::new(text::RELOAD, Msg::Reload).view(&self.on) }
-                    } else if *sentence == text::LATER_NOT_FETCHED.say() {
+                    } else if *message == text::LATER_NOT_FETCHED.say() {
                         { Button::new(text::TRY_AGAIN, Msg::LoadViews).view(&self.on) }
                     }
-                    { picture_button("quiet bare", text::DISMISS, icons::CLOSE, None, &self.on, Msg::Dismiss(sentence.clone())) }
+                    { icon_button("quiet bare", text::DISMISS, icons::CLOSE, None, &self.on, Msg::DismissNotice(message.clone())) }
                 </p>
             }
         };

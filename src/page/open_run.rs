@@ -1,10 +1,10 @@
 //! The open run with its view state: playback, selection, layout, timeline and tools.
 
-mod actions;
 mod frame;
 mod introduction;
 mod last_command;
 mod layout;
+mod update;
 
 use super::dock_sizes::DockSizes;
 use super::lazy::Views;
@@ -12,16 +12,16 @@ use super::opening;
 use super::snapshot::Snapshot;
 use super::tools::{RunEvent, Slot, Tools, restore_shared_view};
 use crate::page::browser::PageSession;
-use crate::page::context::{Playback, RunState};
 use crate::page::dom::measure::SizeObserver;
 use crate::page::message::script_start::ScriptStart;
 use crate::page::message::{Msg, Selection};
 use crate::page::panels::panel::PanelContext;
+use crate::page::run_state::{Playback, RunState};
 use crate::page::safety_stop::SafetyStop;
 use crate::page::stage::motion::Painter;
 use crate::page::timeline::Timeline;
 use introduction::Introduction;
-pub use introduction::again as introduction;
+pub use introduction::restart_msg as introduction;
 use last_command::LastCommand;
 use raftglass_embed::{Layout, Speed};
 use raftglass_raft::{Index, ServerId};
@@ -34,44 +34,46 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef};
 
+/// The open run with its view state: playback, selection, layout, timeline and tools.
 pub struct OpenRun {
     session: PageSession,
     pub playback: Playback,
     introduction: Option<Introduction>,
-    /// Whether an introduction has ended: the panels fade in then.
+    /// Whether an introduction has ended, after which the panels fade in.
     introduced: bool,
-    keeping: Persistence,
+    /// The last known save status, for detecting when saving stops.
+    save_status: Persistence,
     painter: Option<Painter>,
     snapshot: Snapshot,
     narrator: Narrator,
-    /// Real milliseconds since the panels were refreshed.
-    panels_age: f64,
+    /// Real time since the panels were refreshed, in milliseconds.
+    panels_age_ms: f64,
     ring: Rc<Ring>,
     /// The CSS transform that scales messages.
     scale: String,
     selection: Selection,
-    /// The answer to *Why?*, while it is open.
-    reason: Option<Reason>,
+    /// The open answer to *Why?*, if any.
+    reason: Option<ShownReason>,
     /// The hovered log entry.
     hovered: Option<(ServerId, Index)>,
-    /// Whom commands go to; `None` for the leader.
+    /// The server that receives commands; `None` for the leader.
     target: Option<ServerId>,
     last_command: LastCommand,
     timeline: Timeline,
     safety: SafetyStop,
-    /// The script that has made a run which was shared, until the tools have it.
-    made_by: Option<Script>,
-    /// `None` until the views are loaded.
+    /// The script that produced a shared run, held until the tools are created.
+    source_script: Option<Script>,
+    /// The lazily loaded panels and tools; `None` until the views are loaded.
     tools: Option<Box<dyn Tools>>,
     pub layout: Layout,
-    sizes: DockSizes,
+    dock_sizes: DockSizes,
     /// Whether the resize handles have to measure the docks again.
     docks_changed: bool,
     stage: NodeRef,
     size_observer: Option<SizeObserver>,
     /// The command line's input.
-    field: NodeRef,
-    /// Shared with the callback of [`while_open`].
+    command_field: NodeRef,
+    /// Whether the run is still open; shared with the callback of [`while_open`].
     open: Rc<Cell<bool>>,
     on: Callback<Msg>,
 }
@@ -82,7 +84,8 @@ impl Drop for OpenRun {
     }
 }
 
-/// A callback that drops messages once the run is closed: a late one would reach the next run. Notices still pass.
+/// Wraps a callback so that it drops messages once the run is closed, since a late one would reach the next
+/// run. Notices are still forwarded.
 fn while_open(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
     let open = open.clone();
     Callback::from(move |msg| {
@@ -92,15 +95,15 @@ fn while_open(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
     })
 }
 
-/// The decision whose rule is shown.
-struct Reason {
-    /// The event's number.
+/// The decision whose rule is shown after *Why?* was pressed.
+struct ShownReason {
+    /// The number of the decision's event.
     number: u64,
     /// Whether the run was playing before *Why?* paused it.
-    played: bool,
+    was_playing: bool,
 }
 
-impl Reason {
+impl ShownReason {
     fn is_about(&self, event: Option<&Happening>) -> bool {
         event.is_some_and(|event| event.number == self.number)
     }
@@ -114,16 +117,16 @@ impl OpenRun {
         mut layout: Layout,
         on: Callback<Msg>,
     ) -> OpenRun {
-        // One that was shared begins where it was.
+        // A shared run starts at the position at which it was shared.
         if playing && !matches!(session.open_result(), OpenResult::Shared(_)) {
-            opening::skip_the_wait(&mut session, opening::LEAD);
+            opening::skip_idle_time(&mut session, opening::LEAD_TIME);
             session.flush();
         }
         let open = Rc::new(Cell::new(true));
         let on = while_open(&open, on);
         let (mut playback, mut selection) = (Playback { playing, speed }, Selection::Nothing);
         let mut arrival = session.take_import_metadata();
-        let made_by = arrival.as_mut().and_then(|arrival| arrival.script.take());
+        let source_script = arrival.as_mut().and_then(|arrival| arrival.script.take());
         let mut run = RunState {
             session: &mut session,
             playback: &mut playback,
@@ -136,14 +139,14 @@ impl OpenRun {
         let timeline = Timeline::new(&mut run, arrival);
         let mut run = OpenRun {
             snapshot: Snapshot::new(session.world()),
-            keeping: session.persistence(),
+            save_status: session.persistence(),
             session,
             playback,
             introduction: None,
             introduced: false,
             painter: None,
             narrator: Narrator::default(),
-            panels_age: f64::INFINITY,
+            panels_age_ms: f64::INFINITY,
             ring: Rc::default(),
             scale: String::new(),
             selection,
@@ -153,14 +156,14 @@ impl OpenRun {
             last_command: LastCommand::Nothing,
             timeline,
             safety: SafetyStop::default(),
-            made_by,
+            source_script,
             tools: None,
             layout,
-            sizes: DockSizes::default(),
+            dock_sizes: DockSizes::default(),
             docks_changed: true,
             stage: NodeRef::default(),
             size_observer: None,
-            field: NodeRef::default(),
+            command_field: NodeRef::default(),
             open,
             on,
         };
@@ -168,31 +171,33 @@ impl OpenRun {
         run
     }
 
+    /// Returns the notices about how the run was opened and whether it is saved.
     pub fn opening_notices(&self) -> impl Iterator<Item = String> {
-        opening::notices(&self.session).into_iter().chain(opening::keeping_notice(&self.keeping))
+        opening::notices(&self.session).into_iter().chain(opening::unsaved_notice(&self.save_status))
     }
 
-    /// Creates the tools, with the script that was ordered. A second call does nothing.
-    pub fn set_tools(&mut self, views: Views, ordered: Option<Rc<ScriptStart>>) {
+    /// Creates the tools, and starts the `requested` script. A second call does nothing.
+    pub fn set_tools(&mut self, views: Views, requested: Option<Rc<ScriptStart>>) {
         if self.tools.is_some() {
             return;
         }
-        let made_by = self.made_by.take();
-        self.tools = Some(self.with(|context, _| (views.tools)(context, made_by, ordered)));
+        let source_script = self.source_script.take();
+        self.tools = Some(self.with_context(|context, _| (views.tools)(context, source_script, requested)));
         self.docks_changed = true;
         self.refresh_now();
     }
 
+    /// Rebuilds all cached text after the language has changed.
     pub fn retranslate(&mut self) {
         self.snapshot.invalidate();
-        // It holds the messages' labels.
+        // The painter caches the messages' labels.
         self.painter = None;
         self.notify(RunEvent::LanguageChanged);
         self.refresh_now();
     }
 
     /// Calls `act` with the run's context and a function that notifies the tools.
-    fn with<T>(
+    fn with_context<T>(
         &mut self,
         act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> bool) -> T,
     ) -> T {
@@ -202,45 +207,47 @@ impl OpenRun {
             tools.as_mut().is_some_and(|tools| tools.handle(context, event))
         });
         if run.jumped {
-            self.jumped();
+            self.reset_after_jump();
         }
         result
     }
 
-    /// Resets what assumes that time moves forward, after a seek or an undo.
-    fn jumped(&mut self) {
+    /// Resets the state that assumes that time moves forward, after a seek or an undo.
+    fn reset_after_jump(&mut self) {
         self.snapshot = Snapshot::new(self.session.world());
         self.narrator = Narrator::default();
         self.refresh_now();
     }
 
+    /// Sends an event to the tools and returns their result, or `false` if they are not loaded.
     pub fn notify(&mut self, event: RunEvent) -> bool {
-        self.with(|context, notify| notify(context, event))
+        self.with_context(|context, notify| notify(context, event))
     }
 
+    /// Renders the tools' content for a slot of the page, or nothing if they are not loaded.
     pub fn slot(&self, slot: Slot) -> Html {
         self.tools.as_ref().map(|tools| tools.view(slot, &self.on)).unwrap_or_default()
     }
 
-    pub fn servers(&self) -> u8 {
+    pub fn server_count(&self) -> u8 {
         self.world().setup().servers
     }
 
-    /// The world's digest while time stands still, to hold the run against its replay. It costs as much as the world is
-    /// large: only who drives the browser by a program gets it.
+    /// Returns the simulated cluster's digest while the run is paused, for tests that compare the run with
+    /// its replay. The cost grows with the cluster's state, so it is computed only under WebDriver.
     pub fn digest(&self) -> Option<String> {
-        let wanted = self.tools.is_some() && !self.playback.playing && driven();
-        wanted.then(|| self.world().digest().to_string())
+        let is_needed = self.tools.is_some() && !self.playback.playing && is_automated();
+        is_needed.then(|| self.world().digest().to_string())
     }
 
-    /// The answer to *Why?*, as long as the run is paused at its event.
-    fn reason(&self) -> Option<&Reason> {
-        let still = !self.playback.playing;
-        self.reason.as_ref().filter(|reason| still && reason.is_about(self.narrator.current()))
+    /// Returns the open answer to *Why?*, as long as the run is paused at its event.
+    fn reason(&self) -> Option<&ShownReason> {
+        let paused = !self.playback.playing;
+        self.reason.as_ref().filter(|reason| paused && reason.is_about(self.narrator.current()))
     }
 
-    /// Its name in the browser's storage; `None` for one in memory.
-    pub fn name(&self) -> Option<&RunId> {
+    /// Returns the run's ID in the browser's storage, or `None` for a run in memory.
+    pub fn id(&self) -> Option<&RunId> {
         self.session.run()
     }
 
@@ -248,15 +255,18 @@ impl OpenRun {
         self.session.world()
     }
 
-    pub fn drawn(&mut self, root: &NodeRef) {
+    /// Updates the DOM after a render: sizes the docks, and paints messages and timers.
+    pub fn after_render(&mut self, root: &NodeRef) {
         self.prepare_painter(root);
         self.size_docks(root);
         self.paint();
     }
 }
 
-/// Whether a program drives the browser, as tests do: what WebDriver asks browsers to say.
-fn driven() -> bool {
+/// Returns whether the browser is controlled by WebDriver, as in tests.
+fn is_automated() -> bool {
     let navigator = web_sys::window().map(|window| window.navigator());
-    navigator.is_some_and(|it| js_sys::Reflect::get(&it, &"webdriver".into()).is_ok_and(|it| it.is_truthy()))
+    navigator.is_some_and(|value| {
+        js_sys::Reflect::get(&value, &"webdriver".into()).is_ok_and(|value| value.is_truthy())
+    })
 }

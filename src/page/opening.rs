@@ -1,4 +1,4 @@
-//! Opening a run: which stored run an address or order means, and the notices about how that went.
+//! Decides which stored run a URL or an order refers to, opens it, and creates the notices about the result.
 
 use crate::page::browser::{
     self, Area, Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun,
@@ -14,94 +14,103 @@ use raftglass_text::{self as text, Label};
 use std::rc::Rc;
 use yew::Callback;
 
-/// The number of servers that the paper's figures have.
-pub const SERVERS: u8 = 5;
+/// The default number of servers, as in the paper's figures.
+pub const DEFAULT_SERVERS: u8 = 5;
 
-/// The largest seed that is drawn: short enough to be read out.
-const SEEDS: u64 = 1_000_000;
+/// Exclusive upper bound for random seeds, so that they are short enough to read aloud.
+const SEED_LIMIT: u64 = 1_000_000;
 
-pub enum Start {
-    /// A run of this browser, or a new one.
+/// The resolved description of the run to open or create.
+pub enum OpenTarget {
+    /// A run that is saved in this browser, or a new one.
     Request(Request),
-    /// A new run in the place of the one that has its name.
-    Anew {
+    /// A new run that replaces the saved run with the same ID.
+    Replace {
         run: RunId,
         area: Area,
         setup: Setup,
-        /// Whether it belongs to an embedded frame, so that a plain visit does not resume it.
-        own: bool,
+        /// Whether the run belongs to an embedded frame, so that a plain visit does not resume it.
+        embedded: bool,
     },
     /// A run that another tab had open.
-    Elsewhere(RunInOtherTab, Access),
-    /// A new run with the disks of one whose record cannot be read.
-    Disks(UnreadableRun),
+    OtherTab(RunInOtherTab, Access),
+    /// A new run that starts with the disks of a run whose record is unreadable.
+    FromDisks(UnreadableRun),
 }
 
-/// What a visit begins with. In another page's frame, where every widget of a site shares one storage, a run without
-/// a name stays in memory.
-pub fn first(options: &Options) -> Start {
-    let setup = Setup::new(options.seed.unwrap_or_else(another_seed), options.servers.unwrap_or(SERVERS));
+/// Returns the run that a visit starts with. An embed without an ID stays in memory, because all embeds of a
+/// site share one storage.
+pub fn for_visit(options: &Options) -> OpenTarget {
+    let setup =
+        Setup::new(options.seed.unwrap_or_else(random_seed), options.servers.unwrap_or(DEFAULT_SERVERS));
     let last = RunChoice::Last { servers: options.servers, seed: options.seed };
-    Start::Request(Request { which: own(options).unwrap_or(last), setup })
+    OpenTarget::Request(Request { which: embed_run(options).unwrap_or(last), setup })
 }
 
-/// Whether an address asks for nothing but a language and colours, and the page is no frame of another: who comes so for
-/// the first time is introduced.
-pub fn is_plain(options: &Options) -> bool {
+/// Returns whether the URL specifies at most a language and a theme, and the page is not in an iframe. Only
+/// such a visit shows the introduction.
+pub fn is_plain_visit(options: &Options) -> bool {
     let Options { language, theme, .. } = *options;
-    let whole = || web_sys::window().is_some_and(|window| window.parent().ok().flatten() == Some(window));
-    *options == Options { language, theme, ..Options::default() } && whole()
+    let is_top_level =
+        || web_sys::window().is_some_and(|window| window.parent().ok().flatten() == Some(window));
+    *options == Options { language, theme, ..Options::default() } && is_top_level()
 }
 
-/// What a visit begins with whose address brings a script.
-pub fn scripted(options: &Options, setup: Setup) -> Start {
-    Start::Request(Request { which: own(options).unwrap_or(RunChoice::Scripted), setup })
+/// Returns the run that a visit starts with if its URL has a script.
+pub fn for_script(options: &Options, setup: Setup) -> OpenTarget {
+    OpenTarget::Request(Request { which: embed_run(options).unwrap_or(RunChoice::Scripted), setup })
 }
 
-/// A new run, perhaps for a script. Where the page has one name for what it keeps, it takes the place of the one before.
-pub fn new_run(options: &Options, setup: Setup, scripted: bool) -> Start {
-    match own(options) {
-        Some(RunChoice::Own(run, area)) => Start::Anew { run, area, setup, own: true },
-        Some(which) => Start::Request(Request { which, setup }),
-        None if scripted => Start::Request(Request { which: RunChoice::Scripted, setup }),
-        None => Start::Request(Request { which: RunChoice::New, setup }),
+/// Returns the target for a new run, which may be for a script. In an embed with an ID, it replaces the
+/// stored run.
+pub fn for_new_run(options: &Options, setup: Setup, scripted: bool) -> OpenTarget {
+    match embed_run(options) {
+        Some(RunChoice::Own(run, area)) => OpenTarget::Replace { run, area, setup, embedded: true },
+        Some(which) => OpenTarget::Request(Request { which, setup }),
+        None if scripted => OpenTarget::Request(Request { which: RunChoice::Scripted, setup }),
+        None => OpenTarget::Request(Request { which: RunChoice::New, setup }),
     }
 }
 
-/// The one run of a page that the address keeps to itself: one in memory, or one with a name.
-fn own(options: &Options) -> Option<RunChoice> {
-    let kept = |area| Some(RunChoice::Own(options.id.clone()?, area));
+/// Returns the single run of an embed or of a URL with `persist`, which is in memory or stored under its ID.
+/// Returns `None` for an ordinary visit.
+fn embed_run(options: &Options) -> Option<RunChoice> {
+    let stored = |area| Some(RunChoice::Own(options.id.clone()?, area));
     match options.persist {
-        Some(Persist::Named) => kept(Area::Local),
-        Some(Persist::Session) => kept(Area::Session),
+        Some(Persist::Named) => stored(Area::Local),
+        Some(Persist::Session) => stored(Area::Session),
         Some(Persist::None) => Some(RunChoice::Memory),
         None => options.embed.then_some(RunChoice::Memory),
     }
 }
 
-pub fn named(run: RunId, servers: u8) -> Start {
-    Start::Request(Request { which: RunChoice::Named(run), setup: Setup::new(another_seed(), servers) })
+/// Returns the target for the saved run with this ID. If it does not exist, a new one with `servers` servers
+/// is created.
+pub fn for_saved_run(run: RunId, servers: u8) -> OpenTarget {
+    OpenTarget::Request(Request { which: RunChoice::Named(run), setup: Setup::new(random_seed(), servers) })
 }
 
-/// The default setup.
-pub fn usual(seed: u64) -> Setup {
-    Setup::new(seed, SERVERS)
+/// Returns the default setup with this seed.
+pub fn default_setup(seed: u64) -> Setup {
+    Setup::new(seed, DEFAULT_SERVERS)
 }
 
-pub fn another_seed() -> u64 {
-    browser::random::seed().unwrap_or_default() % SEEDS
+pub fn random_seed() -> u64 {
+    browser::random::seed().unwrap_or_default() % SEED_LIMIT
 }
 
-/// Opens a run. A new one is taken to the place in time `at` before anybody sees it.
-pub async fn open(start: Start, at: Option<Micros>, on_progress: ProgressCallback) -> Opened {
+/// Opens a run. A new run is fast-forwarded to the virtual time `at` before it is shown.
+pub async fn open(target: OpenTarget, at: Option<Micros>, on_progress: ProgressCallback) -> Opened {
     let progress = Rc::clone(&on_progress);
-    let mut opened = match start {
-        Start::Request(request) => browser::open(request, on_progress).await,
-        Start::Anew { run, area, setup, own } => browser::anew(run, area, setup, own, on_progress).await,
-        Start::Elsewhere(elsewhere, Access::Itself) => elsewhere.again(on_progress).await,
-        Start::Elsewhere(elsewhere, Access::Copy) => elsewhere.copy(on_progress).await,
-        Start::Elsewhere(elsewhere, Access::View) => elsewhere.view(on_progress).await,
-        Start::Disks(run) => run.start_from_disks(on_progress).await,
+    let mut opened = match target {
+        OpenTarget::Request(request) => browser::open(request, on_progress).await,
+        OpenTarget::Replace { run, area, setup, embedded } => {
+            browser::replace_run(run, area, setup, embedded, on_progress).await
+        }
+        OpenTarget::OtherTab(elsewhere, Access::Original) => elsewhere.again(on_progress).await,
+        OpenTarget::OtherTab(elsewhere, Access::Copy) => elsewhere.copy(on_progress).await,
+        OpenTarget::OtherTab(elsewhere, Access::View) => elsewhere.view(on_progress).await,
+        OpenTarget::FromDisks(run) => run.start_from_disks(on_progress).await,
     };
     if let (Opened::Ready(session), Some(at)) = (&mut opened, at) {
         browser::fast_forward(session, at, progress).await;
@@ -109,27 +118,29 @@ pub async fn open(start: Start, at: Option<Micros>, on_progress: ProgressCallbac
     opened
 }
 
-/// After a failed fetch: checks whether the web server has a newer version.
-pub async fn find_out_why(on: &Callback<Msg>) {
+/// Checks whether the web server has a newer version of the page, and emits `Msg::Outdated` if so. Called
+/// after a failed fetch.
+pub async fn check_outdated(on: &Callback<Msg>) {
     if browser::is_outdated().await {
         on.emit(Msg::Outdated);
     }
 }
 
-/// How long before the first event a visitor comes in, in virtual time: at the starting speed long enough to see the
-/// timers run out, short enough for an election within two seconds.
-pub const LEAD: Micros = Micros(14_000);
+/// Virtual time before the first event at which playback starts. At the initial speed, it is long enough to
+/// see the timers expire, and short enough for an election within two seconds.
+pub const LEAD_TIME: Micros = Micros(14_000);
 
-/// Lets the uneventful wait for the first election timeout pass, up to so long before it.
-pub fn skip_the_wait(session: &mut PageSession, lead: Micros) {
+/// Skips the idle time at the start of a run, up to `lead` before the next event.
+pub fn skip_idle_time(session: &mut PageSession, lead: Micros) {
     let Some(first) = session.world().next_event_at() else { return };
     let Micros(skipped) = first.since(session.now()).since(lead);
-    // At a thousand times real time a nanosecond of it is a microsecond.
+    // At 1000 times real time, a nanosecond of real time is a microsecond of virtual time.
     session.advance(skipped as f64 / 1e6, raftglass_run::Pace::MAX_SPEED);
 }
 
+/// Returns the notices about how a run was opened, and about corrupt disks.
 pub fn notices(session: &PageSession) -> Vec<String> {
-    opening_notice(session).into_iter().chain(refused_notice(session.world())).collect()
+    opening_notice(session).into_iter().chain(corrupt_disks_notice(session.world())).collect()
 }
 
 fn opening_notice(session: &PageSession) -> Option<String> {
@@ -139,21 +150,21 @@ fn opening_notice(session: &PageSession) -> Option<String> {
         OpenResult::Changed { cells } => Some(text::resumed_changed(cells)),
         OpenResult::Copied => Some(text::COPIED.to_string()),
         OpenResult::FromDisks => Some(text::FROM_DISKS.to_string()),
-        // It says so as long as it is open.
+        // A shared run has a permanent banner instead.
         OpenResult::Shared(_) => None,
     }
 }
 
-/// Which servers refuse what is on their disks.
-fn refused_notice(world: &World) -> Option<String> {
+/// Returns a notice that lists the servers that cannot start because their disks are corrupt, if any.
+fn corrupt_disks_notice(world: &World) -> Option<String> {
     let corrupt = |server: &&Server| matches!(server.state(), State::Stopped(StopReason::Corrupt(_)));
     let servers: ServerSet = world.servers().filter(corrupt).map(Server::id).collect();
     (!servers.is_empty()).then(|| text::refused_disks(servers))
 }
 
-/// Why a run is not saved; `None` if it is, or was not meant to be.
-pub fn keeping_notice(keeping: &Persistence) -> Option<String> {
-    match keeping {
+/// Returns the reason why a run is not saved, or `None` if it is saved or was never meant to be.
+pub fn unsaved_notice(status: &Persistence) -> Option<String> {
+    match status {
         Persistence::Saved | Persistence::Memory(MemoryOnlyReason::Asked | MemoryOnlyReason::Shared) => None,
         Persistence::Memory(MemoryOnlyReason::View) => Some(text::VIEW.to_string()),
         Persistence::Memory(MemoryOnlyReason::TakenOver) => Some(text::TAKEN_OVER.to_string()),
@@ -163,15 +174,15 @@ pub fn keeping_notice(keeping: &Persistence) -> Option<String> {
         Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)) => {
             Some(text::STORAGE_FULL.to_string())
         }
-        Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Failed(said))) => {
-            Some(text::storage_failed(said))
+        Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Failed(message))) => {
+            Some(text::storage_failed(message))
         }
     }
 }
 
-/// The header's label.
-pub fn keeping_words(keeping: &Persistence) -> Label {
-    match keeping {
+/// Returns the header's label for a run's save status.
+pub fn save_status_label(status: &Persistence) -> Label {
+    match status {
         Persistence::Saved => text::SAVED_RUN,
         Persistence::Memory(_) => text::UNSAVED_RUN,
     }

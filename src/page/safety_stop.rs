@@ -1,11 +1,11 @@
-//! A violated safety property stops the run, until somebody lets time pass again.
+//! Pauses the run when a safety property is violated, until the user resumes it.
 
-use super::context::RunState;
 use super::message::Msg;
+use super::run_state::RunState;
 use raftglass_embed::Panel;
 use raftglass_sim::Violation;
 
-/// The violation at which the run stands.
+/// The safety violation at which the run is paused, if any.
 #[derive(Default)]
 pub struct SafetyStop(Option<Violation>);
 
@@ -14,24 +14,25 @@ impl SafetyStop {
         self.0.as_ref()
     }
 
-    /// Time is going to pass: whoever lets it goes on in spite of the violation.
-    pub fn before_time(&mut self, run: &mut RunState) {
+    /// Clears the violation and lets the session continue despite it. Call this before virtual time advances.
+    pub fn before_advance(&mut self, run: &mut RunState) {
         if self.0.take().is_some() {
             run.session.ignore_past_violations();
         }
     }
 
-    /// Something has happened: a new violation stops the run.
+    /// Pauses the run and shows the panel of safety properties if there is a new violation. Call this after
+    /// each change to the run.
     pub fn after_change(&mut self, run: &mut RunState) {
         if !run.session.has_new_violations() {
             self.0 = None;
             return;
         }
-        let gravest = Violation::gravest(run.session.world().violations()).copied();
-        if gravest != self.0 {
-            self.0 = gravest;
+        let most_severe = Violation::gravest(run.session.world().violations()).copied();
+        if most_severe != self.0 {
+            self.0 = most_severe;
             run.playback.playing = false;
-            run.on.emit(Msg::Show(Panel::Promises));
+            run.on.emit(Msg::ShowPanel(Panel::Promises));
         }
     }
 }

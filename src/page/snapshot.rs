@@ -1,4 +1,5 @@
-//! The view models of ring, logs and narration, recomputed only when the world has changed.
+//! The view models of the ring, the logs and the narration, recomputed only when the simulated cluster has
+//! changed.
 
 use super::command_line::CommandStatus;
 use raftglass_raft::{ServerId, Term};
@@ -7,19 +8,21 @@ use raftglass_text::{self as text, Sentence};
 use raftglass_view::kit::views::{self, KvView, LogView, ServerView};
 use std::rc::Rc;
 
+/// The cached view models of the ring, the logs and the narration.
 #[derive(Default)]
 pub struct Snapshot {
     /// The cache key: the digest and the number of actions.
-    made_at: Option<(Digest, usize)>,
+    cache_key: Option<(Digest, usize)>,
     pub servers: Rc<[ServerView]>,
     pub logs: Rc<[LogView]>,
     pub states: Rc<[KvView]>,
     pub leader: Option<(ServerId, Term)>,
     pub term: Term,
-    /// The narration, and the number of its event.
+    /// The sentence that describes the current event.
     pub narration: Option<Rc<Sentence>>,
     narration_number: u64,
-    pub answer: Option<CommandStatus>,
+    /// The status of the last command from the command line.
+    pub command_status: Option<CommandStatus>,
 }
 
 impl Snapshot {
@@ -29,18 +32,20 @@ impl Snapshot {
         snapshot
     }
 
-    /// Returns whether a view model has changed. In most frames messages only move, and nothing is rendered.
+    /// Updates the view models, and returns whether one has changed. In most frames messages only move, and
+    /// nothing is rendered.
     pub fn refresh(&mut self, world: &World, event: Option<&Happening>) -> bool {
         let narration_changed = self.narrate(event);
-        let made_at = Some((world.running_digest(), world.record().actions().len()));
-        if self.made_at == made_at {
+        let cache_key = Some((world.running_digest(), world.record().actions().len()));
+        if self.cache_key == cache_key {
             return narration_changed;
         }
-        self.made_at = made_at;
+        self.cache_key = cache_key;
         let leader = views::leader(world);
         let mut changed = update(&mut self.servers, views::on_the_ring(world));
-        let who = leader.map(|(leader, _)| leader);
-        changed |= update(&mut self.logs, world.servers().map(|server| LogView::new(server, world, who)));
+        let leader_id = leader.map(|(leader, _)| leader);
+        changed |=
+            update(&mut self.logs, world.servers().map(|server| LogView::new(server, world, leader_id)));
         changed |= self.refresh_states(world);
         (self.leader, self.term) = (leader, views::latest_term(world));
         changed || narration_changed
@@ -48,7 +53,7 @@ impl Snapshot {
 
     /// Drops the cache, after the language has changed.
     pub fn invalidate(&mut self) {
-        (self.narration_number, self.made_at, self.states) = (0, None, Rc::default());
+        (self.narration_number, self.cache_key, self.states) = (0, None, Rc::default());
     }
 
     fn refresh_states(&mut self, world: &World) -> bool {
@@ -76,7 +81,7 @@ impl Snapshot {
     }
 }
 
-/// Replaces `old`; `true` if the values differ.
+/// Replaces `old` with the new values. Returns `true` if they differ.
 fn update<T: PartialEq>(old: &mut Rc<[T]>, new: impl Iterator<Item = T>) -> bool {
     let before = std::mem::replace(old, new.collect());
     **old != *before

@@ -1,4 +1,5 @@
-//! The stage's components. Animated elements are updated outside yew, in each frame: [`motion`].
+//! The components of the stage, the picture of the cluster. [`motion`] updates the animated elements in each
+//! frame, bypassing yew.
 
 pub mod motion;
 pub mod narration_view;

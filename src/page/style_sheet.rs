@@ -4,18 +4,20 @@ use js_sys::{Function, Promise};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, window};
 
-/// Fetches style sheets that lie beside the page, unless they are there. One that does not come may be asked for again.
+/// Loads style sheets from the page's directory, skipping those that are already linked. One that fails to
+/// load can be requested again.
 pub async fn fetch(names: &[&str]) {
-    // All of them are asked for before any is waited for.
-    let asked: Vec<(Element, JsFuture)> = names.iter().filter_map(|name| request(name)).collect();
-    for (link, arrived) in asked {
-        if arrived.await.is_err() {
+    // Start all requests before awaiting any.
+    let requests: Vec<(Element, JsFuture)> = names.iter().filter_map(|name| request(name)).collect();
+    for (link, load) in requests {
+        if load.await.is_err() {
             link.remove();
         }
     }
 }
 
-/// Adds the `<link>`; `None` if it is there already.
+/// Adds a `<link>` for a style sheet, and returns it with a future for its load. Returns `None` if it is
+/// already linked.
 fn request(name: &str) -> Option<(Element, JsFuture)> {
     let document = window()?.document()?;
     if document.query_selector(&format!("link[href=\"{name}\"]")).ok()?.is_some() {

@@ -5,10 +5,10 @@ use raftglass_embed as embed;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, MediaQueryListEvent};
 
-/// Sets the attribute `data-theme` of the root element.
+/// The page's color theme, applied through the root element's `data-theme` attribute.
 pub struct Theme {
     root: Element,
-    /// `None` once the user has chosen.
+    /// The listener for `prefers-color-scheme`; `None` once the user has chosen a theme.
     system_listener: Option<EventListener>,
 }
 
@@ -20,13 +20,13 @@ impl Theme {
         Some(themed)
     }
 
-    pub fn dark(&self) -> bool {
+    pub fn is_dark(&self) -> bool {
         self.root.get_attribute("data-theme").as_deref() == Some("dark")
     }
 
     /// Toggles between light and dark, and returns the new theme.
-    pub fn switch(&mut self) -> embed::Theme {
-        let other = if self.dark() { embed::Theme::Light } else { embed::Theme::Dark };
+    pub fn toggle(&mut self) -> embed::Theme {
+        let other = if self.is_dark() { embed::Theme::Light } else { embed::Theme::Dark };
         self.choose(other);
         other
     }

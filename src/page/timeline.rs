@@ -1,6 +1,5 @@
-//! The timeline component: the strip (a slider over the run), its buttons, and the branches dialog.
-//!
-//! Marks are collected as time passes, and redrawn only when there are more; in each frame only the playhead moves.
+//! Marks are collected as time passes and redrawn only when new ones appear. In each frame only the playhead
+//! moves.
 
 mod branches;
 mod comparison;
@@ -13,9 +12,9 @@ mod painting;
 mod past;
 mod strip;
 
-use crate::page::context::RunState;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
+use crate::page::run_state::RunState;
 use crate::page::widgets::part::part;
 use comparison::BranchComparison;
 use controls::{Controls, Notice};
@@ -36,13 +35,14 @@ pub struct Timeline {
     access: PastAccess,
     journal: Journal,
     /// Whether a panel reads the journal and needs another slice of background work.
-    reading: bool,
+    work_requested: bool,
     tracks: Tracks,
-    /// Each other branch: where it first differs from the viewed one, and its end.
-    others: Vec<(BranchId, Place, Micros)>,
+    /// For each other branch: its id, the position at which it first differs from the viewed branch, and its
+    /// end time.
+    other_branches: Vec<(BranchId, Place, Micros)>,
     /// The width of the strip, in CSS pixels.
     width: f64,
-    /// `None` shows the whole run.
+    /// The time range shown while zoomed in; `None` shows the whole run.
     zoom: Option<Window>,
     drawing: Drawing,
     /// Whether `drawing` has to be rebuilt.
@@ -54,26 +54,27 @@ pub struct Timeline {
     notice: Option<Notice>,
     /// The text of the live region, for screen readers.
     announcement: AttrValue,
-    /// The active branch and the number of jumps, as last seen in the travel: to detect changes.
+    /// The active branch as last read from the `Travel`, to detect changes.
     active: BranchId,
+    /// The `Travel`'s jump count as last read, to detect changes.
     jumps: u64,
-    /// Whether the run was playing before the user went into the past.
+    /// Whether the run was playing before the user moved into the past.
     was_playing: bool,
     work_scheduled: bool,
-    /// The branches and place of a shared run, held until the past is open.
-    arrival: Option<Box<ImportMetadata>>,
-    /// Whether the storage has room for the other branches.
+    /// Branches and position of a shared run, held until the history is ready.
+    pending_import: Option<Box<ImportMetadata>>,
+    /// Whether the other branches fit into the storage when they were last saved.
     branches_fit: bool,
 }
 
 impl Timeline {
-    pub fn new(run: &mut RunState, arrival: Option<Box<ImportMetadata>>) -> Timeline {
+    pub fn new(run: &mut RunState, pending_import: Option<Box<ImportMetadata>>) -> Timeline {
         let mut timeline = Timeline {
             access: PastAccess::begin(run.session),
             journal: Journal::default(),
-            reading: false,
+            work_requested: false,
             tracks: Tracks::default(),
-            others: Vec::new(),
+            other_branches: Vec::new(),
             width: 0.0,
             zoom: None,
             drawing: Drawing::default(),
@@ -88,22 +89,22 @@ impl Timeline {
             jumps: 0,
             was_playing: false,
             work_scheduled: false,
-            arrival,
+            pending_import,
             branches_fit: true,
         };
-        timeline.work(run);
+        timeline.run_work_slice(run);
         timeline
     }
 
-    /// Rewords everything after a change of language; drops the notification.
+    /// Rebuilds all text after a change of language, and drops the notification.
     pub fn retranslate(&mut self) {
         self.stale = true;
         (self.notice, self.announcement) = (None, AttrValue::default());
         self.painter.aria_values = None;
-        self.compare_after(self.comparison.later);
+        self.compare_after(self.comparison.offset);
     }
 
-    /// The track of the viewed branch.
+    /// Returns the track of the viewed branch.
     pub fn track(&self) -> Option<&Track> {
         self.tracks.of(self.access.viewed())
     }
@@ -118,28 +119,30 @@ impl Timeline {
                 self.stale |= self.width != *width;
                 self.width = *width;
             }
-            TimelineMsg::Pointer { x, pressed } => self.point(run, *x, *pressed),
-            TimelineMsg::Wheel(notches) => self.wheel(run, *notches),
+            TimelineMsg::Pointer { x, pressed } => self.seek_to_pointer(run, *x, *pressed),
+            TimelineMsg::Wheel(notches) => self.seek_by_wheel(run, *notches),
             TimelineMsg::Zoom { percent, x } => self.zoom(run, *percent, *x),
             TimelineMsg::ZoomAll => {
                 self.zoom = None;
                 self.stale = true;
             }
-            TimelineMsg::Step { onward, stride } => self.stride(run, *onward, *stride),
-            TimelineMsg::Page { onward } => self.page(run, *onward),
-            TimelineMsg::Event(events) => {
+            TimelineMsg::Step { forward, stride } => self.stride(run, *forward, *stride),
+            TimelineMsg::Page { forward } => self.seek_by_page(run, *forward),
+            TimelineMsg::SeekEvent(events) => {
                 self.seek(run, ReplayEnd::Steps { events: *events, actions: usize::MAX });
             }
-            TimelineMsg::Place(until) => self.seek(run, *until),
-            TimelineMsg::Moment(at) => self.seek(run, ReplayEnd::Time(*at)),
+            TimelineMsg::SeekPlace(until) => self.seek(run, *until),
+            TimelineMsg::SeekTime(at) => self.seek(run, ReplayEnd::Time(*at)),
             TimelineMsg::Now => self.go_to_now(run),
-            TimelineMsg::Jump { kind, onward } => self.jump(run, *kind, *onward),
+            TimelineMsg::Jump { kind, forward } => self.jump_to_mark(run, *kind, *forward),
             TimelineMsg::Dismiss => self.notice = None,
             TimelineMsg::Undo => self.undo(run),
             TimelineMsg::Redo => self.redo(run),
-            TimelineMsg::Menu(open) => self.set_dialog_open(run, *open),
+            TimelineMsg::BranchesDialog(open) => self.set_dialog_open(run, *open),
             TimelineMsg::Activate(branch) => self.activate(run, *branch),
-            TimelineMsg::Withdraw { begun, left } => self.withdraw(run, *begun, *left),
+            TimelineMsg::DiscardBranch { begun: created, left: parent } => {
+                self.discard_new_branch(run, *created, *parent)
+            }
             TimelineMsg::Rename(branch) => self.edit_dialog(|dialog| dialog.renaming = *branch),
             TimelineMsg::SaveName(branch, name) => self.rename(*branch, name),
             TimelineMsg::Delete(branch) => self.edit_dialog(|dialog| dialog.deleting = *branch),
@@ -150,23 +153,24 @@ impl Timeline {
         self.report_jumps(run);
     }
 
-    pub fn key(&mut self, run: &mut RunState, command: Command) {
+    /// Handles a keyboard shortcut. Ignores commands that are not the timeline's.
+    pub fn handle_key(&mut self, run: &mut RunState, command: Command) {
         match command {
             Command::Undo => self.undo(run),
             Command::Redo => self.redo(run),
             Command::Back => self.step_back(run),
             Command::PreviousEvent => self.stride(run, false, Stride::Event),
-            Command::PreviousMark => self.jump(run, None, false),
-            Command::NextMark => self.jump(run, None, true),
+            Command::PreviousMark => self.jump_to_mark(run, None, false),
+            Command::NextMark => self.jump_to_mark(run, None, true),
             _ => return,
         }
         self.report_jumps(run);
     }
 
-    /// Catches up with the session, which may have changed without the timeline.
+    /// Synchronizes the timeline with the session, which may have been changed directly.
     pub fn refresh(&mut self, run: &mut RunState) {
-        let turn = self.access.open_mut().and_then(|travel| travel.follow(run.session));
-        self.on_switch(run, turn);
+        let switch = self.access.travel_mut().and_then(|travel| travel.follow(run.session));
+        self.on_switch(run, switch);
         self.save_branches(run);
         self.update_tracks(run);
     }
@@ -175,19 +179,21 @@ impl Timeline {
     pub fn update_view_models(&mut self, run: &mut RunState) {
         self.advance_comparison();
         if self.stale {
-            self.draw(run);
+            self.rebuild_drawing(run);
         }
         self.controls = self.controls_state(run);
         self.update_dialog(run);
     }
 
-    /// Like [`TimelineMsg::Moment`], but keeps [`Timeline::react`] out of the first wasm program.
-    pub fn visit(&mut self, run: &mut RunState, moment: Micros) {
+    /// Seeks to `moment`. Equivalent to [`TimelineMsg::SeekTime`], but keeps [`Timeline::react`] out of the
+    /// initial wasm module.
+    pub fn seek_to_time(&mut self, run: &mut RunState, moment: Micros) {
         self.seek(run, ReplayEnd::Time(moment));
         self.report_jumps(run);
     }
 
-    /// Like [`TimelineMsg::Now`], for the same reason.
+    /// Returns to the head of the active branch. Equivalent to [`TimelineMsg::Now`], but keeps
+    /// [`Timeline::react`] out of the initial wasm module.
     pub fn return_to_now(&mut self, run: &mut RunState) {
         self.go_to_now(run);
         self.report_jumps(run);
@@ -198,7 +204,7 @@ impl Timeline {
             <>
                 { part(controls::BackButtons { controls: self.controls.clone(), on: on.clone() }) }
                 { part(Strip { drawing: self.drawing.clone(), node: self.painter.strip.clone(), on: on.clone() }) }
-                { part(controls::PlaceControls { controls: self.controls.clone(), on: on.clone() }) }
+                { part(controls::PositionControls { controls: self.controls.clone(), on: on.clone() }) }
                 <p class="unseen" role="status">{ self.announcement.clone() }</p>
                 if let Some(dialog) = &self.dialog {
                     { dialog::view(dialog, &self.comparison, self.painter.dialog.clone(), on) }
@@ -212,8 +218,8 @@ impl Timeline {
     }
 }
 
-/// Sends a message after the browser's pending work (`setTimeout` 0).
-pub fn soon(on: &Callback<Msg>, msg: impl Into<Msg> + 'static) {
+/// Sends `msg` after the browser's pending tasks (`setTimeout` with a delay of 0).
+pub fn emit_deferred(on: &Callback<Msg>, msg: impl Into<Msg> + 'static) {
     let on = on.clone();
     Timeout::new(0, move || on.emit(msg.into())).forget();
 }

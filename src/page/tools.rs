@@ -1,18 +1,18 @@
-//! The tools of a run: panels, dialogs, scripts and the host page. They are loaded after the first picture.
+//! The tools of a run: panels, dialogs, scripts and the host page. They are loaded after the first render.
 
+mod details_scroller;
 mod embedding;
-mod first_things;
 mod host;
-mod in_sight;
+mod live_region;
 mod menu;
+mod onboarding;
 mod palette;
-mod picture;
 mod presenter;
 mod share;
-mod spoken;
+mod svg_export;
 pub mod toolbox;
 
-pub use host::{closed, complain};
+pub use host::{closed, report_url_error};
 pub use share::restore_shared_view;
 
 use crate::page::message::{Dialog, Msg, Selection, ToolMsg};
@@ -27,78 +27,87 @@ use raftglass_view::kit::keys::Command;
 use std::rc::Rc;
 use yew::{Callback, Html};
 
-/// Keeps the code of the [`toolbox`] out of the first program: a direct call would bring it along.
+/// Interface through which the open run calls its lazily loaded tools. Dynamic dispatch keeps the code of the
+/// [`toolbox`] out of the initial wasm module.
 pub trait Tools {
-    /// Returns the answer that [`RunEvent`] describes, else `false`.
+    /// Handles an event. Returns the result documented on its [`RunEvent`] variant, or `false` if there is
+    /// none.
     fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool;
 
+    /// Renders the content of a slot.
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html;
 
-    /// The links and the partition line on the stage.
+    /// Returns the links and the partition line to draw on the stage.
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
 }
 
+/// An event that the open run passes to [`Tools::handle`].
 #[derive(Clone, Copy)]
 pub enum RunEvent<'a> {
-    /// So many milliseconds are about to pass. `true` if a script, the presenter or the host page has let them pass.
+    /// A frame of this many milliseconds of real time is about to be played. Returns `true` if a tool, such
+    /// as a script, the presenter or the host page, has advanced the run itself.
     BeforeFrame(f64),
+    /// A frame of this many milliseconds of real time has been played.
     AfterFrame(f64),
-    /// The run is about to go to its next event. `true` if a script has taken that step.
+    /// The run is about to step to its next event. Returns `true` if a script or chaos has taken the step.
     BeforeStep,
-    /// `true` if a script waits for its reader.
+    /// The run has taken a step. Returns `true` if a script is waiting for the user.
     AfterStep,
-    /// The command line has a text that is no client's command. `true` if the palette knows it.
+    /// The command line has text that is not a client command. Returns `true` if the palette recognizes it.
     Typed(&'a str),
-    /// `true` if a tool has taken the key.
+    /// A shortcut was pressed. Returns `true` if a tool has handled it.
     Key(Command),
-    /// `true` if a mode has ended.
+    /// Escape was pressed. Returns `true` if that ended partition drawing or presenter mode.
     Escape,
-    /// `true` if the page has to be drawn again.
+    /// A message for a tool. Returns `true` if the page has to be re-rendered.
     Message(&'a ToolMsg),
-    /// The world may have changed.
+    /// The simulated cluster may have changed.
     Changed,
     /// An animation frame without a render.
     Paint,
     LanguageChanged,
-    /// A dialog opens, or none is open.
+    /// A dialog opens, or with `None`, all dialogs are closed.
     Dialog(Option<Dialog>),
-    /// The page is to be loaded again, and the run is not saved. `true` if that is done, with the run as a link.
+    /// The page should be reloaded while the run is unsaved. Returns `true` if the tools have reloaded it,
+    /// with the run encoded in the URL.
     Reload,
 }
 
-/// A place on the page that the tools fill.
+/// An area of the page whose content the tools render.
 #[derive(Clone, Copy)]
 pub enum Slot<'a> {
     Panel(Panel),
     Dialog(Dialog),
     Timeline(&'a Timeline),
-    /// Above the cluster: a violation, a shared run, the past, the card of a lesson.
+    /// The banners above the cluster: violation, shared run, timeline notification, lesson card.
     Banner(&'a Timeline, &'a SafetyStop),
     /// The rule behind a decision.
     Reason(&'a HappeningKind),
-    /// The first things to try.
-    Invitation,
-    /// Over the whole page: context menu and presenter.
-    Layer,
+    /// The onboarding checklist.
+    Onboarding,
+    /// The layer over the whole page: context menu, presenter controls and live region.
+    TopLayer,
 }
 
-/// Lets so many milliseconds pass; a violated safety property stops the run.
+/// Plays one frame of `elapsed_ms` real time, notifying the tools before and after. A violated safety
+/// property stops the run.
 pub fn advance(
     context: &mut PanelContext,
-    passed: f64,
+    elapsed_ms: f64,
     mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool,
 ) {
-    context.safety.before_time(context.run);
-    if !notify(context, RunEvent::BeforeFrame(passed)) {
-        context.timeline.advance(context.run, passed, false);
+    context.safety.before_advance(context.run);
+    if !notify(context, RunEvent::BeforeFrame(elapsed_ms)) {
+        context.timeline.advance(context.run, elapsed_ms, false);
     }
     context.safety.after_change(context.run);
-    notify(context, RunEvent::AfterFrame(passed));
+    notify(context, RunEvent::AfterFrame(elapsed_ms));
 }
 
-/// Goes to the next event; `false` if the run stops there.
+/// Steps to the next event. Returns `false` if the run stops there, at a violation or because a script waits
+/// for the user.
 pub fn step(context: &mut PanelContext, mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool) -> bool {
-    context.safety.before_time(context.run);
+    context.safety.before_advance(context.run);
     if !notify(context, RunEvent::BeforeStep) {
         context.timeline.step(context.run);
     }

@@ -1,7 +1,7 @@
 //! Small components that several parts of the page share.
 
 pub mod buttons;
-pub mod cited;
+pub mod citation;
 pub mod copy_field;
 pub mod dialog;
 pub mod download;

@@ -1,11 +1,12 @@
-//! *Write Raft*: an editor for a student's program, and the lab's tests for it. Loaded lazily when its dialog opens.
+//! *Write Raft*: an editor for a student's program, and the lab's tests for it. Loaded lazily when its dialog
+//! opens.
 //!
-//! | to read | look into |
+//! | topic | files |
 //! |---|---|
-//! | the dialog | `write_dialog.rs`, and `results.rs` for what the tests have found |
+//! | the dialog and the test results | `write_dialog.rs`, `results.rs` |
 //! | the editor | `editor.rs`, `www/write/editor.js` |
-//! | the tests, in a worker | `testing.rs` |
-//! | the student's program, which the tests drive there | `program.rs`, `www/write/programs.js` |
+//! | running the tests in a worker | `testing.rs` |
+//! | running the student's program in that worker | `program.rs`, `www/write/programs.js` |
 
 mod editor;
 mod program;
@@ -13,7 +14,7 @@ mod results;
 pub mod testing;
 mod write_dialog;
 
-pub use program::is_tested_here;
+pub use program::is_test_worker;
 
 use super::lazy;
 use super::loading::Loading;
@@ -22,7 +23,7 @@ use raftglass_text::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Component, Context, Html, Properties, html};
 
-/// Renders the dialog.
+/// A function that renders the *Write Raft* dialog.
 pub type Draw = fn(&Props) -> Html;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -60,7 +61,7 @@ impl Component for WriteRaft {
     }
 }
 
-/// The entry point of the lazily loaded part.
+/// Renders the *Write Raft* dialog. This is the entry point of the lazily loaded `write` chunk.
 pub fn draw(props: &Props) -> Html {
     html! { <write_dialog::WriteDialog ..props.clone() /> }
 }

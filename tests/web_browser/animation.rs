@@ -1,7 +1,7 @@
 //! The loop of animation frames.
 
 use super::harness::{Altered, script, sleep};
-use raftglass::browser::{AnimationLoop, Leaving, NextFrame};
+use raftglass::browser::{AnimationLoop, NextFrame, PageHideListener};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -154,7 +154,7 @@ async fn a_hidden_tab_pauses() {
 fn leaving_is_heard() {
     let heard = Rc::new(Cell::new(0));
     let count = Rc::clone(&heard);
-    let leaving = Leaving::new(move || count.set(count.get() + 1)).unwrap();
+    let leaving = PageHideListener::new(move || count.set(count.get() + 1)).unwrap();
     script(r#"dispatchEvent(new Event("pagehide"))"#);
     assert_eq!(heard.get(), 1);
     let hidden = Altered::new(

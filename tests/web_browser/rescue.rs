@@ -12,7 +12,7 @@ async fn a_panic_sends_what_happened_and_the_record() {
     script(
         r#"addEventListener("raftglass-panic", ({ detail }) => { window.__panic = detail }, { once: true })"#,
     );
-    rescue::hand_out("index out of bounds");
+    rescue::report_panic("index out of bounds");
     assert_eq!(script("window.__panic.message").as_string().as_deref(), Some("index out of bounds"));
     assert_eq!(script("window.__panic.record").as_string(), session.record_text().read());
     close(session).await;

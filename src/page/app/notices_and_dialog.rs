@@ -12,62 +12,69 @@ use std::rc::Rc;
 use yew::{AttrValue, Context, Html, html};
 
 impl App {
-    pub(super) fn notice(&mut self, sentence: impl Into<AttrValue>) {
-        let sentence = sentence.into();
-        let others = self.notices.iter().filter(|notice| **notice != sentence).cloned();
-        self.notices = others.chain([sentence.clone()]).collect();
+    /// Shows a notice at the end of the list, replacing an identical one.
+    pub(super) fn show_notice(&mut self, message: impl Into<AttrValue>) {
+        let message = message.into();
+        let others = self.notices.iter().filter(|notice| **notice != message).cloned();
+        self.notices = others.chain([message.clone()]).collect();
     }
 
-    /// Reports a failed fetch, or the newer version that caused it.
-    pub(super) fn not_fetched(&mut self, sentence: Label) {
-        self.notice(if self.outdated { text::OUTDATED } else { sentence }.say());
+    /// Shows a notice about a failed fetch, or about the newer version of the page that caused it.
+    pub(super) fn report_fetch_failure(&mut self, message: Label) {
+        self.show_notice(if self.outdated { text::OUTDATED } else { message }.say());
     }
 
+    /// Returns the notices that do not belong to the open run.
     pub(super) fn page_notices(&self) -> Rc<[AttrValue]> {
         self.notices.iter().filter(|notice| !self.run_notices.contains(notice)).cloned().collect()
     }
 
-    pub(super) fn dismiss(&mut self, sentence: &AttrValue) {
-        self.notices = self.notices.iter().filter(|notice| *notice != sentence).cloned().collect();
+    pub(super) fn dismiss_notice(&mut self, message: &AttrValue) {
+        self.notices = self.notices.iter().filter(|notice| *notice != message).cloned().collect();
     }
 
+    /// Opens a dialog, or closes the current one if `dialog` is `None`.
     pub(super) fn show_dialog(&mut self, ctx: &Context<App>, dialog: Option<Dialog>) {
         dialog::close();
         self.dialog = dialog;
-        self.seed = opening::another_seed();
+        self.suggested_seed = opening::random_seed();
         if dialog.is_some() {
-            self.load(ctx);
+            self.load_views(ctx);
         }
         self.prepare_dialog();
     }
 
-    /// A dialog's content is computed only when it opens.
+    /// Computes the content of the open dialog. This happens on opening, not on each render.
     pub(super) fn prepare_dialog(&mut self) {
         if let Some(run) = &mut self.run {
             run.notify(RunEvent::Dialog(self.dialog));
         }
-        self.list_runs();
+        self.refresh_saved_runs();
     }
 
-    pub(super) fn list_runs(&mut self) {
+    /// Reloads the list of saved runs if the *New run* dialog is open.
+    pub(super) fn refresh_saved_runs(&mut self) {
         if let (Some(views), Some(Dialog::NewRun)) = (lazy::views(), self.dialog) {
-            self.stored = (views.stored)(self.run.as_ref().and_then(OpenRun::name));
+            self.saved_runs = (views.saved_runs)(self.run.as_ref().and_then(OpenRun::id));
         }
     }
 
-    pub(super) fn dialogs(&self) -> Html {
-        let Some(which) = self.dialog else { return Html::default() };
-        let of_the_page = matches!(
-            which,
+    /// Renders the open dialog, if any.
+    pub(super) fn view_dialog(&self) -> Html {
+        let Some(kind) = self.dialog else { return Html::default() };
+        let needs_no_run = matches!(
+            kind,
             Dialog::Help | Dialog::NewRun | Dialog::Panels | Dialog::Debug | Dialog::WriteRaft
         );
-        let inside = match lazy::views() {
-            Some(views) if of_the_page || self.run.is_some() => (views.dialog)(which, &self.choices(which)),
-            // Below it stands what can be done for the run that it belongs to.
-            Some(_) if self.empty_state.asks() => return Html::default(),
-            _ => self.loading.dialog(which, &self.on),
+        let content = match lazy::views() {
+            Some(views) if needs_no_run || self.run.is_some() => {
+                (views.dialog)(kind, &self.dialog_props(kind))
+            }
+            // The dialog needs a run, and would cover the buttons that open one.
+            Some(_) if self.empty_state.needs_user_choice() => return Html::default(),
+            _ => self.loading.dialog(kind, &self.on),
         };
-        let class = match which {
+        let class = match kind {
             Dialog::Palette => "dialog palette",
             Dialog::Embed => "dialog wide",
             Dialog::Learn => "dialog learn",
@@ -75,22 +82,22 @@ impl App {
             _ => "dialog",
         };
         html! {
-            // Another dialog is another element: it opens anew.
-            <dialog key={which as u64} {class} aria-labelledby="dialog-title" onclose={dialog::on_close(&self.on, || Msg::DialogClosed)}>
-                { inside }
+            // The key gives each dialog its own element, so that switching dialogs opens the new one.
+            <dialog key={kind as u64} {class} aria-labelledby="dialog-title" onclose={dialog::on_close(&self.on, || Msg::DialogClosed)}>
+                { content }
             </dialog>
         }
     }
 
-    fn choices(&self, dialog: Dialog) -> DialogProps {
+    fn dialog_props(&self, dialog: Dialog) -> DialogProps {
         DialogProps {
-            keys_on: self.keys_on.get(),
-            servers: self.run.as_ref().map_or(opening::SERVERS, OpenRun::servers),
-            seed: self.seed,
-            stored: self.stored.clone(),
-            fields: self.fields.clone(),
+            shortcuts_enabled: self.shortcuts_enabled.get(),
+            servers: self.run.as_ref().map_or(opening::DEFAULT_SERVERS, OpenRun::server_count),
+            seed: self.suggested_seed,
+            saved_runs: self.saved_runs.clone(),
+            fields: self.new_run_fields.clone(),
             layout: self.run.as_ref().map_or(self.layout, |run| run.layout),
-            of_the_run: self.run.as_ref().map(|run| run.slot(Slot::Dialog(dialog))).unwrap_or_default(),
+            run_content: self.run.as_ref().map(|run| run.slot(Slot::Dialog(dialog))).unwrap_or_default(),
             on: self.on.clone(),
         }
     }

@@ -1,4 +1,4 @@
-//! Opening a run: the pending order and its result.
+//! Executes orders, which are requests to open a run.
 //!
 //! One order is pending at a time. A later order cancels it, and the result of its fetch is ignored.
 
@@ -10,13 +10,14 @@ use crate::page::message::order::{
 };
 use crate::page::message::{Msg, ScriptProblem};
 use crate::page::open_run::OpenRun;
-use crate::page::opening::{self, Start};
+use crate::page::opening::{self, OpenTarget};
 use crate::page::widgets::buttons::Button;
 use crate::page::{lazy, loading};
 use raftglass_run::OpenResult;
 use raftglass_text::{self as text, Label};
 use yew::{AttrValue, Context, Html, html};
 
+/// An order to open a run that has not completed yet.
 pub(super) struct PendingOrder {
     pub(super) order: Order,
     ticket: Ticket,
@@ -25,59 +26,66 @@ pub(super) struct PendingOrder {
 }
 
 impl App {
-    /// Replaces the pending order, whose sender gets [`Outcome::Replaced`].
-    pub(super) fn order(&mut self, ctx: &Context<App>, order: Order) {
+    /// Starts opening a run. Cancels the pending order, whose sender gets [`Outcome::Replaced`].
+    pub(super) fn submit_order(&mut self, ctx: &Context<App>, order: Order) {
         let pending = PendingOrder { order, ticket: self.ticket.next(), progress: None };
-        if let Some(mut before) = self.pending.replace(pending) {
-            before.order.options.tell(Outcome::Replaced);
+        if let Some(mut previous) = self.pending.replace(pending) {
+            previous.order.options.report(Outcome::Replaced);
         }
         self.open_pending(ctx);
     }
 
+    /// Starts the next asynchronous step of the pending order: a fetch, an import, or opening the run from
+    /// storage.
     fn open_pending(&mut self, ctx: &Context<App>) {
         let Some(PendingOrder { order, ticket, .. }) = &mut self.pending else { return };
         let ticket = ticket.clone();
         let mut at = None;
         let start = match order.source.clone() {
-            RunSource::Nothing => return self.open_nothing(ctx, &[]),
+            RunSource::Cancel => return self.abort_order(ctx, &[]),
             RunSource::Fetched(fetch) => return await_order(ctx, ticket.clone(), fetch.begin(ticket)),
-            what @ (RunSource::Link | RunSource::File) => {
-                order.options.plays = self.run.is_some() || !self.options.paused;
-                let open = if matches!(what, RunSource::Link) {
-                    self.arrivals.link(ticket.clone())
+            source @ (RunSource::Link | RunSource::File) => {
+                order.options.autoplay = self.run.is_some() || !self.options.paused;
+                let open = if matches!(source, RunSource::Link) {
+                    self.inbox.open_link(ticket.clone())
                 } else {
-                    self.arrivals.file(ticket.clone())
+                    self.inbox.open_early_file(ticket.clone())
                 };
                 return await_order(ctx, ticket, open);
             }
             RunSource::Visit => {
                 let options = &mut order.options;
-                (options.plays, options.introduces) =
-                    (!self.options.paused, opening::is_plain(&self.options));
+                (options.autoplay, options.starts_introduction) =
+                    (!self.options.paused, opening::is_plain_visit(&self.options));
                 if self.options.script.is_some() {
-                    return await_order(ctx, ticket, lazy::addressed(self.options.clone(), self.on.clone()));
+                    return await_order(
+                        ctx,
+                        ticket,
+                        lazy::load_url_script(self.options.clone(), self.on.clone()),
+                    );
                 }
                 at = self.options.at;
-                opening::first(&self.options)
+                opening::for_visit(&self.options)
             }
-            RunSource::Own(setup) => opening::scripted(&self.options, (*setup).clone()),
+            RunSource::UrlScript(setup) => opening::for_script(&self.options, (*setup).clone()),
             RunSource::New(setup) => {
-                opening::new_run(&self.options, (*setup).clone(), order.options.script.is_some())
+                opening::for_new_run(&self.options, (*setup).clone(), order.options.script.is_some())
             }
-            RunSource::Anew(run, setup) => {
-                Start::Anew { run, area: Area::Local, setup: (*setup).clone(), own: false }
+            RunSource::Replace(run, setup) => {
+                OpenTarget::Replace { run, area: Area::Local, setup: (*setup).clone(), embedded: false }
             }
-            RunSource::Saved(run) => {
-                opening::named(run, self.run.as_ref().map_or(opening::SERVERS, OpenRun::servers))
-            }
-            RunSource::Elsewhere(elsewhere, access) => Start::Elsewhere(elsewhere, access),
-            RunSource::Disks(run) => Start::Disks(run),
+            RunSource::Saved(run) => opening::for_saved_run(
+                run,
+                self.run.as_ref().map_or(opening::DEFAULT_SERVERS, OpenRun::server_count),
+            ),
+            RunSource::OtherTab(elsewhere, access) => OpenTarget::OtherTab(elsewhere, access),
+            RunSource::FromDisks(run) => OpenTarget::FromDisks(run),
         };
-        // The dialog that an address asks for stays over what its visit begins with.
-        if !matches!(order.source, RunSource::Visit | RunSource::Own(_)) {
+        // A dialog that the URL requests stays open while the visit's first run opens.
+        if !matches!(order.source, RunSource::Visit | RunSource::UrlScript(_)) {
             self.dialog = None;
         }
-        self.close();
+        self.close_run();
         let on_progress = ticket.progress_callback(text::OPENING, &self.on);
         await_order(
             ctx,
@@ -86,6 +94,7 @@ impl App {
         );
     }
 
+    /// Handles the result of an asynchronous step of the pending order.
     pub(super) fn continue_order(&mut self, ctx: &Context<App>, result: OrderResult) {
         match result {
             OrderResult::Order(next) => {
@@ -97,72 +106,79 @@ impl App {
                 self.open_pending(ctx);
             }
             OrderResult::Opened(opened) => {
-                self.opened(opened);
-                self.load_soon(ctx);
+                self.on_opened(opened);
+                self.load_views_after_paint(ctx);
                 self.wait_for_other_tab(ctx);
             }
-            OrderResult::Nothing(problems) => self.open_nothing(ctx, &problems),
+            OrderResult::Aborted(problems) => self.abort_order(ctx, &problems),
             OrderResult::NotFetched if self.run.is_none() => {
                 self.empty_state = EmptyState::NotFetched { outdated: self.outdated };
                 self.pending.iter_mut().for_each(|pending| pending.progress = None);
-                self.load(ctx);
+                self.load_views(ctx);
             }
             OrderResult::NotFetched => {
                 self.pending = None;
-                self.not_fetched(text::LATER_NOT_FETCHED);
+                self.report_fetch_failure(text::LATER_NOT_FETCHED);
             }
         }
     }
 
-    /// The open run stays. If there is none, the page falls back to a plain visit.
-    fn open_nothing(&mut self, ctx: &Context<App>, problems: &[ScriptProblem]) {
-        let visits =
+    /// Ends the pending order without opening a run, and reports `problems`. The open run stays; if there is
+    /// none, the page falls back to a plain visit.
+    fn abort_order(&mut self, ctx: &Context<App>, problems: &[ScriptProblem]) {
+        let is_visit =
             self.pending.as_ref().is_some_and(|pending| matches!(pending.order.source, RunSource::Visit));
-        if self.run.is_none() && visits {
+        if self.run.is_none() && is_visit {
             self.empty_state = EmptyState::ScriptErrors(problems.to_vec());
             return;
         }
-        problems.iter().for_each(|problem| self.notice(problem.sentence.clone()));
+        problems.iter().for_each(|problem| self.show_notice(problem.message.clone()));
         if let (Some(PendingOrder { mut order, .. }), Some(problem)) = (self.pending.take(), problems.first())
         {
-            order.options.tell(Outcome::Failed(problem));
+            order.options.report(Outcome::Failed(problem));
         }
         if self.run.is_none() {
-            self.order(ctx, Order::of(RunSource::Visit));
+            self.submit_order(ctx, Order::new(RunSource::Visit));
         }
     }
 
-    /// Updates the progress bar; `false` if the order was cancelled.
-    pub(super) fn progress(&mut self, ticket: &Ticket, doing: Label, (done, all): (u64, u64)) -> bool {
-        let Some(pending) = self.pending.as_mut().filter(|_| ticket.is_wanted()) else { return false };
+    /// Updates the progress bar. Returns `false` if the order was cancelled.
+    pub(super) fn update_progress(
+        &mut self,
+        ticket: &Ticket,
+        label: Label,
+        (done, total): (u64, u64),
+    ) -> bool {
+        let Some(pending) = self.pending.as_mut().filter(|_| ticket.is_current()) else { return false };
         match pending.order.source {
             RunSource::Link | RunSource::File | RunSource::Fetched(_) => {
-                pending.progress = Some((doing, (done, all)))
+                pending.progress = Some((label, (done, total)))
             }
-            _ => self.empty_state = EmptyState::Opening { done, all },
+            _ => self.empty_state = EmptyState::Opening { done, total },
         }
         true
     }
 
-    /// The progress bar over the page while a link or file is read.
+    /// Renders the progress bar that covers the page while a link or file is read.
     pub(super) fn progress_bar(&self) -> Html {
         let progress = self.pending.as_ref().and_then(|pending| pending.progress);
-        let Some((doing, done)) = progress else { return Html::default() };
+        let Some((label, done)) = progress else { return Html::default() };
         html! {
             <div class="arriving">
-                { loading::progress(doing, done) }
-                { Button::new(text::STOP, Order::of(RunSource::Nothing).into()).view(&self.on) }
+                { loading::progress_bar(label, done) }
+                { Button::new(text::STOP, Order::new(RunSource::Cancel).into()).view(&self.on) }
             </div>
         }
     }
 
-    fn opened(&mut self, opened: Opened) {
+    /// Shows the run that was opened, or the reason why it could not be opened.
+    fn on_opened(&mut self, opened: Opened) {
         match opened {
             Opened::Ready(session) => self.set_run(*session),
-            Opened::Elsewhere(elsewhere) => self.empty_state = EmptyState::Elsewhere(elsewhere),
+            Opened::Elsewhere(elsewhere) => self.empty_state = EmptyState::OpenInOtherTab(elsewhere),
             Opened::Unreadable(run) => self.empty_state = EmptyState::Unreadable(run),
-            Opened::Impossible(error) => self.empty_state = EmptyState::Impossible(error),
-            // Nobody wants to know.
+            Opened::Impossible(error) => self.empty_state = EmptyState::InvalidSetup(error),
+            // The order was cancelled, so there is nothing to report.
             Opened::Stopped => {}
         }
     }
@@ -170,25 +186,26 @@ impl App {
     /// Replaces the open run, and starts the order's script or introduction.
     fn set_run(&mut self, session: PageSession) {
         let Some(PendingOrder { order, .. }) = self.pending.take() else { return };
-        let OrderOptions { plays, introduces, script, reply } = order.options;
+        let OrderOptions { autoplay, starts_introduction, script, reply } = order.options;
         if self.run.is_some() {
             self.dialog = None;
         }
-        self.close();
-        let new = *session.open_result() == OpenResult::New;
-        let script = script.filter(|_| new);
-        // A script says itself when time passes.
-        let (playing, introduces) = (plays && script.is_none(), introduces && new);
-        let mut run = OpenRun::new(session, playing && !introduces, self.speed, self.layout, self.on.clone());
+        self.close_run();
+        let is_new = *session.open_result() == OpenResult::New;
+        let script = script.filter(|_| is_new);
+        // A script controls playback itself.
+        let (playing, starts_introduction) = (autoplay && script.is_none(), starts_introduction && is_new);
+        let mut run =
+            OpenRun::new(session, playing && !starts_introduction, self.speed, self.layout, self.on.clone());
         if let Some(views) = lazy::views() {
             run.set_tools(views, script);
         }
-        if introduces {
-            run.introduce();
+        if starts_introduction {
+            run.start_introduction();
         }
         self.run_notices = run.opening_notices().map(AttrValue::from).collect();
         for notice in self.run_notices.clone() {
-            self.notice(notice);
+            self.show_notice(notice);
         }
         if let Some(reply) = reply {
             reply(Outcome::Open(run.world()));
@@ -197,11 +214,11 @@ impl App {
         self.fill_dialog();
     }
 
-    /// Saves and closes the open run. Speed and layout stay.
-    fn close(&mut self) {
+    /// Saves and closes the open run. Its speed and layout carry over to the next run.
+    fn close_run(&mut self) {
         if let Some(mut run) = self.run.take() {
             self.speed = run.playback.speed;
-            self.layout = run.usual_layout();
+            self.layout = run.user_layout();
             run.react(Msg::Unload);
             self.notices = self.page_notices();
             self.run_notices.clear();
@@ -210,27 +227,29 @@ impl App {
         self.empty_state = EmptyState::default();
     }
 
-    /// Waits until the other tab releases the run, and opens it then.
+    /// Polls the lock of a run that another tab has open, and sends the result as `AppMsg::LockPolled`.
     pub(super) fn wait_for_other_tab(&self, ctx: &Context<App>) {
-        if let (EmptyState::Elsewhere(elsewhere), Some(PendingOrder { ticket, .. })) =
+        if let (EmptyState::OpenInOtherTab(elsewhere), Some(PendingOrder { ticket, .. })) =
             (&self.empty_state, &self.pending)
         {
             let (elsewhere, ticket) = (elsewhere.clone(), ticket.clone());
-            spawn(ctx, Box::pin(async move { AppMsg::Free(ticket, elsewhere.is_free().await) }));
+            spawn(ctx, Box::pin(async move { AppMsg::LockPolled(ticket, elsewhere.is_free().await) }));
         }
     }
 
-    pub(super) fn free(&mut self, ctx: &Context<App>, free: bool) {
+    /// Opens the run if the other tab has released it, and otherwise polls again.
+    pub(super) fn on_lock_polled(&mut self, ctx: &Context<App>, released: bool) {
         match (&self.empty_state, &self.pending) {
-            (EmptyState::Elsewhere(elsewhere), Some(PendingOrder { order, .. })) if free => {
-                let order = order.instead(RunSource::Elsewhere(elsewhere.clone(), Access::Itself));
-                self.order(ctx, order);
+            (EmptyState::OpenInOtherTab(elsewhere), Some(PendingOrder { order, .. })) if released => {
+                let order = order.with_source(RunSource::OtherTab(elsewhere.clone(), Access::Original));
+                self.submit_order(ctx, order);
             }
             _ => self.wait_for_other_tab(ctx),
         }
     }
 }
 
+/// Awaits a step of an order, and sends its result to the app.
 fn await_order(ctx: &Context<App>, ticket: Ticket, fetching: Fetching) {
     spawn(ctx, Box::pin(async move { AppMsg::OrderResult(ticket, fetching.await) }));
 }

@@ -1,48 +1,48 @@
-//! The app's update function: messages for the page. All others go to the open run.
+//! The root component's message handler. Messages that are not for the page are forwarded to the open run.
 
 use super::{App, AppMsg, spawn};
-use crate::page::dom::typed_ahead;
+use crate::page::dom::type_ahead;
 use crate::page::loading::Loading;
 use crate::page::message::{Dialog, Msg};
 use crate::page::tools::RunEvent;
 use crate::page::widgets::dialog;
-use crate::page::{browser, languages, opening, remembered};
+use crate::page::{browser, languages, opening, preferences};
 use raftglass_embed as embed;
 use raftglass_text::{self as text, Catalogue, Language};
 use raftglass_view::kit::keys::Command;
 use yew::Context;
 
 impl App {
-    /// Returns whether the page has to be rendered again.
+    /// Handles a message. Returns whether the page has to be rendered again.
     pub(super) fn react(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let msg = match &mut self.run {
-            Some(run) => run.in_introduction(msg),
+            Some(run) => run.map_introduction_msg(msg),
             None => msg,
         };
         match msg {
             Msg::Outdated => self.outdated = true,
             Msg::Reload => self.reload(),
-            Msg::Open(order) => self.order(ctx, *order),
-            Msg::Progress(ticket, doing, done) => return self.progress(&ticket, doing, done),
+            Msg::Open(order) => self.submit_order(ctx, *order),
+            Msg::Progress(ticket, label, done) => return self.update_progress(&ticket, label, done),
             Msg::DeleteRuns(runs) => {
                 let delete = async move {
-                    let mut all = true;
+                    let mut all_deleted = true;
                     for run in runs {
-                        all &= browser::delete_run(&run).await == Ok(true);
+                        all_deleted &= browser::delete_run(&run).await == Ok(true);
                     }
-                    Msg::Deleted(all)
+                    Msg::RunsDeleted(all_deleted)
                 };
                 spawn(ctx, Box::pin(delete));
             }
-            Msg::Deleted(done) => {
-                if !done {
-                    self.notice(text::NOT_DELETED.say());
+            Msg::RunsDeleted(all_deleted) => {
+                if !all_deleted {
+                    self.show_notice(text::NOT_DELETED.say());
                 }
-                self.list_runs();
+                self.refresh_saved_runs();
             }
-            Msg::Arrival(msg) => return self.arrivals.react(&msg),
-            Msg::Trace(msg) => return self.arrivals.react_to_trace(msg),
-            Msg::LoadViews => self.load(ctx),
+            Msg::Import(msg) => return self.inbox.react(&msg),
+            Msg::Trace(msg) => return self.inbox.react_to_trace(msg),
+            Msg::LoadViews => self.load_views(ctx),
             Msg::Dialog(dialog) => self.show_dialog(ctx, dialog),
             Msg::DialogClosed if dialog::is_dismissed() => self.show_dialog(ctx, None),
             Msg::DialogClosed => return false,
@@ -50,38 +50,38 @@ impl App {
                 self.show_dialog(ctx, Some(Dialog::Help))
             }
             Msg::Key(Command::Palette) if self.run.is_some() => self.show_dialog(ctx, Some(Dialog::Palette)),
-            Msg::Key(Command::Palette) => drop(typed_ahead::take()),
+            Msg::Key(Command::Palette) => drop(type_ahead::take()),
             Msg::Key(Command::NewRun) => self.show_dialog(ctx, Some(Dialog::NewRun)),
-            Msg::KeysOn(on) => self.keys_on.set(on),
+            Msg::EnableShortcuts(on) => self.shortcuts_enabled.set(on),
             Msg::Language(language) => {
-                let (ticket, on) = (self.language.next(), self.on.clone());
+                let (ticket, on) = (self.language_ticket.next(), self.on.clone());
                 let fetch = async move {
                     let catalogue = languages::fetch(language).await;
                     if catalogue.is_none() {
-                        opening::find_out_why(&on).await;
+                        opening::check_outdated(&on).await;
                     }
                     AppMsg::Language(ticket, language, catalogue)
                 };
                 spawn(ctx, Box::pin(fetch));
             }
-            Msg::Theme(wanted) => self.set_theme(wanted),
-            Msg::Notice(sentence) => self.notice(sentence),
-            Msg::Dismiss(sentence) => self.dismiss(&sentence),
-            for_the_run => {
-                // The page around this one has called: it is answered once this is drawn.
-                let Some(run) = &mut self.run else { return matches!(for_the_run, Msg::Tool(_)) };
+            Msg::Theme(requested) => self.set_theme(requested),
+            Msg::Notice(sentence) => self.show_notice(sentence),
+            Msg::DismissNotice(sentence) => self.dismiss_notice(&sentence),
+            run_msg => {
+                // Without a run, a call from the host page still needs a render, after which it is answered.
+                let Some(run) = &mut self.run else { return matches!(run_msg, Msg::Tool(_)) };
                 let (layout, speed) = (run.layout, run.playback.speed);
-                let looks = matches!(for_the_run, Msg::Select(_) | Msg::Show(_) | Msg::Tool(_));
-                let changed = run.react(for_the_run);
+                let needs_views = matches!(run_msg, Msg::Select(_) | Msg::ShowPanel(_) | Msg::Tool(_));
+                let changed = run.react(run_msg);
                 if run.layout != layout {
-                    remembered::remember_layout(&run.layout, &self.options);
+                    preferences::save_layout(&run.layout, &self.options);
                 }
                 if run.playback.speed != speed {
-                    remembered::remember_speed(run.playback.speed, &self.options);
+                    preferences::save_speed(run.playback.speed, &self.options);
                 }
-                // What could not be fetched is tried again when somebody wants to see it.
-                if looks && matches!(self.loading, Loading::Missing { .. }) {
-                    self.load(ctx);
+                // Retry a failed load when the user asks for a panel or a tool.
+                if needs_views && matches!(self.loading, Loading::Failed { .. }) {
+                    self.load_views(ctx);
                 }
                 return changed;
             }
@@ -89,23 +89,24 @@ impl App {
         true
     }
 
+    /// Switches to a language and stores the choice, or shows a notice if its catalogue could not be fetched.
     pub(super) fn set_language(&mut self, language: Language, catalogue: Option<Option<Catalogue>>) {
-        let Some(catalogue) = catalogue else { return self.not_fetched(text::LANGUAGE_NOT_FETCHED) };
-        languages::say(catalogue);
+        let Some(catalogue) = catalogue else { return self.report_fetch_failure(text::LANGUAGE_NOT_FETCHED) };
+        languages::activate(catalogue);
         if !self.options.embed {
-            languages::remember(language);
+            languages::save_preference(language);
         }
         if let Some(run) = &mut self.run {
             run.retranslate();
         }
-        self.list_runs();
+        self.refresh_saved_runs();
     }
 
-    /// Reloads the page. A saved run reopens by itself; any other is put into the address as a link.
+    /// Reloads the page. A saved run reopens by itself; an unsaved one is put into the URL as a link.
     fn reload(&mut self) {
         let with_link = self.run.as_mut().is_some_and(|run| {
             run.react(Msg::Unload);
-            run.name().is_none() && run.notify(RunEvent::Reload)
+            run.id().is_none() && run.notify(RunEvent::Reload)
         });
         if !with_link {
             browser::reload(None);
@@ -113,10 +114,10 @@ impl App {
     }
 
     /// Sets and stores the theme; `None` toggles between light and dark.
-    fn set_theme(&mut self, wanted: Option<embed::Theme>) {
+    fn set_theme(&mut self, requested: Option<embed::Theme>) {
         let Some(theme) = &mut self.theme else { return };
-        let chosen = wanted.unwrap_or_else(|| theme.switch());
+        let chosen = requested.unwrap_or_else(|| theme.toggle());
         theme.choose(chosen);
-        remembered::remember_theme(chosen, &self.options);
+        preferences::save_theme(chosen, &self.options);
     }
 }

@@ -11,18 +11,19 @@ use web_sys::{Document, IntersectionObserver, IntersectionObserverEntry, Window}
 /// Whether the loop requests another frame.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NextFrame {
+    /// Requests another frame.
     Frame,
-    /// No frame until [`AnimationLoop::wake`].
+    /// Requests no frame until [`AnimationLoop::wake`] is called.
     Rest,
 }
 
-type Step = Box<dyn FnMut(f64) -> NextFrame>;
+type FrameCallback = Box<dyn FnMut(f64) -> NextFrame>;
 
-/// Calls a function once per animation frame, with the milliseconds since the previous one. It requests no frames while it
-/// rests, while the tab is hidden, or in an iframe that is scrolled out of view: browsers throttle only cross-origin iframes.
+/// Calls a function once per animation frame, with the milliseconds since the previous frame. No frames are
+/// requested while the loop is idle, while the tab is hidden, or in an iframe that is scrolled out of view
+/// (browsers throttle only cross-origin iframes).
 ///
-/// The time of the first frame after a rest or after a hidden tab is 0, and never more than
-/// [`Pace::MAX_FRAME_MS`].
+/// The elapsed time is 0 for the first frame after such a pause, and never exceeds [`Pace::MAX_FRAME_MS`].
 pub struct AnimationLoop {
     inner: Rc<Inner>,
 }
@@ -30,17 +31,17 @@ pub struct AnimationLoop {
 struct Inner {
     window: Window,
     document: Document,
-    /// Taken out while it runs, so that what it calls may wake or drop the loop.
-    step: RefCell<Option<Step>>,
+    /// The per-frame callback. It is taken out while it runs, so that it may wake or drop the loop.
+    callback: RefCell<Option<FrameCallback>>,
     /// The id of the pending `requestAnimationFrame`.
-    requested: Cell<Option<i32>>,
-    /// The time stamp of the frame before, in milliseconds; none after a rest.
-    before: Cell<Option<f64>>,
-    /// Whether frames are wanted, shown or hidden.
-    moving: Cell<bool>,
+    request_id: Cell<Option<i32>>,
+    /// The timestamp of the previous frame, in milliseconds; `None` after a pause.
+    last_timestamp: Cell<Option<f64>>,
+    /// Whether frames are wanted, regardless of the page's visibility.
+    active: Cell<bool>,
     dropped: Cell<bool>,
     /// Whether the page is an iframe outside the viewport.
-    scrolled_away: Cell<bool>,
+    off_screen: Cell<bool>,
     listeners: RefCell<Option<Listeners>>,
 }
 
@@ -56,36 +57,37 @@ struct VisibilityObserver {
 }
 
 impl AnimationLoop {
-    /// A loop that rests until it is woken. `None` where there is no window to draw in.
+    /// Creates a loop that is idle until it is woken. Returns `None` if there is no window.
     #[must_use]
-    pub fn new(step: impl FnMut(f64) -> NextFrame + 'static) -> Option<AnimationLoop> {
+    pub fn new(callback: impl FnMut(f64) -> NextFrame + 'static) -> Option<AnimationLoop> {
         let window = web_sys::window()?;
         let document = window.document()?;
         let inner = Rc::new(Inner {
             window,
             document,
-            step: RefCell::new(Some(Box::new(step))),
-            requested: Cell::new(None),
-            before: Cell::new(None),
-            moving: Cell::new(false),
+            callback: RefCell::new(Some(Box::new(callback))),
+            request_id: Cell::new(None),
+            last_timestamp: Cell::new(None),
+            active: Cell::new(false),
             dropped: Cell::new(false),
-            scrolled_away: Cell::new(false),
+            off_screen: Cell::new(false),
             listeners: RefCell::new(None),
         });
         inner.listen();
         Some(AnimationLoop { inner })
     }
 
-    /// Asks for frames until one answers [`NextFrame::Rest`]; does nothing when they are coming already.
+    /// Requests frames until the callback returns [`NextFrame::Rest`]. Does nothing if the loop is already
+    /// running.
     pub fn wake(&self) {
-        self.inner.moving.set(true);
+        self.inner.active.set(true);
         self.inner.request();
     }
 
-    /// Whether a frame is requested.
+    /// Returns whether an animation frame is pending.
     #[must_use]
     pub fn running(&self) -> bool {
-        self.inner.requested.get().is_some()
+        self.inner.request_id.get().is_some()
     }
 }
 
@@ -93,9 +95,9 @@ impl Drop for AnimationLoop {
     fn drop(&mut self) {
         self.inner.dropped.set(true);
         self.inner.cancel();
-        // One of them may be running now; the glue frees it when it returns.
+        // One of the closures may be running now; wasm-bindgen frees it when it returns.
         if let Some(listeners) = self.inner.listeners.take() {
-            listeners.observer.iter().for_each(|it| it.observer.disconnect());
+            listeners.observer.iter().for_each(|visibility| visibility.observer.disconnect());
         }
     }
 }
@@ -119,13 +121,13 @@ impl Inner {
     }
 
     fn observe_visibility(self: &Rc<Inner>) -> Option<VisibilityObserver> {
-        let framed = self.window.parent().ok()?.is_some_and(|parent| parent != self.window);
-        let root = self.document.document_element().filter(|_| framed)?;
+        let in_iframe = self.window.parent().ok()?.is_some_and(|parent| parent != self.window);
+        let root = self.document.document_element().filter(|_| in_iframe)?;
         let inner: Weak<Inner> = Rc::downgrade(self);
         let closure = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
             let last = entries.pop().unchecked_into::<IntersectionObserverEntry>();
             if let Some(inner) = inner.upgrade() {
-                inner.scrolled_away.set(!last.is_intersecting());
+                inner.off_screen.set(!last.is_intersecting());
                 inner.visibility_changed();
             }
         });
@@ -135,49 +137,50 @@ impl Inner {
     }
 
     fn is_hidden(&self) -> bool {
-        self.document.hidden() || self.scrolled_away.get()
+        self.document.hidden() || self.off_screen.get()
     }
 
     fn frame(&self, now: f64) {
-        self.requested.set(None);
-        let since = self.before.replace(Some(now)).map_or(0.0, |before| now - before);
-        let Some(mut step) = self.step.take() else { return };
-        // Asked for after the step and not before it: a step that panics is the last one.
-        self.moving.set(false);
-        let next = step(since.clamp(0.0, Pace::MAX_FRAME_MS));
-        self.step.replace(Some(step));
+        self.request_id.set(None);
+        let elapsed_ms =
+            self.last_timestamp.replace(Some(now)).map_or(0.0, |last_timestamp| now - last_timestamp);
+        let Some(mut callback) = self.callback.take() else { return };
+        // Request the next frame only after the callback, so that a panic ends the loop.
+        self.active.set(false);
+        let next = callback(elapsed_ms.clamp(0.0, Pace::MAX_FRAME_MS));
+        self.callback.replace(Some(callback));
         if next == NextFrame::Frame {
-            self.moving.set(true);
+            self.active.set(true);
         }
-        if self.moving.get() {
+        if self.active.get() {
             self.request();
         } else {
-            self.before.set(None);
+            self.last_timestamp.set(None);
         }
     }
 
     fn visibility_changed(&self) {
         if self.is_hidden() {
             self.cancel();
-            self.before.set(None);
+            self.last_timestamp.set(None);
         } else {
             self.request();
         }
     }
 
     fn request(&self) {
-        let idle = self.requested.get().is_none() && self.step.borrow().is_some();
-        if !idle || !self.moving.get() || self.dropped.get() || self.is_hidden() {
+        let idle = self.request_id.get().is_none() && self.callback.borrow().is_some();
+        if !idle || !self.active.get() || self.dropped.get() || self.is_hidden() {
             return;
         }
         if let Some(listeners) = &*self.listeners.borrow() {
             let request = self.window.request_animation_frame(listeners.frame.as_ref().unchecked_ref());
-            self.requested.set(request.ok());
+            self.request_id.set(request.ok());
         }
     }
 
     fn cancel(&self) {
-        if let Some(request) = self.requested.take() {
+        if let Some(request) = self.request_id.take() {
             let _ = self.window.cancel_animation_frame(request);
         }
     }

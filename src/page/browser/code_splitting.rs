@@ -1,8 +1,10 @@
 //! Code splitting: the parts of the page's program that are loaded lazily.
 
-/// `fetched_with!(part, function(arguments) -> Type { … })`: an asynchronous function whose first call fetches the part of the
-/// program in which it stands, with all that it alone leads to; an error if the part does not come. In a program that is not split,
-/// nothing has to be fetched.
+/// Defines an async function whose first call fetches a WebAssembly chunk: `fetched_with!(part,
+/// function(arguments) -> Type { … })`.
+///
+/// The chunk `part` contains the function's body and all code that only the body reaches. The function
+/// returns an error if the chunk cannot be fetched. Without the feature `split`, it runs the body directly.
 macro_rules! fetched_with {
     ($part:ident, $name:ident($($argument:ident: $kind:ty),*) -> $made:ty { $body:expr }) => {
         #[cfg(feature = "split")]

@@ -1,7 +1,7 @@
 //! Reads runs from links and from dropped or chosen files, in slices, and saves an imported run in the browser.
 
 use super::lock::{Locked, TabLock, lock};
-use super::page_session::{PageSession, ProgressCallback, SLICE, new_run, remember};
+use super::page_session::{EVENTS_PER_SLICE, PageSession, ProgressCallback, new_run_id, remember_as_last};
 use super::web_storage::WebStorage;
 use super::{rescue, wait};
 use js_sys::{Reflect, Uint8Array};
@@ -23,44 +23,46 @@ pub enum ImportSource {
     File(File),
 }
 
-/// The global in which `www/boot.js` holds a file that was dropped before the program handles drops.
-const EARLY_FILE: &str = "raftglassFile";
+/// The JavaScript global in which `www/boot.js` stores a file that was dropped before the application
+/// started.
+const EARLY_FILE_GLOBAL: &str = "raftglassFile";
 
-/// The file that was dropped before the program handled drops.
+/// Returns the file that was dropped before the application started, if any.
 #[must_use]
 pub fn early_file() -> Option<File> {
-    Reflect::get(&js_sys::global(), &EARLY_FILE.into()).ok()?.dyn_into().ok()
+    Reflect::get(&js_sys::global(), &EARLY_FILE_GLOBAL.into()).ok()?.dyn_into().ok()
 }
 
-/// Takes [`early_file`]; from then on the program handles drops.
+/// Removes and returns [`early_file`]. From then on, the application handles drops itself.
 #[must_use]
 pub fn take_early_file() -> Option<File> {
     let file = early_file();
-    Reflect::delete_property(&js_sys::global(), &EARLY_FILE.into()).ok();
+    Reflect::delete_property(&js_sys::global(), &EARLY_FILE_GLOBAL.into()).ok();
     file
 }
 
-/// Imports a run into memory; `None` if the callback cancelled it.
+/// Imports a run from a link or file into memory, yielding to the browser between slices. Returns `None` if
+/// the callback cancels the import.
 ///
 /// # Errors
-/// [`ShareError`].
+/// Returns a [`ShareError`] if the link or file cannot be read or replayed.
 pub async fn import(
     source: ImportSource,
     on_progress: ProgressCallback,
 ) -> Result<Option<Box<PageSession>>, ShareError> {
-    let (contents, script) = contents(source).await?;
-    let mut opening = Import::new(contents)?;
+    let (contents, script) = decode(source).await?;
+    let mut importer = Import::new(contents)?;
     loop {
-        let (done, all) = opening.progress();
-        if !on_progress(done, all) {
+        let (done, total) = importer.progress();
+        if !on_progress(done, total) {
             return Ok(None);
         }
-        wait::pause().await;
-        match opening.advance(SLICE)? {
-            Err(left) => opening = left,
+        wait::yield_now().await;
+        match importer.advance(EVENTS_PER_SLICE)? {
+            Err(remaining) => importer = remaining,
             Ok(reopened) => {
-                // It may have been stopped in its last slice.
-                if !on_progress(all, all) {
+                // The import may have been cancelled during its last slice.
+                if !on_progress(total, total) {
                     return Ok(None);
                 }
                 let mut session = PageSession::shared(reopened).ok_or(ShareError::NoSetup)?;
@@ -72,8 +74,8 @@ pub async fn import(
     }
 }
 
-/// Decodes the link or file. The script that made the run comes with it if it has notes for readers.
-async fn contents(source: ImportSource) -> Result<(FromFile, Option<Script>), ShareError> {
+/// Decodes a link or file. Also returns the script that produced the run, if that has notes for readers.
+async fn decode(source: ImportSource) -> Result<(FromFile, Option<Script>), ShareError> {
     match source {
         ImportSource::Fragment(fragment) => {
             let run = from_fragment(&fragment).ok_or(ShareError::NotALink)??;
@@ -93,7 +95,7 @@ async fn contents(source: ImportSource) -> Result<(FromFile, Option<Script>), Sh
     }
 }
 
-/// A new name in localStorage, with its lock, under which an imported run can be saved.
+/// A new, locked run ID in localStorage under which an imported run can be saved.
 #[derive(Debug)]
 pub struct RunSlot {
     storage: WebStorage,
@@ -102,24 +104,27 @@ pub struct RunSlot {
 }
 
 impl RunSlot {
+    /// Generates a run ID and acquires its lock.
+    ///
     /// # Errors
-    /// [`StorageError`] where the storage cannot be used.
+    /// Returns a [`StorageError`] if localStorage is unavailable.
     pub async fn new() -> Result<RunSlot, StorageError> {
-        let (storage, run) = (WebStorage::local()?, new_run());
+        let (storage, run) = (WebStorage::local()?, new_run_id());
         match lock(&run, &storage).await {
             Locked::Here(permit) => Ok(RunSlot { storage, run, permit }),
-            // No tab can hold a new name.
+            // No other tab can hold the lock of a new ID.
             Locked::Elsewhere => Err(StorageError::Blocked),
         }
     }
 
-    /// Saves the run, and makes it the one that the next visit opens. Returns the error if it does not fit.
+    /// Saves the run and makes it the one that the next visit opens. Returns the storage error if the run
+    /// does not fit.
     pub fn keep(self, session: &mut PageSession) -> Option<StorageError> {
         let RunSlot { mut storage, run, permit } = self;
-        let refused = session.keep(storage.clone(), run, Box::new(permit));
+        let error = session.keep(storage.clone(), run, Box::new(permit));
         if let Some(run) = session.run() {
-            remember(&mut storage, run);
+            remember_as_last(&mut storage, run);
         }
-        refused
+        error
     }
 }

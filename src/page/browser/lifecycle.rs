@@ -7,56 +7,58 @@ use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// Whether the server has a newer version, so that parts of this one may be gone. Asks the loader, `www/boot.js`.
+/// Returns whether the web server has a newer version of the page, in which case this version's chunks may be
+/// gone. The check is done by `www/boot.js`.
 pub async fn is_outdated() -> bool {
-    async fn ask_loader() -> Option<bool> {
-        let ask = Reflect::get(&js_sys::global(), &"raftglassIsOutdated".into()).ok()?;
-        let answer = ask.dyn_into::<Function>().ok()?.call0(&JsValue::UNDEFINED).ok()?;
-        JsFuture::from(answer.dyn_into::<Promise>().ok()?).await.ok()?.as_bool()
+    async fn query_loader() -> Option<bool> {
+        let check = Reflect::get(&js_sys::global(), &"raftglassIsOutdated".into()).ok()?;
+        let promise = check.dyn_into::<Function>().ok()?.call0(&JsValue::UNDEFINED).ok()?;
+        JsFuture::from(promise.dyn_into::<Promise>().ok()?).await.ok()?.as_bool()
     }
-    ask_loader().await.unwrap_or(false)
+    query_loader().await.unwrap_or(false)
 }
 
-/// Rejects the embedding page's pending call, because the part of the program that answers is missing. It may call again.
-pub fn cannot_answer(sentence: &str) {
+/// Rejects the host page's pending call with an error message, because the code that handles calls could not
+/// be loaded. The host page may call again.
+pub fn reject_host_call(message: &str) {
     let callback = Reflect::get(&js_sys::global(), &"raftglassCannotAnswer".into());
     if let Some(callback) = callback.ok().and_then(|callback| callback.dyn_into::<Function>().ok()) {
-        // The embedding page may be gone.
-        let _ = callback.call2(&JsValue::UNDEFINED, &sentence.into(), &"next".into());
+        // The host page may be gone.
+        let _ = callback.call2(&JsValue::UNDEFINED, &message.into(), &"next".into());
     }
 }
 
-/// Reloads the page, with this fragment in its address if there is one.
+/// Reloads the page, after setting the URL's fragment if one is given.
 pub fn reload(fragment: Option<&str>) {
     let Some(window) = web_sys::window() else { return };
     if let (Some(fragment), Ok(history)) = (fragment, window.history()) {
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{fragment}")));
     }
-    // A failure could not be shown anywhere.
+    // There is nowhere to report a failure.
     let _ = window.location().reload();
 }
 
-/// Calls a function on `pagehide` and when the tab is hidden, after which phones may close it without an event. Stops when
-/// dropped.
-pub struct Leaving {
+/// A listener that calls a function on `pagehide` and when the tab is hidden, after which phones may close
+/// the tab without an event. Dropping it removes the listeners.
+pub struct PageHideListener {
     _listeners: [EventListener; 2],
 }
 
-impl Leaving {
-    /// `None` where there is no window.
+impl PageHideListener {
+    /// Registers `on_leave`. Returns `None` if there is no window.
     #[must_use]
-    pub fn new(leave: impl FnMut() + 'static) -> Option<Leaving> {
+    pub fn new(on_leave: impl FnMut() + 'static) -> Option<PageHideListener> {
         let window = web_sys::window()?;
         let document = window.document()?;
-        let shown = document.clone();
-        let leave = Rc::new(RefCell::new(leave));
-        let hidden = Rc::clone(&leave);
-        Some(Leaving {
+        let page = document.clone();
+        let on_leave = Rc::new(RefCell::new(on_leave));
+        let on_hide = Rc::clone(&on_leave);
+        Some(PageHideListener {
             _listeners: [
-                EventListener::new(&window, "pagehide", move |_| leave.borrow_mut()()),
+                EventListener::new(&window, "pagehide", move |_| on_leave.borrow_mut()()),
                 EventListener::new(&document, "visibilitychange", move |_| {
-                    if shown.hidden() {
-                        hidden.borrow_mut()();
+                    if page.hidden() {
+                        on_hide.borrow_mut()();
                     }
                 }),
             ],

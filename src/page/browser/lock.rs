@@ -1,5 +1,5 @@
-//! The lock that lets only one tab write a run: a Web Lock, else a lease in storage; between a tab's iframes, a window
-//! property.
+//! The lock that lets only one tab write a run: a Web Lock, or else a lease in storage. Between the iframes
+//! of one tab, it is a window property.
 
 use super::web_storage::{Area, WebStorage};
 use super::{random, wait};
@@ -14,42 +14,44 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Window;
 
-/// The result of asking for the lock.
+/// The result of an attempt to acquire a run's lock.
 #[derive(Debug)]
 pub enum Locked {
+    /// This tab has acquired the lock.
     Here(TabLock),
+    /// Another tab or iframe holds the lock.
     Elsewhere,
 }
 
-/// The right to write a run, given back when dropped and when the page goes.
+/// The exclusive right to write a run. It is released when dropped and on `pagehide`.
 ///
-/// A page that comes back from the back-forward cache reloads, because another tab may have written the run.
+/// A page that is restored from the back-forward cache reloads, because another tab may have written the run.
 #[derive(Debug)]
 pub struct TabLock {
-    /// `None` once the page has gone.
-    kind: Rc<RefCell<Option<Kind>>>,
+    /// The underlying lock; `None` after `pagehide`.
+    kind: Rc<RefCell<Option<LockKind>>>,
     _listeners: [EventListener; 2],
 }
 
 #[derive(Debug)]
-enum Kind {
-    /// The Web Locks API.
+enum LockKind {
+    /// A lock of the Web Locks API.
     Web { _lock: WebLock },
-    /// Where the browser has no locks, as on plain http, or denies them.
-    Lease(LeaseKeeper),
-    /// For runs that only this tab has.
+    /// A lease in storage, used if Web Locks are unavailable (as on plain HTTP) or denied.
+    Lease(LeaseGuard),
+    /// A lock between the iframes of one tab, for runs in sessionStorage.
     Frame { _lock: FrameLock },
 }
 
 impl TabLock {
-    fn new(kind: Kind) -> Option<TabLock> {
+    fn new(kind: LockKind) -> Option<TabLock> {
         let window = web_sys::window()?;
         let kind = Rc::new(RefCell::new(Some(kind)));
-        let (gone, back) = (Rc::clone(&kind), Rc::clone(&kind));
+        let (on_hide, on_show) = (Rc::clone(&kind), Rc::clone(&kind));
         let listeners = [
-            EventListener::new(&window, "pagehide", move |_| drop(gone.take())),
+            EventListener::new(&window, "pagehide", move |_| drop(on_hide.take())),
             EventListener::new(&window.clone(), "pageshow", move |_| {
-                if back.borrow().is_none() {
+                if on_show.borrow().is_none() {
                     let _ = window.location().reload();
                 }
             }),
@@ -57,12 +59,13 @@ impl TabLock {
         Some(TabLock { kind, _listeners: listeners })
     }
 
-    /// Before `pagehide` only a lease can be lost: to another tab, while the browser kept this one from renewing it.
+    /// Returns whether this tab still holds the lock. Before `pagehide`, only a lease can be lost: to another
+    /// tab, while the browser kept this one from renewing it.
     #[must_use]
     pub fn is_held(&self) -> bool {
         match &*self.kind.borrow() {
-            // Asks the storage, not the last renewal: a tab that was frozen may write before its next one.
-            Some(Kind::Lease(keeper)) => keeper.lease.is_mine(&keeper.storage),
+            // Check the storage, not the last renewal: a tab that was frozen may write before it renews.
+            Some(LockKind::Lease(guard)) => guard.lease.is_mine(&guard.storage),
             kind => kind.is_some(),
         }
     }
@@ -74,86 +77,93 @@ impl Permit for TabLock {
     }
 }
 
-/// Attempts, and milliseconds between them: the lock of the page before a reload is released a little late.
-const TRIES: (u32, u32) = (20, 25);
+/// The number of attempts to acquire a lock, and the milliseconds between them. After a reload, the previous
+/// page's lock is released with a short delay.
+const LOCK_RETRIES: (u32, u32) = (20, 25);
 
-/// Asks for the right to write `run`, without waiting for another tab to be closed.
+/// Acquires the lock for writing `run`, retrying briefly. Returns [`Locked::Elsewhere`] if another tab still
+/// holds it.
 ///
-/// The browser's lock manager decides; where it is missing or denied, a lease in `storage` does. A run in sessionStorage
-/// is the tab's own, and only its frames have to agree.
+/// Uses the Web Locks API or, if that is unavailable or denied, a lease in `storage`. A run in sessionStorage
+/// belongs to one tab, so only that tab's iframes compete for it.
 pub async fn lock(run: &RunId, storage: &WebStorage) -> Locked {
-    for _ in 1..TRIES.0 {
+    for _ in 1..LOCK_RETRIES.0 {
         if let Locked::Here(lock) = try_lock(run, storage).await {
             return Locked::Here(lock);
         }
-        wait::milliseconds(TRIES.1).await;
+        wait::sleep_ms(LOCK_RETRIES.1).await;
     }
     try_lock(run, storage).await
 }
 
+/// Makes one attempt to acquire the lock for writing `run`.
 pub(super) async fn try_lock(run: &RunId, storage: &WebStorage) -> Locked {
     let locked = match storage.area() {
-        Area::Session => FrameLock::take(run).and_then(|lock| TabLock::new(Kind::Frame { _lock: lock })),
+        Area::Session => {
+            FrameLock::acquire(run).and_then(|lock| TabLock::new(LockKind::Frame { _lock: lock }))
+        }
         Area::Local => match web_lock(&format!("raftglass/{run}")).await {
             Some(locked) => return locked,
-            None => lease(run, storage).await,
+            None => acquire_lease(run, storage).await,
         },
     };
     locked.map_or(Locked::Elsewhere, Locked::Here)
 }
 
-/// `None` where Web Locks are missing or denied.
+/// Tries to acquire a Web Lock. Returns `None` if Web Locks are unavailable or denied.
 async fn web_lock(name: &str) -> Option<Locked> {
     let locks = property(&property(web_sys::window()?.as_ref(), "navigator")?, "locks")?;
     let request: Function = property(&locks, "request")?.dyn_into().ok()?;
     let options = Object::new();
     Reflect::set(&options, &"ifAvailable".into(), &true.into()).ok()?;
 
-    let (answered, answer) = wait::promise()?;
+    let (decision, resolve) = wait::promise()?;
     let held = Rc::new(RefCell::new(None));
-    let granted = on_decision(answer.clone(), Rc::clone(&held));
-    let whole = request.call3(&locks, &name.into(), &options, &granted).ok()?;
-    let whole: Promise = whole.dyn_into().ok()?;
-    // The promise of the whole request ends with the lock; before that only a browser that denies locks ends it.
-    let denied = Closure::once(move |_: JsValue| call(&answer, &JsValue::NULL)).into_js_value();
-    let catch: Function = property(&whole, "catch")?.dyn_into().ok()?;
-    catch.call1(&whole, &denied).ok()?;
+    let callback = lock_callback(resolve.clone(), Rc::clone(&held));
+    let request_promise = request.call3(&locks, &name.into(), &options, &callback).ok()?;
+    let request_promise: Promise = request_promise.dyn_into().ok()?;
+    // The request's promise settles when the lock is released. It is rejected earlier only if the browser
+    // denies locks.
+    let denied = Closure::once(move |_: JsValue| call(&resolve, &JsValue::NULL)).into_js_value();
+    let catch: Function = property(&request_promise, "catch")?.dyn_into().ok()?;
+    catch.call1(&request_promise, &denied).ok()?;
 
-    let granted = JsFuture::from(answered).await.ok()?.as_bool()?;
+    let granted = JsFuture::from(decision).await.ok()?.as_bool()?;
     let release = held.take();
     Some(match release {
-        Some(release) if granted => Locked::Here(TabLock::new(Kind::Web { _lock: WebLock(release) })?),
+        Some(release) if granted => Locked::Here(TabLock::new(LockKind::Web { _lock: WebLock(release) })?),
         _ => Locked::Elsewhere,
     })
 }
 
-/// What the lock manager calls with the lock, or with null when another tab has it. The lock is held until the
-/// promise that it returns is resolved: `held` is given the function that does so.
-fn on_decision(answer: Function, held: Rc<RefCell<Option<Function>>>) -> JsValue {
+/// Returns the callback for `navigator.locks.request`, which receives the lock, or null if another tab holds
+/// it. The callback passes the outcome to `resolve`, and stores the function that releases the lock in
+/// `held`.
+fn lock_callback(resolve: Function, held: Rc<RefCell<Option<Function>>>) -> JsValue {
     Closure::once(move |lock: JsValue| -> JsValue {
         if lock.is_null() || lock.is_undefined() {
-            call(&answer, &JsValue::FALSE);
+            call(&resolve, &JsValue::FALSE);
             return JsValue::UNDEFINED;
         }
         let Some((holding, release)) = wait::promise() else { return JsValue::UNDEFINED };
         held.replace(Some(release));
-        call(&answer, &JsValue::TRUE);
+        call(&resolve, &JsValue::TRUE);
         holding.into()
     })
     .into_js_value()
 }
 
 fn call(function: &Function, argument: &JsValue) {
-    // A resolver never throws.
+    // A promise's resolve function never throws.
     let _ = function.call1(&JsValue::UNDEFINED, argument);
 }
 
-/// `None` for undefined and null.
+/// Returns a property of a JavaScript object, or `None` if it is undefined or null.
 fn property(object: &JsValue, name: &str) -> Option<JsValue> {
     Reflect::get(object, &name.into()).ok().filter(|value| !value.is_undefined() && !value.is_null())
 }
 
-/// Calling the function releases the lock.
+/// A held Web Lock. Dropping it calls the function that releases the lock.
 #[derive(Debug)]
 struct WebLock(Function);
 
@@ -163,46 +173,53 @@ impl Drop for WebLock {
     }
 }
 
-async fn lease(run: &RunId, storage: &WebStorage) -> Option<TabLock> {
-    // Without randomness all tabs are called 0, and each takes the other's lease for its own: better elsewhere.
+/// Tries to claim the run's lease in storage. Returns `None` if another tab has it.
+async fn acquire_lease(run: &RunId, storage: &WebStorage) -> Option<TabLock> {
+    // Without randomness all tabs would have the same ID and mistake each other's lease for their own, so
+    // fail instead.
     let lease = Lease::new(run, random::bits()?);
     if !lease.claim(&mut storage.clone(), wait::now()) {
         return None;
     }
-    // Kept from now on, for the page may go at any moment.
-    let lock = TabLock::new(Kind::Lease(LeaseKeeper::start(lease, storage.clone())))?;
-    // Another tab may have claimed it in the same moment; the one that wrote last has it.
-    wait::milliseconds(Lease::SETTLE_MS.unsigned_abs()).await;
+    // Create the guard before waiting, because the page may be unloaded at any time.
+    let lock = TabLock::new(LockKind::Lease(LeaseGuard::start(lease, storage.clone())))?;
+    // Another tab may have claimed the lease at the same time; the last writer wins.
+    wait::sleep_ms(Lease::SETTLE_MS.unsigned_abs()).await;
     lock.is_held().then_some(lock)
 }
 
-/// Renews a lease as long as the page lives.
+/// A guard that renews a lease periodically and releases it when dropped.
 #[derive(Debug)]
-struct LeaseKeeper {
+struct LeaseGuard {
     lease: Lease,
     storage: WebStorage,
-    _beat: Interval,
-    _hides: Option<EventListener>,
+    _renewal_timer: Interval,
+    _visibility_listener: Option<EventListener>,
 }
 
-impl LeaseKeeper {
-    fn start(lease: Lease, storage: WebStorage) -> LeaseKeeper {
+impl LeaseGuard {
+    fn start(lease: Lease, storage: WebStorage) -> LeaseGuard {
         let document = web_sys::window().and_then(|window| window.document());
-        let (renewed, at, page) = (lease.clone(), storage.clone(), document.clone());
+        let (renewed, lease_storage, page) = (lease.clone(), storage.clone(), document.clone());
         let renew = Rc::new(move || {
             let is_hidden = page.as_ref().is_some_and(web_sys::Document::hidden);
             let renew = if is_hidden { Lease::renew_hidden } else { Lease::renew };
-            renew(&renewed, &mut at.clone(), wait::now());
+            renew(&renewed, &mut lease_storage.clone(), wait::now());
         });
-        let again = renew.clone();
-        let beat = Interval::new(Lease::RENEW_INTERVAL_MS.unsigned_abs(), move || again());
-        let hides =
+        let on_tick = renew.clone();
+        let renewal_timer = Interval::new(Lease::RENEW_INTERVAL_MS.unsigned_abs(), move || on_tick());
+        let visibility_listener =
             document.map(|document| EventListener::new(&document, "visibilitychange", move |_| renew()));
-        LeaseKeeper { lease, storage, _beat: beat, _hides: hides }
+        LeaseGuard {
+            lease,
+            storage,
+            _renewal_timer: renewal_timer,
+            _visibility_listener: visibility_listener,
+        }
     }
 }
 
-impl Drop for LeaseKeeper {
+impl Drop for LeaseGuard {
     fn drop(&mut self) {
         self.lease.give_back(&mut self.storage);
     }
@@ -217,8 +234,8 @@ struct FrameLock {
 }
 
 impl FrameLock {
-    /// `None` if this frame or another one of this tab has the run open.
-    fn take(run: &RunId) -> Option<FrameLock> {
+    /// Acquires the lock. Returns `None` if this frame or another frame of this tab has the run open.
+    fn acquire(run: &RunId) -> Option<FrameLock> {
         let window = web_sys::window()?;
         let name = JsValue::from(format!("raftglass/{run}"));
         let top = window.top().ok()??;
@@ -230,7 +247,8 @@ impl FrameLock {
     }
 }
 
-/// Searches a window and its frames. Cross-origin frames do not answer, and have other storages.
+/// Returns whether a window or any of its frames has the lock property `name`. Cross-origin frames are
+/// inaccessible, but use a different storage anyway.
 fn is_open_in(window: &JsValue, name: &JsValue) -> bool {
     let frames = Reflect::get(window, &"length".into()).ok().and_then(|length| length.as_f64());
     let frame = |number: u32| Reflect::get_u32(window, number).is_ok_and(|frame| is_open_in(&frame, name));

@@ -13,41 +13,47 @@ use raftglass_sim::{Micros, Setup, SetupError};
 use std::rc::Rc;
 use web_sys::History;
 
+/// An open run that is saved in the browser's storage.
 pub type PageSession = Session<WebStorage>;
 
+/// A request to open a stored run or to create a new one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Request {
     pub which: RunChoice,
-    /// Used if a new run is created.
+    /// The cluster's setup, used if a new run is created.
     pub setup: Setup,
 }
 
+/// The selection of the run to open or create.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RunChoice {
-    /// The run that was opened last, if it matches; else a new one. `None` matches anything.
-    Last {
-        servers: Option<u8>,
-        seed: Option<u64>,
-    },
+    /// The run that was opened last if it matches, or else a new one. A field that is `None` matches any run.
+    Last { servers: Option<u8>, seed: Option<u64> },
+    /// A new run.
     New,
-    /// A new run that a script sets up. An address that asks for servers or a seed never reopens it.
+    /// A new run that a script sets up. A URL that specifies servers or a seed never reopens it.
     Scripted,
-    /// The run of this name; a new one if there is none.
+    /// The run with this ID, which is created if it does not exist.
     Named(RunId),
-    /// The same for an embedded cluster with a name: no later visit to the page itself begins with it.
+    /// The run with this ID for an embedded cluster, created if it does not exist. A later visit to the full
+    /// page never resumes it.
     Own(RunId, Area),
-    /// A run in memory: for an embedded cluster without a name.
+    /// A run that exists only in memory, for an embedded cluster without an ID.
     Memory,
 }
 
+/// The result of opening a run.
 pub enum Opened {
-    /// It is open, and its mirror is written; [`Session::open_result`] and [`Session::persistence`] say more.
+    /// The run is open, and saved if possible. See [`Session::open_result`] and [`Session::persistence`] for
+    /// details.
     Ready(Box<PageSession>),
+    /// Another tab has the run open.
     Elsewhere(RunInOtherTab),
+    /// The stored run cannot be read.
     Unreadable(UnreadableRun),
     /// The setup is invalid.
     Impossible(SetupError),
-    /// The callback cancelled; nothing has changed.
+    /// The progress callback cancelled the operation, and nothing was changed.
     Stopped,
 }
 
@@ -56,10 +62,10 @@ pub enum Opened {
 struct Target {
     run: RunId,
     storage: WebStorage,
-    /// Used if a new run is created.
+    /// The cluster's setup, used if a new run is created.
     setup: Setup,
-    /// Whether a later visit to the page begins with it.
-    last: bool,
+    /// Whether a later visit to the page resumes this run.
+    resumes: bool,
 }
 
 /// A run that another tab has open. It may be copied or viewed; this tab never writes it.
@@ -73,12 +79,13 @@ pub struct UnreadableRun {
     why: Unreadable,
 }
 
-/// Receives `(done, total)` now and then; returns `false` to cancel.
+/// A callback that periodically receives `(done, total)`, and returns `false` to cancel the operation.
 pub type ProgressCallback = Rc<dyn Fn(u64, u64) -> bool>;
 
-/// The events of a slice: some ten milliseconds' worth.
-pub(super) const SLICE: u64 = 10_000;
+/// Number of events replayed in one slice, which takes about 10 ms.
+pub(super) const EVENTS_PER_SLICE: u64 = 10_000;
 
+/// Opens or creates the requested run. Falls back to a run in memory if the storage is unavailable.
 pub async fn open(request: Request, on_progress: ProgressCallback) -> Opened {
     let Request { which, setup } = request;
     let area = match which {
@@ -90,43 +97,51 @@ pub async fn open(request: Request, on_progress: ProgressCallback) -> Opened {
         Ok(storage) => storage,
         Err(error) => return in_memory(setup, MemoryOnlyReason::Refused(error)),
     };
-    let last = !matches!(which, RunChoice::Own(..));
-    let known = match which {
+    let resumes = !matches!(which, RunChoice::Own(..));
+    let existing = match which {
         RunChoice::Named(run) | RunChoice::Own(run, _) => Some(run),
-        RunChoice::Last { servers, seed } => last_like(&storage, servers, seed),
+        RunChoice::Last { servers, seed } => find_last_run(&storage, servers, seed),
         RunChoice::Scripted => {
-            let run = RunId::of_script(bits());
-            return Target { run, storage, setup, last }.create(false, &on_progress).await;
+            let run = RunId::of_script(random_bits());
+            return Target { run, storage, setup, resumes }.create(false, &on_progress).await;
         }
         RunChoice::New | RunChoice::Memory => None,
     };
-    match known {
-        Some(run) => Target { run, storage, setup, last }.resume(on_progress).await,
-        None => Target { run: new_run(), storage, setup, last }.create(false, &on_progress).await,
+    match existing {
+        Some(run) => Target { run, storage, setup, resumes }.resume(on_progress).await,
+        None => Target { run: new_run_id(), storage, setup, resumes }.create(false, &on_progress).await,
     }
 }
 
-/// The run of this history entry. Else the last run of any tab, if it matches or is unreadable, which the user has to see.
-fn last_like(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -> Option<RunId> {
+/// Returns the run of this history entry. Otherwise returns the last run of any tab if it matches, or if it
+/// is unreadable, which the user has to see.
+fn find_last_run(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -> Option<RunId> {
     let header = |run: &RunId| storage.get(&run.header_key()).map(|header| Header::parse(&header));
-    let fits = |run: &RunId| match header(run) {
+    let is_match = |run: &RunId| match header(run) {
         None => false,
         Some(Err(_)) => true,
         Some(Ok(Header { setup, .. })) => {
-            let asked = servers.is_some() || seed.is_some();
+            let is_constrained = servers.is_some() || seed.is_some();
             servers.is_none_or(|servers| servers == setup.servers)
                 && seed.is_none_or(|seed| seed == setup.seed)
-                && !(asked && run.is_of_script())
+                && !(is_constrained && run.is_of_script())
         }
     };
-    // A run begun in this tab wins over what the address asks for.
-    last_here().filter(|run| header(run).is_some()).or_else(|| run::last(storage).filter(fits))
+    // A run that was opened in this tab takes precedence over the URL's parameters.
+    last_run_of_tab().filter(|run| header(run).is_some()).or_else(|| run::last(storage).filter(is_match))
 }
 
-/// Replaces the run of this name, which this tab has just closed, with a new one. A later visit never begins with an `own` one.
-pub async fn anew(run: RunId, area: Area, setup: Setup, own: bool, on_progress: ProgressCallback) -> Opened {
+/// Replaces the stored run with this ID, which this tab has just closed, with a new one. If `embedded` is
+/// set, a later visit to the page does not resume it.
+pub async fn replace_run(
+    run: RunId,
+    area: Area,
+    setup: Setup,
+    embedded: bool,
+    on_progress: ProgressCallback,
+) -> Opened {
     match WebStorage::open(area) {
-        Ok(storage) => Target { run, storage, setup, last: !own }.create(true, &on_progress).await,
+        Ok(storage) => Target { run, storage, setup, resumes: !embedded }.create(true, &on_progress).await,
         Err(error) => in_memory(setup, MemoryOnlyReason::Refused(error)),
     }
 }
@@ -136,18 +151,18 @@ impl Target {
         lock(&self.run, &self.storage).await
     }
 
-    /// Creates a new run; with `replace`, deletes the stored run of that name first.
+    /// Creates a new run. If `replace` is set, first deletes the stored run with the same ID.
     async fn create(self, replace: bool, on_progress: &ProgressCallback) -> Opened {
         let Locked::Here(permit) = self.lock().await else { return Opened::Elsewhere(RunInOtherTab(self)) };
         if !on_progress(0, 0) {
             return Opened::Stopped;
         }
-        let Target { run, mut storage, setup, last } = self;
+        let Target { run, mut storage, setup, resumes } = self;
         if replace && let Err(error) = run::delete(&mut storage, &run) {
             return in_memory(setup, MemoryOnlyReason::Refused(error));
         }
         match PageSession::fresh(storage.clone(), run, setup, Box::new(permit)) {
-            Ok(session) => ready(session, storage, last),
+            Ok(session) => ready(session, storage, resumes),
             Err(error) => Opened::Impossible(error),
         }
     }
@@ -156,11 +171,11 @@ impl Target {
     async fn resume(self, on_progress: ProgressCallback) -> Opened {
         let Locked::Here(permit) = self.lock().await else { return Opened::Elsewhere(RunInOtherTab(self)) };
         let Target { run, storage, setup, .. } = self.clone();
-        self.finish(Opening::begin(storage, run, setup, Box::new(permit)), on_progress).await
+        self.replay(Opening::begin(storage, run, setup, Box::new(permit)), on_progress).await
     }
 
     /// Replays the rest of the run in slices.
-    async fn finish(
+    async fn replay(
         self,
         mut state: Result<Progress<WebStorage>, OpenError>,
         on_progress: ProgressCallback,
@@ -168,15 +183,15 @@ impl Target {
         loop {
             match state {
                 Ok(Progress::Going(opening)) => {
-                    let (done, all) = opening.progress();
-                    if !on_progress(done, all) {
+                    let (done, total) = opening.progress();
+                    if !on_progress(done, total) {
                         return Opened::Stopped;
                     }
-                    wait::pause().await;
-                    state = opening.advance(SLICE);
+                    wait::yield_now().await;
+                    state = opening.advance(EVENTS_PER_SLICE);
                 }
                 Ok(Progress::Open(_)) if !on_progress(0, 0) => return Opened::Stopped,
-                Ok(Progress::Open(session)) => return ready(session, self.storage, self.last),
+                Ok(Progress::Open(session)) => return ready(session, self.storage, self.resumes),
                 Err(OpenError::Setup(error)) => return Opened::Impossible(error),
                 Err(OpenError::Unreadable(why)) => {
                     return Opened::Unreadable(UnreadableRun { target: self, why });
@@ -185,40 +200,40 @@ impl Target {
         }
     }
 
-    /// The target for a copy of this run.
-    fn with_new_name(self) -> Target {
-        Target { run: new_run(), last: true, ..self }
+    /// Returns this target with a new run ID, for a copy of the run.
+    fn with_new_id(self) -> Target {
+        Target { run: new_run_id(), resumes: true, ..self }
     }
 }
 
 /// The virtual time between two progress reports.
 const TIME_SLICE: Micros = Micros::from_millis(2_000);
 
-/// Fast-forwards a new run to a virtual time, in slices; a reopened run stays where it is.
+/// Fast-forwards a new run to a virtual time, in slices. A reopened run is left unchanged.
 pub async fn fast_forward(session: &mut PageSession, at: Micros, on_progress: ProgressCallback) {
-    let mut wanted = true;
-    while wanted
+    let mut keep_going = true;
+    while keep_going
         && *session.open_result() == OpenResult::New
         && session.now() < at
         && !session.has_new_violations()
     {
         session.pass(TIME_SLICE.min(at.since(session.now())));
         session.flush();
-        wanted = on_progress(session.now().0, at.0);
-        wait::pause().await;
+        keep_going = on_progress(session.now().0, at.0);
+        wait::yield_now().await;
     }
 }
 
-/// The runs that the browser's storage holds; none where it may not be used.
+/// Returns the runs in localStorage, or an empty list if it is unavailable.
 #[must_use]
 pub fn runs() -> Vec<StoredRun> {
     WebStorage::local().map(|storage| run::stored_runs(&storage)).unwrap_or_default()
 }
 
-/// Deletes a run that no tab has open, this one included. False when one has.
+/// Deletes a stored run. Returns `false`, without deleting it, if any tab has it open, including this one.
 ///
 /// # Errors
-/// What the storage says.
+/// Returns a [`StorageError`] if localStorage is unavailable or the deletion fails.
 pub async fn delete_run(run: &RunId) -> Result<bool, StorageError> {
     let mut storage = WebStorage::local()?;
     match lock(run, &storage).await {
@@ -233,38 +248,38 @@ impl RunInOtherTab {
         &self.0.run
     }
 
-    /// Whether the other tab has released the run. Checks twice, a second apart and only while visible, so that a reload does
-    /// not count.
+    /// Returns whether the other tab has released the run. Checks twice, a second apart and only while this
+    /// tab is visible, so that a reload of the other tab does not count.
     pub async fn is_free(&self) -> bool {
-        let look = async || {
-            wait::milliseconds(1_000).await;
-            wait::frame().await;
+        let poll = async || {
+            wait::sleep_ms(1_000).await;
+            wait::next_frame().await;
             matches!(lock::try_lock(&self.0.run, &self.0.storage).await, Locked::Here(_))
         };
-        look().await && look().await
+        poll().await && poll().await
     }
 
-    /// Opens the run itself, if the other tab has given it back.
+    /// Tries again to open the run itself, which succeeds if the other tab has released it.
     pub async fn again(self, on_progress: ProgressCallback) -> Opened {
         self.0.resume(on_progress).await
     }
 
-    /// Opens a copy of the run, as far as the other tab has saved it, under a name of its own.
+    /// Opens a copy of the run under a new ID, with the state that the other tab has saved so far.
     pub async fn copy(self, on_progress: ProgressCallback) -> Opened {
         let from = self.0.run.clone();
-        let target = self.0.with_new_name();
+        let target = self.0.with_new_id();
         let Locked::Here(permit) = target.lock().await else {
             return Opened::Elsewhere(RunInOtherTab(target));
         };
         let Target { run, storage, .. } = target.clone();
-        let begun = Opening::copy(&target.storage, &from, storage, run, Box::new(permit));
-        target.finish(begun, on_progress).await
+        let opening = Opening::copy(&target.storage, &from, storage, run, Box::new(permit));
+        target.replay(opening, on_progress).await
     }
 
-    /// Opens what the other tab has saved in memory only.
+    /// Opens the state that the other tab has saved, in memory only.
     pub async fn view(self, on_progress: ProgressCallback) -> Opened {
-        let begun = Opening::view(&self.0.storage, &self.0.run);
-        Target { last: true, ..self.0 }.finish(begun, on_progress).await
+        let opening = Opening::view(&self.0.storage, &self.0.run);
+        Target { resumes: true, ..self.0 }.replay(opening, on_progress).await
     }
 }
 
@@ -274,46 +289,48 @@ impl UnreadableRun {
         &self.target.run
     }
 
+    /// Returns the reason why the run cannot be read.
     #[must_use]
     pub fn why(&self) -> &Unreadable {
         &self.why
     }
 
-    /// Opens a new run that begins with the disks of this one, which stays as it is.
+    /// Opens a new run that starts with the disks of the unreadable run, which is left unchanged.
     pub async fn start_from_disks(self, on_progress: ProgressCallback) -> Opened {
         let disks = saved_run::read_cells(&self.target.storage, &self.target.run);
-        let target = self.target.with_new_name();
+        let target = self.target.with_new_id();
         let Locked::Here(permit) = target.lock().await else {
             return Opened::Elsewhere(RunInOtherTab(target));
         };
         let Target { run, storage, setup, .. } = target.clone();
-        let begun = Opening::from_disks(&disks, setup, storage, run, Box::new(permit));
-        target.finish(begun.map(Progress::Open), on_progress).await
+        let opening = Opening::from_disks(&disks, setup, storage, run, Box::new(permit));
+        target.replay(opening.map(Progress::Open), on_progress).await
     }
 }
 
-/// Saves a session that has opened; with `last`, a later visit begins with it.
-fn ready(mut session: PageSession, mut storage: WebStorage, last: bool) -> Opened {
+/// Saves a session that has just opened. If `resumes` is set, a later visit resumes it.
+fn ready(mut session: PageSession, mut storage: WebStorage, resumes: bool) -> Opened {
     session.save();
-    if let Some(run) = session.run().filter(|_| last) {
-        remember(&mut storage, run);
+    if let Some(run) = session.run().filter(|_| resumes) {
+        remember_as_last(&mut storage, run);
     }
     rescue::watch(session.record_text());
     Opened::Ready(Box::new(session))
 }
 
-/// Makes a run the one that a later visit begins with, and this tab when it comes here again.
-pub(super) fn remember(storage: &mut WebStorage, run: &RunId) {
+/// Records a run as the one that a later visit resumes, in the storage and in this tab's history entry.
+pub(super) fn remember_as_last(storage: &mut WebStorage, run: &RunId) {
     run::remember(storage, run);
     if let Some(history) = history() {
-        // Where it is not allowed, the page begins with the last run of any tab.
+        // If the browser denies this, a reload opens the last run of any tab.
         let _ = history.replace_state(&run.to_string().into(), "");
     }
 }
 
-/// The run in this entry of the tab's history, which a reload and the Back button return to.
+/// Returns the ID of the run in the tab's current history entry, which a reload and the Back button return
+/// to.
 #[must_use]
-pub fn last_here() -> Option<RunId> {
+pub fn last_run_of_tab() -> Option<RunId> {
     RunId::new(&history()?.state().ok()?.as_string()?)
 }
 
@@ -331,11 +348,11 @@ fn in_memory(setup: Setup, why: MemoryOnlyReason) -> Opened {
     }
 }
 
-pub(super) fn new_run() -> RunId {
-    RunId::from_bits(bits())
+pub(super) fn new_run_id() -> RunId {
+    RunId::from_bits(random_bits())
 }
 
-/// Falls back to the time where the browser has no randomness.
-fn bits() -> u64 {
+/// Returns 64 random bits, or the current time if the browser has no source of randomness.
+fn random_bits() -> u64 {
     random::bits().unwrap_or_else(wait::now)
 }

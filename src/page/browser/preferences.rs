@@ -1,4 +1,4 @@
-//! The user's preferences in localStorage; they are no part of any run.
+//! The user's preferences in localStorage, which are independent of any run.
 
 use super::WebStorage;
 use raftglass_node::store::Storage as _;
@@ -8,15 +8,15 @@ fn key(name: &str) -> String {
     format!("raftglass/preference/{name}")
 }
 
-/// `None` if it was never set, or the storage is blocked.
+/// Returns a stored preference, or `None` if it was never set or the storage is blocked.
 #[must_use]
 pub fn preference(name: &str) -> Option<Arc<str>> {
     WebStorage::local().ok()?.get(&key(name))
 }
 
-/// Stores a preference; does nothing where the storage is blocked or full.
-pub fn set_preference(name: &str, choice: &str) {
+/// Stores a preference. Does nothing if the storage is blocked or full.
+pub fn set_preference(name: &str, value: &str) {
     if let Ok(mut storage) = WebStorage::local() {
-        storage.set(&key(name), &choice.into()).ok();
+        storage.set(&key(name), &value.into()).ok();
     }
 }

@@ -1,7 +1,8 @@
-//! The only randomness that is not in a record: a first visit's seed, a new run's name.
+//! Random numbers from the browser, for seeds and run IDs. This is the only randomness that a record does not
+//! determine.
 
-/// A fresh seed below 2^53, which JavaScript and a link can hold exactly. `None` where the browser has no source of
-/// randomness.
+/// Returns a random seed below 2^53, which JavaScript and a link can represent exactly. Returns `None` if the
+/// browser has no source of randomness.
 #[must_use]
 pub fn seed() -> Option<u64> {
     Some(bits()? >> (64 - 53))

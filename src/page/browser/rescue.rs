@@ -1,4 +1,4 @@
-//! The panic hook, which hands the open run's record to JavaScript.
+//! The panic hook, which passes the open run's record to JavaScript.
 
 use js_sys::{Object, Reflect};
 use raftglass_run::RecordText;
@@ -6,31 +6,32 @@ use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use web_sys::{CustomEvent, CustomEventInit};
 
-/// The event that the window gets when the page panics. Its `detail` has `message`, what went wrong and where, and
-/// `record`, the record of the run that was open as text (null if none was).
+/// The name of the event that is dispatched on the window when the page panics. Its `detail` has `message`,
+/// the panic message with its location, and `record`, the open run's record as text (null without a run).
 pub const PANIC_EVENT: &str = "raftglass-panic";
 
 thread_local! {
-    static OPEN: RefCell<Option<RecordText>> = const { RefCell::new(None) };
+    static CURRENT_RECORD: RefCell<Option<RecordText>> = const { RefCell::new(None) };
 }
 
-/// Makes every panic say on the console what happened, and send [`PANIC_EVENT`] to the window. What listens is
-/// JavaScript: after a panic nothing of the page's Rust runs any more. To be called before anything is rendered.
+/// Installs the panic hook, which logs the panic to the console and dispatches [`PANIC_EVENT`]. The listener
+/// must be JavaScript, because no Rust code runs after a panic. Call this before anything is rendered.
 pub fn install() {
-    // Through yew, which would put its own hook in its place else.
-    yew::set_custom_panic_hook(Box::new(|info| hand_out(&info.to_string())));
+    // Install it through yew, which would otherwise replace it with its own hook.
+    yew::set_custom_panic_hook(Box::new(|info| report_panic(&info.to_string())));
 }
 
-/// Makes `text` the record that a panic hands out.
+/// Registers `text` as the record to include in [`PANIC_EVENT`].
 pub fn watch(text: &RecordText) {
-    OPEN.with(|open| open.replace(Some(text.clone())));
+    CURRENT_RECORD.with(|current| current.replace(Some(text.clone())));
 }
 
-/// Logs the message, and sends [`PANIC_EVENT`] with it and the record.
-pub fn hand_out(message: &str) {
+/// Logs an error message to the console, and dispatches [`PANIC_EVENT`] with the message and the open run's
+/// record.
+pub fn report_panic(message: &str) {
     web_sys::console::error_1(&message.into());
-    let record = OPEN.with(|open| open.try_borrow().ok()?.as_ref()?.read());
-    // A failure could not be shown anywhere.
+    let record = CURRENT_RECORD.with(|current| current.try_borrow().ok()?.as_ref()?.read());
+    // There is nowhere to report a failure.
     let _ = dispatch(message, record);
 }
 
@@ -45,3 +46,7 @@ fn dispatch(message: &str, record: Option<String>) -> Result<(), JsValue> {
     }
     Ok(())
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::report_panic as hand_out;

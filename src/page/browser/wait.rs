@@ -4,37 +4,37 @@ use gloo_timers::future::TimeoutFuture;
 use js_sys::{Function, Promise};
 use wasm_bindgen_futures::JsFuture;
 
-/// Wall time in milliseconds, as all tabs of the browser read it.
+/// Returns the wall-clock time in milliseconds since the Unix epoch, which is the same in all tabs.
 #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
 pub(super) fn now() -> u64 {
     js_sys::Date::now() as u64
 }
 
-/// Sleeps at least this long.
-pub(super) async fn milliseconds(milliseconds: u32) {
-    TimeoutFuture::new(milliseconds).await;
+/// Sleeps for at least this many milliseconds.
+pub(super) async fn sleep_ms(duration_ms: u32) {
+    TimeoutFuture::new(duration_ms).await;
 }
 
 /// Yields to the browser's event loop.
-pub async fn pause() {
-    milliseconds(0).await;
+pub async fn yield_now() {
+    sleep_ms(0).await;
 }
 
 /// Waits for the next animation frame; a hidden tab has none.
-pub(super) async fn frame() {
-    let (Some((drawn, draw)), Some(window)) = (promise(), web_sys::window()) else { return };
-    if window.request_animation_frame(&draw).is_ok() {
-        let _ = JsFuture::from(drawn).await;
+pub(super) async fn next_frame() {
+    let (Some((frame, resolve)), Some(window)) = (promise(), web_sys::window()) else { return };
+    if window.request_animation_frame(&resolve).is_ok() {
+        let _ = JsFuture::from(frame).await;
     }
 }
 
-/// Waits until what was changed now is drawn.
-pub async fn drawn() {
-    frame().await;
-    pause().await;
+/// Waits until the browser has painted the pending DOM changes.
+pub async fn wait_for_paint() {
+    next_frame().await;
+    yield_now().await;
 }
 
-/// A promise and the function that resolves it.
+/// Returns a new promise and the function that resolves it.
 pub(super) fn promise() -> Option<(Promise, Function)> {
     let mut resolver = None;
     let promise = Promise::new(&mut |resolve, _| resolver = Some(resolve));

@@ -1,4 +1,4 @@
-//! The browser's localStorage and sessionStorage as storages of cells.
+//! Implements `Storage` for the browser's localStorage and sessionStorage.
 
 use js_sys::Reflect;
 use raftglass_node::store::{Storage, StorageError};
@@ -6,22 +6,23 @@ use std::sync::Arc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::DomException;
 
-/// One of the browser's storages. All clones are the same one.
+/// A handle to localStorage or sessionStorage. Clones refer to the same storage.
 #[derive(Clone, Debug)]
 pub struct WebStorage {
     area: Area,
     storage: web_sys::Storage,
 }
 
+/// One of the two Web Storage areas.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Area {
-    /// localStorage, which all tabs of the page's origin share, and which stays.
+    /// localStorage, which persists and is shared by all tabs of the page's origin.
     Local,
-    /// sessionStorage: the tab's own, gone when it is closed.
+    /// sessionStorage, which belongs to one tab and is cleared when the tab closes.
     Session,
 }
 
-const PROBE: &str = "raftglass/probe";
+const PROBE_KEY: &str = "raftglass/probe";
 
 impl WebStorage {
     /// Opens localStorage.
@@ -32,19 +33,19 @@ impl WebStorage {
         WebStorage::open(Area::Local)
     }
 
-    /// A storage of this page's origin, after a write to see whether it takes any.
+    /// Opens a storage area of the page's origin, and checks it with a test write.
     ///
     /// # Errors
-    /// [`StorageError::Blocked`] where the page may not use it: in a sandboxed frame, with cookies switched off.
-    /// A storage that is full is there all the same, with what it holds; one that has no room for anything although
-    /// it is empty is [`StorageError::Full`].
+    /// Returns [`StorageError::Blocked`] if access is denied, as in a sandboxed frame or with cookies
+    /// disabled. Returns [`StorageError::Full`] if the storage rejects the write although it is empty. A full
+    /// storage that holds data opens successfully.
     pub fn open(area: Area) -> Result<WebStorage, StorageError> {
         let window = web_sys::window().ok_or(StorageError::Blocked)?;
         let storage = match area {
             Area::Local => window.local_storage(),
             Area::Session => window.session_storage(),
         };
-        let storage = storage.map_err(|error| reason(&error))?.ok_or(StorageError::Blocked)?;
+        let storage = storage.map_err(|error| storage_error(&error))?.ok_or(StorageError::Blocked)?;
         let mut storage = WebStorage { area, storage };
         match storage.probe() {
             Err(StorageError::Full) if storage.storage.length().is_ok_and(|length| length > 0) => Ok(storage),
@@ -57,9 +58,9 @@ impl WebStorage {
     }
 
     fn probe(&mut self) -> Result<(), StorageError> {
-        self.set(PROBE, &"1".into())?;
-        let read = self.get(PROBE);
-        self.remove(PROBE)?;
+        self.set(PROBE_KEY, &"1".into())?;
+        let read = self.get(PROBE_KEY);
+        self.remove(PROBE_KEY)?;
         if read.as_deref() == Some("1") { Ok(()) } else { Err(StorageError::Blocked) }
     }
 }
@@ -70,21 +71,21 @@ impl Storage for WebStorage {
     }
 
     fn set(&mut self, key: &str, value: &Arc<str>) -> Result<(), StorageError> {
-        self.storage.set_item(key, value).map_err(|error| reason(&error))
+        self.storage.set_item(key, value).map_err(|error| storage_error(&error))
     }
 
     fn remove(&mut self, key: &str) -> Result<(), StorageError> {
-        self.storage.remove_item(key).map_err(|error| reason(&error))
+        self.storage.remove_item(key).map_err(|error| storage_error(&error))
     }
 
     fn keys(&self) -> Vec<Arc<str>> {
         let length = self.storage.length().unwrap_or(0);
-        (0..length).filter_map(|place| self.storage.key(place).ok().flatten()).map(Arc::from).collect()
+        (0..length).filter_map(|index| self.storage.key(index).ok().flatten()).map(Arc::from).collect()
     }
 }
 
-/// What the browser's exception means. Firefox has used a name of its own for a full storage.
-fn reason(error: &JsValue) -> StorageError {
+/// Converts a browser exception to a `StorageError`. Firefox has used its own name for an exceeded quota.
+fn storage_error(error: &JsValue) -> StorageError {
     let Some(exception) = error.dyn_ref::<DomException>() else {
         let message = Reflect::get(error, &"message".into()).ok().and_then(|message| message.as_string());
         return StorageError::Failed(message.unwrap_or_default());

@@ -1,5 +1,5 @@
-//! Web Workers that run the page's own program. A script beside the page loads it; the worker's name holds the program's
-//! addresses and the order, one to a line.
+//! Web Workers that run the page's own WebAssembly program. A script beside the page loads the program; the
+//! worker's name holds the program's URLs and the job, one per line.
 
 use gloo_events::EventListener;
 use js_sys::{Object, Reflect, global};
@@ -17,36 +17,36 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn terminate(this: &BrowserWorker);
 
-    /// In a worker: posts a message to the page.
+    /// Posts a message from a worker to the page.
     #[wasm_bindgen(js_name = postMessage)]
     pub fn tell_page(message: &JsValue);
 }
 
-/// A worker, which ends when this is dropped.
+/// A Web Worker that is terminated when dropped.
 pub struct Worker {
     worker: BrowserWorker,
     _listeners: [EventListener; 2],
 }
 
 impl Worker {
-    /// Starts `script` with an order. `on_error` is called later if it cannot be loaded. `None` where the page may have no
-    /// workers, as in a frame without an origin.
+    /// Starts a worker that runs `script` with a job. `on_error` is called later if the script cannot be
+    /// loaded. Returns `None` if the page may not create workers, as in a frame with an opaque origin.
     pub fn start(
         script: &str,
-        order: &str,
+        job: &str,
         on_message: impl Fn(JsValue) + 'static,
         on_error: impl FnOnce() + 'static,
     ) -> Option<Worker> {
         let document = window()?.document()?;
         let base = document.base_uri().ok()??;
         let program = document.query_selector("script[data-wasm]").ok()??;
-        let address = |file: &str| Url::new_with_base(file, &base).ok().map(|url| url.href());
-        let part = |name| address(&program.get_attribute(name)?);
-        let name = format!("{}\n{}\n{order}", part("data-js")?, part("data-wasm")?);
+        let resolve_url = |file: &str| Url::new_with_base(file, &base).ok().map(|url| url.href());
+        let program_url = |name| resolve_url(&program.get_attribute(name)?);
+        let name = format!("{}\n{}\n{job}", program_url("data-js")?, program_url("data-wasm")?);
         let options = Object::new();
         Reflect::set(&options, &"type".into(), &"module".into()).ok()?;
         Reflect::set(&options, &"name".into(), &name.into()).ok()?;
-        let worker = BrowserWorker::new(&address(script)?, &options).ok()?;
+        let worker = BrowserWorker::new(&resolve_url(script)?, &options).ok()?;
         let messages = EventListener::new(&worker, "message", move |event| {
             if let Some(event) = event.dyn_ref::<MessageEvent>() {
                 on_message(event.data());
@@ -66,9 +66,13 @@ impl Drop for Worker {
     }
 }
 
-/// In a worker: its order.
+/// Returns the job that was passed to [`Worker::start`]. Call this inside the worker.
 #[must_use]
-pub fn order() -> Option<String> {
+pub fn job() -> Option<String> {
     let name = Reflect::get(&global(), &"name".into()).ok()?.as_string()?;
     name.splitn(3, '\n').nth(2).map(str::to_owned)
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::job as order;

@@ -1,6 +1,6 @@
-//! The real time, for work that is done in slices so that the page stays alive.
+//! A monotonic real-time clock, for splitting work into slices that keep the page responsive.
 
-/// The real time since the page began, in milliseconds.
-pub fn clock() -> f64 {
+/// Returns the real time since the page was loaded, in milliseconds.
+pub fn now_ms() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }

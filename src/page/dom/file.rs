@@ -3,6 +3,7 @@
 use web_sys::Blob;
 use yew::AttrValue;
 
+/// A generated file for the user to download.
 #[derive(PartialEq, Debug)]
 pub struct File {
     pub name: String,
@@ -11,8 +12,8 @@ pub struct File {
 
 #[derive(PartialEq, Debug)]
 pub enum Content {
-    /// A text of this media type.
+    /// Text and its media type.
     Text(AttrValue, &'static str),
-    /// A picture, and its address, which holds all of it.
+    /// An image and its data URL.
     Picture(Blob, AttrValue),
 }

@@ -5,21 +5,22 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::{Callback, Html, html};
 
-/// Observes until it is dropped.
+/// A `ResizeObserver` that disconnects when dropped.
 pub struct SizeObserver {
     observer: ResizeObserver,
     _closure: Closure<dyn FnMut()>,
 }
 
 impl SizeObserver {
-    /// Tells the width and height of the element's inside in whole CSS pixels, now and after each change. A part of a pixel
-    /// is left out: a drawing of that size is never made smaller, and its letters with it.
-    pub fn new(element: &Element, tell: Callback<(f64, f64)>) -> Option<SizeObserver> {
-        let watched = element.clone();
+    /// Calls `on_resize` with the element's inner width and height in CSS pixels, initially and after each
+    /// change. The values are rounded down, so that a drawing of that size and its text are never scaled
+    /// down.
+    pub fn new(element: &Element, on_resize: Callback<(f64, f64)>) -> Option<SizeObserver> {
+        let observed = element.clone();
         let closure = Closure::<dyn FnMut()>::new(move || {
-            let outside = watched.get_bounding_client_rect();
-            let width = f64::from(watched.client_width()).min(outside.width().floor());
-            tell.emit((width, f64::from(watched.client_height()).min(outside.height().floor())));
+            let bounds = observed.get_bounding_client_rect();
+            let width = f64::from(observed.client_width()).min(bounds.width().floor());
+            on_resize.emit((width, f64::from(observed.client_height()).min(bounds.height().floor())));
         });
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
@@ -33,7 +34,7 @@ impl Drop for SizeObserver {
     }
 }
 
-/// A spacer for the rows of a virtual list that are not rendered.
-pub fn room(height: f64) -> Html {
+/// Renders a spacer for the rows of a virtual list that are not rendered.
+pub fn spacer(height: f64) -> Html {
     html! { <svg class="room" width="1" height={height.to_string()} aria-hidden="true" /> }
 }

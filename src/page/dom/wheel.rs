@@ -1,71 +1,78 @@
-//! Scrolling with the mouse wheel: timeline and diagram.
+//! Mouse wheel handling for the timeline and the diagram.
 //!
-//! Most of the time a wheel scrolls the page, and with it whatever happens to come under the pointer. So it is left to the
-//! page where that could scroll: to the page around a frame until somebody has clicked into the frame, and to a page that
-//! is higher than its window until the thing itself has the focus. With Ctrl it is always meant.
+//! Wheel events are left to the page whenever the page could scroll: to the host page until the user has
+//! clicked into the iframe, and to a page taller than its window until the element has the focus. With Ctrl,
+//! the element always gets them.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element, WheelEvent};
 
-/// What a notch of the wheel is in pixels, about.
-const NOTCH: f64 = 100.0;
+/// Approximate size of one wheel notch, in pixels.
+const PIXELS_PER_NOTCH: f64 = 100.0;
 
-pub struct WheelTurn {
-    /// To the right, in notches.
-    pub across: f64,
-    /// Towards the hand, in notches.
-    pub along: f64,
-    /// Where the pointer is, in pixels from the thing's left edge.
+/// A wheel event, with its deltas in notches.
+pub struct WheelInput {
+    /// The horizontal delta in notches, positive to the right.
+    pub delta_x: f64,
+    /// The vertical delta in notches, positive downwards.
+    pub delta_y: f64,
+    /// The pointer's position, in pixels from the element's left edge.
     pub x: f64,
-    /// Whether Ctrl means something else than the wheel alone.
+    /// Whether Ctrl acts as a modifier. This is `false` if Ctrl was needed just to keep the page from
+    /// scrolling.
     pub ctrl: bool,
     pub shift: bool,
 }
 
-impl WheelTurn {
-    /// In pixels to the right, as a page is scrolled.
-    pub fn pixels(&self) -> f64 {
-        (self.across + if self.shift { self.along } else { 0.0 }) * NOTCH
+impl WheelInput {
+    /// Returns the horizontal scroll distance in pixels. With Shift, the vertical delta counts as horizontal.
+    pub fn horizontal_pixels(&self) -> f64 {
+        (self.delta_x + if self.shift { self.delta_y } else { 0.0 }) * PIXELS_PER_NOTCH
     }
 }
 
-/// Calls back for each wheel event that is not left to the page.
-pub fn listen(over: &Element, tell: impl Fn(&WheelTurn) + 'static) -> EventListener {
-    let thing = over.clone();
+/// Calls `on_wheel` for each wheel event over `element` that is not left to the page.
+pub fn listen(element: &Element, on_wheel: impl Fn(&WheelInput) + 'static) -> EventListener {
+    let target = element.clone();
     let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(over, "wheel", options, move |event| {
+    EventListener::new_with_options(element, "wheel", options, move |event| {
         let Some(event) = event.dyn_ref::<WheelEvent>() else { return };
-        let free = is_free(&thing).unwrap_or(true);
+        let captured = captures_wheel(&target).unwrap_or(true);
         let ctrl = event.ctrl_key() || event.meta_key();
-        if !(free || ctrl) {
+        if !(captured || ctrl) {
             return;
         }
-        // Neither scrolls the browser now, nor does it make the page larger.
+        // Keep the browser from scrolling or zooming the page.
         event.prevent_default();
-        let lines = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 / NOTCH } else { 1.0 / 3.0 };
-        tell(&WheelTurn {
-            across: event.delta_x() * lines,
-            along: event.delta_y() * lines,
-            x: f64::from(event.client_x()) - thing.get_bounding_client_rect().left(),
-            ctrl: ctrl && free,
+        let notches_per_unit = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL {
+            1.0 / PIXELS_PER_NOTCH
+        } else {
+            1.0 / 3.0
+        };
+        on_wheel(&WheelInput {
+            delta_x: event.delta_x() * notches_per_unit,
+            delta_y: event.delta_y() * notches_per_unit,
+            x: f64::from(event.client_x()) - target.get_bounding_client_rect().left(),
+            ctrl: ctrl && captured,
             shift: event.shift_key(),
         });
     })
 }
 
-/// Whether the wheel has nothing else to do over this thing than to turn it.
-fn is_free(thing: &Element) -> Option<bool> {
-    let document = thing.owner_document()?;
+/// Returns whether `element` gets wheel events without Ctrl: it has the focus or the page cannot scroll, and
+/// the page is not an unfocused iframe.
+fn captures_wheel(element: &Element) -> Option<bool> {
+    let document = element.owner_document()?;
     let window = document.default_view()?;
-    let framed = window.parent().ok()?.is_some_and(|parent| parent != window);
-    if framed && !document.has_focus().unwrap_or_default() {
+    let in_iframe = window.parent().ok()?.is_some_and(|parent| parent != window);
+    if in_iframe && !document.has_focus().unwrap_or_default() {
         return Some(false);
     }
-    let focused = document.active_element().is_some_and(|focused| thing.contains(Some(&focused)));
-    Some(focused || !scrolls(&document))
+    let focused = document.active_element().is_some_and(|focused| element.contains(Some(&focused)));
+    Some(focused || !can_scroll(&document))
 }
 
-fn scrolls(document: &Document) -> bool {
+fn can_scroll(document: &Document) -> bool {
     document.document_element().is_some_and(|page| page.scroll_height() > page.client_height())
 }

@@ -1,10 +1,10 @@
 //! The card beside the cluster: one frame for lessons, challenges and exam questions, its keyboard focus, and shared buttons.
 
-use crate::page::dom::address::options;
 use crate::page::dom::key_press::{KeyPress, is_in, target};
+use crate::page::dom::url::options;
 use crate::page::message::Msg;
 use crate::page::message::learning::{LearnMsg, TaskMsg};
-use crate::page::widgets::buttons::{Button, close_button, picture_button};
+use crate::page::widgets::buttons::{Button, close_button, icon_button};
 use crate::page::widgets::icons;
 use raftglass_embed::Part;
 use raftglass_practice::{Kind, QuestionFilter};
@@ -15,29 +15,32 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element, HtmlElement, window};
 use yew::{AttrValue, Callback, Classes, Html, KeyboardEvent, classes, html};
 
+/// The contents of the card that shows a lesson, challenge or exam question.
 #[derive(Default)]
 pub struct Card {
     pub class: Classes,
     pub title: Option<AttrValue>,
-    /// Which step or question it is, and how difficult.
+    /// The number of the step or question, or its difficulty.
     pub subtitle: String,
     pub body: Html,
     pub buttons: Html,
-    /// Whether the task is finished: the corner button then says "Close", not "Leave".
-    pub over: bool,
-    /// What Enter does, wherever in the card the focus is.
+    /// Whether the task is finished. The corner button is then labelled "Close" instead of "Leave".
+    pub finished: bool,
+    /// The action of the Enter key while the focus is inside the card.
     pub enter: Option<EnterKey>,
 }
 
+/// The message that the Enter key sends from a card.
 pub struct EnterKey {
     pub msg: TaskMsg,
-    /// Whether Enter also sends it from an answer's button, instead of pressing that.
+    /// Whether Enter also sends the message while an answer button has the focus, instead of activating that
+    /// button.
     pub on_answers: bool,
 }
 
 impl Card {
     pub fn view(self, on: &Callback<Msg>) -> Html {
-        let Card { class, title, subtitle, body, buttons, over, enter } = self;
+        let Card { class, title, subtitle, body, buttons, finished, enter } = self;
         let close = TaskMsg::Close.into();
         html! {
             <div class={classes!("lesson-card", class)} onkeydown={enter.map(|enter| enter.on_keydown(on))}>
@@ -49,10 +52,10 @@ impl Card {
                 }
                 <div class="lesson-says" tabindex="-1">{ body }</div>
                 <div class="lesson-go">{ buttons }</div>
-                if over {
+                if finished {
                     { close_button(on, close) }
                 } else {
-                    { picture_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, close) }
+                    { icon_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, close) }
                 }
             </div>
         }
@@ -64,8 +67,9 @@ impl EnterKey {
         let controls = if self.on_answers { ".lesson-card > button" } else { "button, a, summary" };
         let (on, msg) = (on.clone(), Msg::from(self.msg));
         Callback::from(move |event: KeyboardEvent| {
-            let on_control = target(&event).is_some_and(|at| is_in(&at, controls));
-            let press = KeyPress::plain(&event).filter(|press| press.key == "Enter" && !press.repeat);
+            let on_control = target(&event).is_some_and(|element| is_in(&element, controls));
+            let press =
+                KeyPress::without_control(&event).filter(|press| press.key == "Enter" && !press.repeat);
             if press.is_some() && !on_control {
                 event.prevent_default();
                 on.emit(msg.clone());
@@ -74,17 +78,19 @@ impl EnterKey {
     }
 }
 
-/// The element of the card that had the focus last, and the selector of the one that gets it next.
+/// The keyboard focus of a card: the element that had it last, and the selector of the element that gets it
+/// next.
 #[derive(Default)]
 pub struct CardFocus {
     last: Option<Element>,
     next: Option<(&'static str, Scroll)>,
 }
 
+/// The scroll target after the focus has moved to a card.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Scroll {
     ToFocus,
-    /// The top of the page: on a phone, the cluster is above the card.
+    /// Scrolls to the top of the page, because on a phone the cluster is above the card.
     ToCluster,
 }
 
@@ -94,7 +100,8 @@ impl CardFocus {
         self.next = Some((selector, scroll));
     }
 
-    /// Applies a request after rendering. If the focused button is gone, the text of the next step gets the focus.
+    /// Applies a pending focus request after rendering. If the focused button was removed, focuses the text
+    /// of the next step.
     pub fn apply(&mut self) -> Option<()> {
         let document = window()?.document()?;
         let find = |selector: &str| document.query_selector(&format!(".lesson-card {selector}")).ok()?;
@@ -118,7 +125,7 @@ impl CardFocus {
             self.last = None;
             return None;
         }
-        // The next step may not be there yet.
+        // The next step may not be rendered yet.
         focus(&document, find(".lesson-says")?)
     }
 }
@@ -129,8 +136,8 @@ fn focus(document: &Document, element: Element) -> Option<()> {
     element.dyn_into::<HtmlElement>().ok()?.focus().ok()
 }
 
-/// A checklist item, ticked once it is reached.
-pub fn goal(text: Html, reached: bool) -> Html {
+/// Renders a checklist item, ticked once it is reached.
+pub fn checklist_item(text: Html, reached: bool) -> Html {
     html! {
         <li class={if reached { "good" } else { "" }}>
             <span aria-hidden="true">{ if reached { "✓ " } else { "○ " } }</span>
@@ -140,20 +147,20 @@ pub fn goal(text: Html, reached: bool) -> Html {
     }
 }
 
-/// Whether cards link to other lessons; a host page can hide these links.
+/// Returns whether cards link to other lessons. A host page can hide these links.
 pub fn shows_links() -> bool {
     !options().hide.has(Part::Links)
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
-    Button::new(hints::lesson(&lesson.title), LearnMsg::Open(lesson, 0).into())
+    Button::new(hints::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
 }
 
-pub fn next_challenge(card: &'static ChallengeCard) -> Button {
-    Button::new(challenges::next_challenge(card), LearnMsg::Try(card).into()).main()
+pub fn next_challenge_button(card: &'static ChallengeCard) -> Button {
+    Button::new(challenges::next_challenge(card), LearnMsg::OpenChallenge(card).into()).primary()
 }
 
-/// Starts a series of exam questions of one kind.
-pub fn practise(kind: Kind) -> Msg {
+/// Returns the message that starts a series of exam questions of one kind.
+pub fn practice_msg(kind: Kind) -> Msg {
     LearnMsg::Practise(QuestionFilter { kind: Some(kind), ..QuestionFilter::default() }).into()
 }

@@ -1,13 +1,14 @@
-//! An attempt at a challenge: it is judged while the run continues, and its card shows the goals, hints and result.
+//! An attempt at a challenge: evaluates the run as it progresses, and renders the card with goals, hints and
+//! result.
 
-use super::card::{Card, goal, next_challenge, shows_links};
+use super::card::{Card, checklist_item, next_challenge_button, shows_links};
 use super::{Score, orders, progress_storage};
-use crate::page::context::RunState;
 use crate::page::message::Msg;
 use crate::page::message::learning::{LearnMsg, LearnTab, TaskMsg};
-use crate::page::message::script_start::{PosedChallenge, ScriptStart, Task};
+use crate::page::message::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::page::message::timeline::TimelineMsg;
-use crate::page::timeline::soon;
+use crate::page::run_state::RunState;
+use crate::page::timeline::emit_deferred;
 use crate::page::widgets::buttons::Button;
 use raftglass_raft::ServerId;
 use raftglass_script::script::{Attempt, Blocker, Judgement};
@@ -19,142 +20,151 @@ use raftglass_view::kit::views;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// How many events are judged in one slice, so that the page stays responsive.
+/// Number of events evaluated in one slice, so that the page stays responsive.
 const EVENTS_PER_SLICE: u64 = 5_000;
 
+/// The learner's attempt at a challenge in the open run.
 pub struct ChallengeTask {
     attempt: Attempt,
     pub view: ChallengeView,
 }
 
+/// The view model of a challenge's card.
 #[derive(Clone, PartialEq)]
 pub struct ChallengeView {
-    pub posed: Rc<PosedChallenge>,
+    pub loaded: Rc<LoadedChallenge>,
     judgement: Judgement,
-    /// The number of actions in the solution.
-    best: usize,
-    /// How many hints are shown.
-    hints: usize,
-    pub marks: Option<Score>,
+    /// The number of actions in the best known solution.
+    best_actions: usize,
+    /// The number of hints shown.
+    hints_shown: usize,
+    pub score: Option<Score>,
     /// Whether any action or event has happened since the start.
     begun: bool,
-    /// What keeps the run from the next goal, and the last place before that.
-    hindered: Option<(Blocker, ReplayEnd)>,
-    quiet: Option<QuietTime>,
+    /// The obstacle that keeps the run from its next goal, and the last position before it arose.
+    blocker: Option<(Blocker, ReplayEnd)>,
+    idle: Option<IdlePeriod>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-/// A stretch in which nothing happens by itself for so long that nobody should wait for it.
-enum QuietTime {
-    /// The leader's next heartbeat is far away; with the heartbeat interval.
+/// A period without events that is too long for the user to wait out.
+enum IdlePeriod {
+    /// The leader's next heartbeat is far away. Holds the leader and its heartbeat interval.
     Leader(ServerId, Micros),
-    /// There is no leader; with the shortest election timeout.
+    /// No leader reaches a majority. Holds the minimum election timeout.
     Timers(Micros),
 }
 
-/// At the usual speed this is nearly a minute.
-const LONG: Micros = Micros::from_millis(1_000);
+/// Virtual time without events above which the cluster counts as idle. At the default speed it takes nearly a
+/// minute.
+const IDLE_THRESHOLD: Micros = Micros::from_millis(1_000);
 
-impl QuietTime {
-    fn of(run: &World) -> Option<QuietTime> {
-        let (next, dials) = (run.next_event_at()?, run.dials());
-        let quiet = match views::leader(run).filter(|(leader, _)| reaches_majority(*leader, run)) {
-            Some((leader, _)) => QuietTime::Leader(leader, dials.heartbeat),
-            None => QuietTime::Timers(dials.election_timeout.min),
+impl IdlePeriod {
+    fn detect(world: &World) -> Option<IdlePeriod> {
+        let (next, dials) = (world.next_event_at()?, world.dials());
+        let idle = match views::leader(world).filter(|(leader, _)| reaches_majority(*leader, world)) {
+            Some((leader, _)) => IdlePeriod::Leader(leader, dials.heartbeat),
+            None => IdlePeriod::Timers(dials.election_timeout.min),
         };
-        let (QuietTime::Leader(_, length) | QuietTime::Timers(length)) = quiet;
-        (next.since(run.now()) > LONG && length > LONG).then_some(quiet)
+        let (IdlePeriod::Leader(_, length) | IdlePeriod::Timers(length)) = idle;
+        (next.since(world.now()) > IDLE_THRESHOLD && length > IDLE_THRESHOLD).then_some(idle)
     }
 }
 
-/// Whether a heartbeat of this leader would reach a majority.
-fn reaches_majority(leader: ServerId, run: &World) -> bool {
-    let (members, apart) = (run.members(), run.disconnected());
-    let hears = |server: &ServerId| {
-        *server == leader || !apart.contains(*server) && !apart.contains(leader) && !run.cut(leader, *server)
+/// Returns whether a heartbeat of this leader would reach a majority.
+fn reaches_majority(leader: ServerId, world: &World) -> bool {
+    let (members, disconnected) = (world.members(), world.disconnected());
+    let is_reachable = |server: &ServerId| {
+        *server == leader
+            || !disconnected.contains(*server)
+                && !disconnected.contains(leader)
+                && !world.cut(leader, *server)
     };
-    members.iter().filter(hears).count() >= members.majority()
+    members.iter().filter(is_reachable).count() >= members.majority()
 }
 
 impl ChallengeTask {
-    /// `None` for a challenge whose script fails before its start or its end.
-    pub fn new(posed: Rc<PosedChallenge>) -> Option<Box<ChallengeTask>> {
-        let (attempt, best) = (posed.challenge.attempt().ok()?, posed.challenge.solution_length().ok()?);
+    /// Starts an attempt. Returns `None` if the challenge's script fails, either in its setup or in its
+    /// solution.
+    pub fn new(loaded: Rc<LoadedChallenge>) -> Option<Box<ChallengeTask>> {
+        let (attempt, best_actions) =
+            (loaded.challenge.attempt().ok()?, loaded.challenge.solution_length().ok()?);
         let view = ChallengeView {
-            posed,
+            loaded,
             judgement: Judgement::default(),
-            best,
-            hints: 0,
-            marks: None,
+            best_actions,
+            hints_shown: 0,
+            score: None,
             begun: false,
-            hindered: None,
-            quiet: None,
+            blocker: None,
+            idle: None,
         };
         Some(Box::new(ChallengeTask { attempt, view }))
     }
 
     pub fn react(&mut self, run: &RunState, msg: &TaskMsg) {
-        let posed = || self.view.posed.clone();
-        let before = || run.session.run().cloned();
+        let loaded = || self.view.loaded.clone();
+        let previous_run = || run.session.run().cloned();
         match msg {
-            TaskMsg::Hint => self.view.hints += 1,
+            TaskMsg::Hint => self.view.hints_shown += 1,
             TaskMsg::Solution => {
-                let script = Rc::new(posed().challenge.script.clone());
-                let task = Some(Task::Solution(posed()));
-                let start = ScriptStart { task, shows_panel: false, ..ScriptStart::watch(script, before()) };
+                let script = Rc::new(loaded().challenge.script.clone());
+                let task = Some(Task::Solution(loaded()));
+                let start =
+                    ScriptStart { task, shows_panel: false, ..ScriptStart::new(script, previous_run()) };
                 run.on.emit(start.order().into());
             }
-            TaskMsg::Again => run.on.emit(orders::challenge_start(posed(), before()).order().into()),
+            TaskMsg::Restart => run.on.emit(orders::challenge_start(loaded(), previous_run()).order().into()),
             _ => {}
         }
     }
 
     pub fn refresh(&mut self, run: &RunState) {
         if run.session.is_past() {
-            // A later hindrance does not apply in the past.
-            (self.view.hindered, self.view.quiet) = (None, None);
+            // A blocker that arose later does not apply in the past.
+            (self.view.blocker, self.view.idle) = (None, None);
         } else if !self.judge(run.session.world()) {
-            soon(run.on, TaskMsg::Work);
+            emit_deferred(run.on, TaskMsg::RunSlice);
         }
     }
 
-    /// Judges the next slice of the run; `false` if more remains.
-    fn judge(&mut self, run: &World) -> bool {
+    /// Evaluates the next slice of the run. Returns `false` if more remains.
+    fn judge(&mut self, world: &World) -> bool {
         // An open run can always be replayed.
-        if !self.attempt.follow(run.record(), run.events(), EVENTS_PER_SLICE).unwrap_or(true) {
+        if !self.attempt.follow(world.record(), world.events(), EVENTS_PER_SLICE).unwrap_or(true) {
             return false;
         }
         let view = &mut self.view;
         if view.judgement != *self.attempt.judgement() {
             view.judgement = self.attempt.judgement().clone();
-            view.marks = Score::of_run(&view.judgement, view.posed.challenge.goals.len(), run);
-            if let (Some(_), Some(card)) = (view.judgement.solved, view.posed.card) {
+            view.score = Score::of_challenge(&view.judgement, view.loaded.challenge.goals.len(), world);
+            if let (Some(_), Some(card)) = (view.judgement.solved, view.loaded.card) {
                 progress_storage::update_progress(|progress| progress.solve(card, view.judgement.actions));
             }
         }
         view.begun = self.attempt.has_begun();
-        view.hindered = self.attempt.blocker().cloned();
-        let waits = view.begun && view.judgement.solved.is_none() && view.hindered.is_none();
-        view.quiet = if waits { QuietTime::of(run) } else { None };
+        view.blocker = self.attempt.blocker().cloned();
+        let in_progress = view.begun && view.judgement.solved.is_none() && view.blocker.is_none();
+        view.idle = if in_progress { IdlePeriod::detect(world) } else { None };
         true
     }
 }
 
 impl ChallengeView {
     pub fn card(&self, on: &Callback<Msg>) -> Card {
-        let ChallengeView { posed, hints, judgement, marks, .. } = self;
-        let (card, challenge) = (posed.card, &posed.challenge);
+        let ChallengeView { loaded, hints_shown, judgement, score, .. } = self;
+        let (card, challenge) = (loaded.card, &loaded.challenge);
         let goals = challenge.goals.iter().enumerate();
         let body = html! {
             <>
                 <p>{ &challenge.task }</p>
                 <ul class="goals" aria-label={words::GOALS}>
-                    { for goals.map(|(place, one)| goal((&one.text).into(), place < judgement.reached)) }
+                    { for goals.map(|(index, item)| checklist_item((&item.text).into(), index < judgement.reached)) }
                 </ul>
                 <div>
                     { self.status() }
-                    { marks.as_ref().map(Score::view).unwrap_or_default() }
-                    { for challenge.hints.iter().take(*hints).map(|hint| html! { <p class="needed">{ hint }</p> }) }
+                    { score.as_ref().map(Score::view).unwrap_or_default() }
+                    { for challenge.hints.iter().take(*hints_shown).map(|hint| html! { <p class="needed">{ hint }</p> }) }
                 </div>
             </>
         };
@@ -169,7 +179,7 @@ impl ChallengeView {
     }
 
     fn status(&self) -> Html {
-        let ChallengeView { judgement, best, hindered, quiet, .. } = self;
+        let ChallengeView { judgement, best_actions, blocker, idle, .. } = self;
         if judgement.begins_otherwise {
             return html! { <p class="bad">{ words::BEGINS_OTHERWISE }</p> };
         }
@@ -179,33 +189,33 @@ impl ChallengeView {
         let class = if judgement.solved.is_some() { "verdict good" } else { "verdict" };
         html! {
             <>
-                <p {class}>{ words::standing(judgement, *best) }</p>
-                if let Some((hindrance, _)) = hindered {
-                    <p class={if hindrance.is_final() { "bad" } else { "" }}>{ words::hindrance(hindrance) }</p>
+                <p {class}>{ words::standing(judgement, *best_actions) }</p>
+                if let Some((blocker, _)) = blocker {
+                    <p class={if blocker.is_final() { "bad" } else { "" }}>{ words::hindrance(blocker) }</p>
                 }
-                { match *quiet {
-                    Some(QuietTime::Leader(leader, length)) => html! { <p>{ words::heartbeats_are_rare(leader, length) }</p> },
-                    Some(QuietTime::Timers(length)) => html! { <p>{ words::timers_are_long(length) }</p> },
+                { match *idle {
+                    Some(IdlePeriod::Leader(leader, length)) => html! { <p>{ words::heartbeats_are_rare(leader, length) }</p> },
+                    Some(IdlePeriod::Timers(length)) => html! { <p>{ words::timers_are_long(length) }</p> },
                     None => Html::default(),
                 } }
             </>
         }
     }
 
-    /// The button that gets past a hindrance or a quiet time.
+    /// Renders the button that resolves a blocker or ends an idle period.
     fn remedy_button(&self, on: &Callback<Msg>) -> Html {
         let button = |text: ActionText, server, action| {
             Button { name: text.name(server).into(), ..Button::new(text.label, Msg::Act(action)) }.view(on)
         };
-        match (&self.hindered, self.quiet) {
+        match (&self.blocker, self.idle) {
             (Some((Blocker::ReadThroughLog { server, key }, _)), _) => {
                 button(actions::READ, *server, Action::Read { server: *server, key: key.clone() })
             }
             (Some((_, before)), _) => {
-                let back = TimelineMsg::Place(*before).into();
-                Button::new(words::GO_BACK, back).main().view(on)
+                let back = TimelineMsg::SeekPlace(*before).into();
+                Button::new(words::GO_BACK, back).primary().view(on)
             }
-            (None, Some(QuietTime::Leader(server, _))) => {
+            (None, Some(IdlePeriod::Leader(server, _))) => {
                 button(actions::TIME_OUT, server, Action::Timeout { server })
             }
             (None, _) => Html::default(),
@@ -213,28 +223,28 @@ impl ChallengeView {
     }
 
     fn buttons(&self, on: &Callback<Msg>) -> Html {
-        let ChallengeView { posed, judgement, hints, .. } = self;
-        let all = posed.challenge.hints.len();
+        let ChallengeView { loaded, judgement, hints_shown, .. } = self;
+        let hint_count = loaded.challenge.hints.len();
         let solved = judgement.solved.is_some();
-        let button = |word, msg: TaskMsg| Button::new(word, msg.into()).view(on);
+        let button = |label, msg: TaskMsg| Button::new(label, msg.into()).view(on);
         html! {
             <>
                 if judgement.forbidden.is_some() {
-                    { Button::new(timeline::UNDO, TimelineMsg::Undo.into()).main().view(on) }
+                    { Button::new(timeline::UNDO, TimelineMsg::Undo.into()).primary().view(on) }
                 }
                 { self.remedy_button(on) }
                 if judgement.begins_otherwise || self.begun && !solved {
-                    { button(words::START_AGAIN.to_string(), TaskMsg::Again) }
+                    { button(words::START_AGAIN.to_string(), TaskMsg::Restart) }
                 }
-                if !solved && *hints < all {
-                    { button(words::hint(hints + 1, all), TaskMsg::Hint) }
+                if !solved && *hints_shown < hint_count {
+                    { button(words::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
                 }
-                if solved || *hints == all {
+                if solved || *hints_shown == hint_count {
                     { button(words::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
                 }
                 if solved && shows_links() {
-                    { Button::new(words::ALL_CHALLENGES, LearnMsg::Show(LearnTab::Challenges).into()).view(on) }
-                    { for posed.card.and_then(ChallengeCard::next).map(|card| next_challenge(card).view(on)) }
+                    { Button::new(words::ALL_CHALLENGES, LearnMsg::ShowTab(LearnTab::Challenges).into()).view(on) }
+                    { for loaded.card.and_then(ChallengeCard::next).map(|card| next_challenge_button(card).view(on)) }
                 }
             </>
         }

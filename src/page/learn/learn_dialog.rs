@@ -2,14 +2,14 @@
 
 mod exam_printing;
 
-use super::card::{lesson_button, practise};
-use super::{orders, page_address, progress_storage, question_orders};
-use crate::page::context::RunState;
+use super::card::{lesson_button, practice_msg};
+use super::{orders, page_url, progress_storage, question_orders};
 use crate::page::message::learning::{LearnMsg, LearnTab};
 use crate::page::message::panels::RulesMsg;
 use crate::page::message::{Dialog, Msg};
+use crate::page::run_state::RunState;
 use crate::page::widgets::buttons::{Button, close_button};
-use crate::page::widgets::cited::cited;
+use crate::page::widgets::citation::citation;
 use crate::page::widgets::copy_field::CopyField;
 use crate::page::widgets::part::on_click;
 use exam_printing::PrintableExam;
@@ -26,17 +26,18 @@ use wasm_bindgen::JsValue;
 use web_sys::window;
 use yew::{AttrValue, Callback, Html, html};
 
+/// The state of the Learn dialog.
 #[derive(Default)]
 pub struct LearnDialog {
     is_open: bool,
     tab: LearnTab,
     progress: Progress,
-    /// The short answer that is shown first.
+    /// The frequently asked question whose answer is shown first.
     answer: Option<&'static Question>,
     learner: Learner,
     /// Whether the progress link in the URL was truncated.
-    link_is_cut: bool,
-    printing: PrintableExam,
+    link_truncated: bool,
+    printable_exam: PrintableExam,
     /// The path of the script that is being fetched.
     loading: Option<String>,
     _popstate: Option<EventListener>,
@@ -54,37 +55,38 @@ fn take_progress_link() -> Option<ProgressLink> {
 
 impl LearnDialog {
     pub fn new(run: &RunState) -> LearnDialog {
-        LearnDialog { _popstate: page_address::listen(run), ..LearnDialog::default() }
+        LearnDialog { _popstate: page_url::listen(run), ..LearnDialog::default() }
     }
 
     pub fn react(&mut self, run: &RunState, msg: &LearnMsg) {
-        let (on, before) = (run.on.clone(), run.session.run().cloned());
+        let (on, previous_run) = (run.on.clone(), run.session.run().cloned());
         match *msg {
-            LearnMsg::Open(lesson, step) => {
+            LearnMsg::OpenLesson(lesson, step) => {
                 self.loading = Some(lesson.path());
-                let left =
+                let saved_mark =
                     progress_storage::progress().left_at(lesson).filter(|mark| mark.step == step).cloned();
-                let mark = left.unwrap_or_else(|| Bookmark::at(lesson, step));
-                on.emit(orders::lesson(mark, before, None).into());
+                let mark = saved_mark.unwrap_or_else(|| Bookmark::at(lesson, step));
+                on.emit(orders::open_lesson(mark, previous_run, None).into());
             }
-            LearnMsg::Answer(question) => {
+            LearnMsg::ShowAnswer(question) => {
                 (self.answer, self.tab) = (Some(question), LearnTab::Lessons);
                 on.emit(Msg::Dialog(Some(Dialog::Learn)));
             }
-            LearnMsg::Rules => {
+            LearnMsg::OpenRules => {
                 on.emit(Msg::Dialog(None));
-                on.emit(Msg::Show(Panel::Rules));
+                on.emit(Msg::ShowPanel(Panel::Rules));
                 on.emit(RulesMsg::Write.into());
             }
-            LearnMsg::Try(card) => {
+            LearnMsg::OpenChallenge(card) => {
                 self.loading = Some(card.path());
-                on.emit(orders::challenge(card, before).into());
+                on.emit(orders::open_challenge(card, previous_run).into());
             }
-            LearnMsg::Practise(wanted) => {
-                on.emit(question_orders::ask(wanted, Series::default(), wanted.length(), before).into())
-            }
-            LearnMsg::Print(msg) => self.printing.react(msg, &on),
-            LearnMsg::Show(tab) => {
+            LearnMsg::Practise(filter) => on.emit(
+                question_orders::next_question(filter, Series::default(), filter.length(), previous_run)
+                    .into(),
+            ),
+            LearnMsg::Print(msg) => self.printable_exam.react(msg, &on),
+            LearnMsg::ShowTab(tab) => {
                 self.tab = tab;
                 if !self.is_open {
                     on.emit(Msg::Dialog(Some(Dialog::Learn)));
@@ -93,23 +95,25 @@ impl LearnDialog {
         }
     }
 
-    pub fn open(&mut self, opens: bool) {
-        self.is_open = opens;
+    /// Handles the opening or closing of the dialog. On opening, merges a progress link from the URL and
+    /// reloads the stored progress.
+    pub fn set_open(&mut self, is_open: bool) {
+        self.is_open = is_open;
         self.loading = None;
-        if opens {
+        if is_open {
             if let Some(ProgressLink { progress, learner, is_cut }) = take_progress_link() {
-                self.link_is_cut = is_cut;
-                progress_storage::update_progress(|own| own.merge(&progress));
-                progress_storage::update_learner(|own| own.merge(&learner));
+                self.link_truncated = is_cut;
+                progress_storage::update_progress(|stored| stored.merge(&progress));
+                progress_storage::update_learner(|stored| stored.merge(&learner));
             }
             (self.progress, self.learner) = (progress_storage::progress(), progress_storage::learner());
         } else {
-            (self.answer, self.link_is_cut) = (None, false);
+            (self.answer, self.link_truncated) = (None, false);
         }
     }
 
-    /// The link that takes this progress to another browser.
-    fn link(&self) -> String {
+    /// Returns the link that transfers the learner's progress to another browser.
+    fn progress_link(&self) -> String {
         let page = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
         let page = page.split(['?', '#']).next().unwrap_or_default();
         format!("{page}?learn#{}", link_fragment(&self.progress, &self.learner))
@@ -135,7 +139,7 @@ impl LearnDialog {
                     <span class="hint">{ count }</span>
                     { close_button(on, Msg::Dialog(None)) }
                 </header>
-                if self.link_is_cut {
+                if self.link_truncated {
                     <p role="alert"><strong>{ words::LINK_IS_CUT }</strong></p>
                 }
                 <p>{ about }</p>
@@ -145,17 +149,17 @@ impl LearnDialog {
                     LearnTab::Practice => practice_list(&self.learner, on),
                 } }
                 if self.tab != LearnTab::Practice {
-                    { for Part::ALL.into_iter().map(|part| self.part(part, on)) }
-                    { section(write_raft::OWN_RAFT, own_raft(), on) }
+                    { for Part::ALL.into_iter().map(|part| self.view_part(part, on)) }
+                    { section(write_raft::OWN_RAFT, own_raft_entries(), on) }
                 }
                 if self.tab == LearnTab::Practice {
-                    { self.printing.view(on) }
+                    { self.printable_exam.view(on) }
                 }
                 if self.progress != Progress::default() || self.learner != Learner::default() {
                     <details class="learn-along">
                         <summary>{ words::TAKE_ALONG }</summary>
                         <p>{ words::TAKE_ALONG_ABOUT }</p>
-                        <CopyField label={words::TAKE_ALONG} text={self.link()} rows=2 copy={text::COPY_LINK}
+                        <CopyField label={words::TAKE_ALONG} text={self.progress_link()} rows=2 copy={text::COPY_LINK}
                             copied={text::LINK_IS_COPIED} />
                     </details>
                 }
@@ -163,16 +167,19 @@ impl LearnDialog {
         }
     }
 
-    fn tab_button(&self, word: Label, tab: LearnTab, on: &Callback<Msg>) -> Html {
+    fn tab_button(&self, label: Label, tab: LearnTab, on: &Callback<Msg>) -> Html {
         let pressed = if tab == self.tab { "true" } else { "false" };
         html! {
-            <button type="button" aria-pressed={pressed} onclick={on_click(on, LearnMsg::Show(tab).into())}>{ word }</button>
+            <button type="button" aria-pressed={pressed} onclick={on_click(on, LearnMsg::ShowTab(tab).into())}>{ label }</button>
         }
     }
 
-    fn part(&self, part: Part, on: &Callback<Msg>) -> Html {
-        let lessons = LESSONS.iter().filter(|lesson| lesson.part == part).map(|lesson| self.lesson(lesson));
-        let challenges = CHALLENGES.iter().filter(|card| card.part == part).map(|card| self.challenge(card));
+    /// Renders the lessons or challenges of one part of the course.
+    fn view_part(&self, part: Part, on: &Callback<Msg>) -> Html {
+        let lessons =
+            LESSONS.iter().filter(|lesson| lesson.part == part).map(|lesson| self.lesson_entry(lesson));
+        let challenges =
+            CHALLENGES.iter().filter(|card| card.part == part).map(|card| self.challenge_entry(card));
         let entries: Vec<Entry> = match self.tab {
             LearnTab::Lessons => lessons.collect(),
             _ => challenges.collect(),
@@ -180,35 +187,35 @@ impl LearnDialog {
         section(part.title(), entries, on)
     }
 
-    fn challenge(&self, card: &'static ChallengeCard) -> Entry {
+    fn challenge_entry(&self, card: &'static ChallengeCard) -> Entry {
         let solved = self.progress.solved_with(card);
         let solved_with = solved.map(|actions| format!(" · ✓ {}", challenges::solved_with(actions)));
         Entry {
-            state: card.difficulty().to_string() + &solved_with.unwrap_or_default(),
+            status: card.difficulty().to_string() + &solved_with.unwrap_or_default(),
             done: solved.is_some(),
             loading: self.loading == Some(card.path()),
-            ..Entry::new(card.title, "", LearnMsg::Try(card).into())
+            ..Entry::new(card.title, "", LearnMsg::OpenChallenge(card).into())
         }
     }
 
-    fn lesson(&self, lesson: &'static Lesson) -> Entry {
-        let open = |step| LearnMsg::Open(lesson, step).into();
+    fn lesson_entry(&self, lesson: &'static Lesson) -> Entry {
+        let open = |step| LearnMsg::OpenLesson(lesson, step).into();
         let done = self.progress.is_done(lesson);
-        let left = self.progress.left_at(lesson);
+        let saved_mark = self.progress.left_at(lesson);
         Entry {
-            state: words::minutes(lesson)
+            status: words::minutes(lesson)
                 + &if done { format!(" · ✓ {}", text::DONE) } else { String::new() },
             done,
             loading: self.loading == Some(lesson.path()),
-            extra_button: left.map(|mark| Button::new(words::continue_at(mark.step), open(mark.step))),
+            extra_button: saved_mark.map(|mark| Button::new(words::continue_at(mark.step), open(mark.step))),
             ..Entry::new(lesson.title, lesson.about.say(), open(0))
         }
     }
 }
 
-/// The entries for writing and debugging one's own Raft.
-fn own_raft() -> Vec<Entry> {
-    let rules = (rules::WRITE, rules::WRITE_ABOUT, LearnMsg::Rules.into());
+/// Returns the list items for writing and debugging one's own Raft.
+fn own_raft_entries() -> Vec<Entry> {
+    let rules = (rules::WRITE, rules::WRITE_ABOUT, LearnMsg::OpenRules.into());
     let write = (write_raft::WRITE_RAFT, write_raft::IN_SHORT, Msg::Dialog(Some(Dialog::WriteRaft)));
     let debug = (debugging::DEBUG, debugging::DEBUG_IN_SHORT, Msg::Dialog(Some(Dialog::Debug)));
     [rules, write, debug].map(|(title, about, msg)| Entry::new(title, about.say(), msg)).into()
@@ -229,42 +236,44 @@ fn section(title: Label, entries: Vec<Entry>, on: &Callback<Msg>) -> Html {
 struct Entry {
     title: AttrValue,
     about: &'static str,
-    /// How long or how hard it is, and how it went.
-    state: String,
+    /// The duration or difficulty, and the learner's result.
+    status: String,
     done: bool,
-    /// Whether it was clicked, and its script has not arrived yet.
+    /// Whether the item was clicked and its script is still being fetched.
     loading: bool,
-    opens: Msg,
-    /// A second button beside it.
+    /// The message that a click sends.
+    msg: Msg,
+    /// An optional second button beside the item.
     extra_button: Option<Button>,
 }
 
 impl Entry {
-    fn new(title: impl Into<AttrValue>, about: &'static str, opens: Msg) -> Entry {
-        let (title, state) = (title.into(), String::new());
-        Entry { title, about, state, done: false, loading: false, opens, extra_button: None }
+    fn new(title: impl Into<AttrValue>, about: &'static str, msg: Msg) -> Entry {
+        let (title, status) = (title.into(), String::new());
+        Entry { title, about, status, done: false, loading: false, msg, extra_button: None }
     }
 
     fn view(self, on: &Callback<Msg>) -> Html {
-        let Entry { title, about, state, done, loading, opens, extra_button } = self;
+        let Entry { title, about, status, done, loading, msg, extra_button } = self;
         html! {
             <li class={if done { "done" } else { "" }}>
-                <button type="button" class="lesson-open" onclick={on_click(on, opens)}>
+                <button type="button" class="lesson-open" onclick={on_click(on, msg)}>
                     <b>{ title }</b>
                     if !about.is_empty() { <span>{ about }</span> }
                     if loading {
                         <small><span role="status">{ text::FETCHING }</span></small>
-                    } else if !state.is_empty() {
-                        <small>{ state }</small>
+                    } else if !status.is_empty() {
+                        <small>{ status }</small>
                     }
                 </button>
-                { for extra_button.map(|button| button.main().view(on)) }
+                { for extra_button.map(|button| button.primary().view(on)) }
             </li>
         }
     }
 }
 
-/// Answers to frequent questions: collapsed unless one is `asked`, which then comes first.
+/// Renders the answers to frequently asked questions. The list is collapsed unless `asked` is given, which
+/// then comes first.
 fn short_answers(asked: Option<&Question>, on: &Callback<Msg>) -> Html {
     let others = QUESTIONS.iter().filter(|question| Some(*question) != asked);
     html! {
@@ -277,12 +286,12 @@ fn short_answers(asked: Option<&Question>, on: &Callback<Msg>) -> Html {
 
 fn short_answer(question: &Question, on: &Callback<Msg>) -> Html {
     let lesson = Lesson::named(question.lesson)
-        .map(|lesson| Button::new(lesson.title, LearnMsg::Open(lesson, 0).into()).view(on));
+        .map(|lesson| Button::new(lesson.title, LearnMsg::OpenLesson(lesson, 0).into()).view(on));
     html! {
         <>
             <dt>{ question.asked }</dt>
             <dd>{ question.answer }</dd>
-            <dd class="more-about">{ cited(question.section) }{ for lesson }</dd>
+            <dd class="more-about">{ citation(question.section) }{ for lesson }</dd>
         </>
     }
 }
@@ -291,10 +300,10 @@ fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
     let any = Button::new(practising::START, LearnMsg::Practise(QuestionFilter::default()).into());
     html! {
         <>
-            <p class="practice-start">{ any.main().view(on) }</p>
+            <p class="practice-start">{ any.primary().view(on) }</p>
             <ul class="lessons">
                 { for Kind::ALL.iter().map(|kind| practice_entry(*kind, learner).view(on)) }
-                { Entry::new(study::TITLE, study::ABOUT.say(), practise(Kind::Study)).view(on) }
+                { Entry::new(study::TITLE, study::ABOUT.say(), practice_msg(Kind::Study)).view(on) }
             </ul>
         </>
     }
@@ -306,9 +315,9 @@ fn practice_entry(kind: Kind, learner: &Learner) -> Entry {
         |skill: &Skill| practising::so_far(practice::level(skill.level), skill.right(), skill.last.len());
     let lesson = (learner.weakest() == Some(kind)).then(|| practising::lesson(kind)).flatten();
     Entry {
-        state: skill.map_or_else(|| practising::NOT_YET.to_string(), so_far),
+        status: skill.map_or_else(|| practising::NOT_YET.to_string(), so_far),
         done: skill.is_some_and(|skill| skill.right() == Skill::MAX_ANSWERS),
         extra_button: lesson.map(lesson_button),
-        ..Entry::new(practice::kind(kind), "", practise(kind))
+        ..Entry::new(practice::kind(kind), "", practice_msg(kind))
     }
 }

@@ -9,10 +9,10 @@ use super::lesson_card::StepView;
 use super::question::{QuestionTask, QuestionView};
 use super::{Player, Score, orders, progress_storage};
 use crate::page::browser::PageSession;
-use crate::page::context::RunState;
 use crate::page::message::Msg;
 use crate::page::message::learning::TaskMsg;
 use crate::page::message::script_start::{ScriptStart, Task};
+use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
 use crate::page::widgets::part::{Part, part};
 use raftglass_embed::{Panel, ScriptSource};
@@ -29,16 +29,17 @@ use std::borrow::Cow;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
+/// The learning state of the open run: the script player, and the lesson, challenge or exam question.
 #[derive(Default)]
 pub struct Learning {
     pub player: Option<Player>,
     task: Option<OpenTask>,
     /// The script that produced this run, if the run came from a shared link or file.
-    made_by: Option<Script>,
+    source_script: Option<Script>,
     /// Whether the card offers to play that script from its beginning.
     offers_replay: bool,
     step: Option<StepView>,
-    /// The lesson's last stored position: the step, and whether it is over.
+    /// The lesson's last stored position: the step, and whether the lesson has ended.
     saved_step: Option<(usize, bool)>,
     focus: CardFocus,
     /// Whether a task has changed the cluster (slow timers, crashes), so that it has to be restored afterwards.
@@ -52,15 +53,21 @@ enum OpenTask {
 }
 
 impl Learning {
-    /// For a run that has just opened: resumes its shared script, starts the `ordered` one, or resumes its stored task.
-    pub fn new(run: &mut RunState, made_by: Option<Script>, ordered: Option<Rc<ScriptStart>>) -> Learning {
-        let resumed = made_by.as_ref().and_then(|script| Player::resume(script, run.session));
-        let mut learning = Learning { offers_replay: made_by.is_some(), made_by, ..Learning::default() };
+    /// Creates the state for a run that has just opened: resumes its shared script, starts the `requested`
+    /// script, or resumes its stored task.
+    pub fn new(
+        run: &mut RunState,
+        source_script: Option<Script>,
+        requested: Option<Rc<ScriptStart>>,
+    ) -> Learning {
+        let resumed = source_script.as_ref().and_then(|script| Player::resume(script, run.session));
+        let mut learning =
+            Learning { offers_replay: source_script.is_some(), source_script, ..Learning::default() };
         if let Some(player) = resumed {
-            run.playback.playing &= !player.waits();
+            run.playback.playing &= !player.is_paused();
             learning.start(player, run);
-        } else if let Some(start) = ordered {
-            run.playback.playing = start.plays || start.at > Micros::ZERO;
+        } else if let Some(start) = requested {
+            run.playback.playing = start.autoplay || start.at > Micros::ZERO;
             learning.start(Player::begin(run.session, &start), run);
         } else if let Some(id) = run.session.run().cloned() {
             resume_task(&id, run);
@@ -71,7 +78,7 @@ impl Learning {
     fn start(&mut self, player: Player, run: &RunState) {
         // In a lesson, the script panel would reveal the answers.
         if player.start.shows_panel && !player.is_lesson() {
-            run.on.emit(Msg::Show(Panel::Script));
+            run.on.emit(Msg::ShowPanel(Panel::Script));
         }
         let task = player.start.task.as_ref();
         if let Some((id, note)) = run.session.run().zip(task.and_then(note_of)) {
@@ -85,71 +92,76 @@ impl Learning {
             _ => None,
         };
         // A lesson that was shared at its end keeps its cluster as it is.
-        self.needs_recovery = player.teaches() && !player.has_ended();
+        self.needs_recovery = player.is_teaching() && !player.has_ended();
         self.player = Some(player);
     }
 
-    /// The script that produced the run, if any.
+    /// Returns the script that produced the run, if any.
     pub fn script(&self) -> Option<Script> {
-        self.player.as_ref().map(Player::script).or_else(|| self.made_by.clone())
+        self.player.as_ref().map(Player::script).or_else(|| self.source_script.clone())
     }
 
-    /// The script for an embed: a built-in one by its URL, any other as text.
-    pub fn source(&self) -> Option<ScriptSource> {
+    /// Returns the script for an embed code: a built-in one as a URL, any other as text.
+    pub fn script_source(&self) -> Option<ScriptSource> {
         let lesson = self.player.as_ref().and_then(Player::lesson);
-        let listed = lesson.map(|lesson| lessons::address_of(lesson.name));
-        let listed = listed.or_else(|| Some(challenges::address_of(self.built_in_challenge()?.name)));
-        listed.map(ScriptSource::Url).or_else(|| Some(ScriptSource::Text(self.script()?.to_string())))
+        let built_in_url = lesson.map(|lesson| lessons::address_of(lesson.name));
+        let built_in_url =
+            built_in_url.or_else(|| Some(challenges::address_of(self.built_in_challenge()?.name)));
+        built_in_url.map(ScriptSource::Url).or_else(|| Some(ScriptSource::Text(self.script()?.to_string())))
     }
 
-    /// The task's result for the host page, once there is one: the kind of task, its name, and the score.
-    pub fn reached(&self) -> Option<(&'static str, Option<Cow<'static, str>>, Score)> {
+    /// Returns the task's result for the host page, once there is one: the kind of task, its name, and the
+    /// score.
+    pub fn result(&self) -> Option<(&'static str, Option<Cow<'static, str>>, Score)> {
         Some(match &self.task {
             Some(OpenTask::Challenge(challenge)) => {
-                let name = challenge.view.posed.card.map(|card| card.name.into());
-                ("challenge", name, challenge.view.marks.clone()?)
+                let name = challenge.view.loaded.card.map(|card| card.name.into());
+                ("challenge", name, challenge.view.score.clone()?)
             }
             Some(OpenTask::Question(question)) => {
-                let name = Some(question.view.posed.wanted.to_string()).filter(|name| !name.is_empty());
-                ("practice", name.map(Cow::Owned), question.view.marks.clone()?)
+                let name = Some(question.view.posed.filter.to_string()).filter(|name| !name.is_empty());
+                ("practice", name.map(Cow::Owned), question.view.score.clone()?)
             }
             None => {
                 let player = self.player.as_ref()?;
-                ("lesson", player.lesson().map(|lesson| lesson.name.into()), player.marks()?)
+                ("lesson", player.lesson().map(|lesson| lesson.name.into()), player.score()?)
             }
         })
     }
 
-    /// Whether the script is still fast-forwarding to its start position.
+    /// Returns whether the script is still fast-forwarding to its start position.
     pub fn is_fast_forwarding(&self) -> bool {
         self.player.as_ref().is_some_and(Player::is_fast_forwarding)
     }
 
     fn built_in_challenge(&self) -> Option<&'static ChallengeCard> {
         match &self.task {
-            Some(OpenTask::Challenge(challenge)) => challenge.view.posed.card,
+            Some(OpenTask::Challenge(challenge)) => challenge.view.loaded.card,
             _ => None,
         }
     }
 
-    /// Whether a challenge is open.
-    pub fn tries(&self) -> bool {
+    /// Returns whether a challenge is open.
+    pub fn has_challenge(&self) -> bool {
         matches!(self.task, Some(OpenTask::Challenge(_)))
     }
 
+    /// Returns the player unless its script has ended or was stopped.
     pub fn running_player(&mut self) -> Option<&mut Player> {
         self.player.as_mut().filter(|player| !player.is_over())
     }
 
-    /// Whether the script is paused for its reader, who has not changed the run.
-    pub fn waits(&mut self, session: &PageSession) -> bool {
-        self.running_player().is_some_and(|player| player.waits() && player.diverged_at(session).is_none())
+    /// Returns whether the script is paused for the reader, and the reader has not changed the run.
+    pub fn awaits_reader(&mut self, session: &PageSession) -> bool {
+        self.running_player()
+            .is_some_and(|player| player.is_paused() && player.diverged_at(session).is_none())
     }
 
-    /// The running script, if the run is where it left it. Otherwise the script is stopped, unless the reader can return.
+    /// Returns the player if the run is at the position where the script left it. Otherwise stops the script,
+    /// unless the reader can return to that position.
     fn active_player(&mut self, run: &RunState) -> Option<&mut Player> {
         let player = self.running_player()?;
-        if player.fits(run.session) {
+        if player.is_in_sync(run.session) {
             return Some(player);
         }
         if player.diverged_at(run.session).is_none() {
@@ -158,36 +170,37 @@ impl Learning {
         None
     }
 
-    /// Plays the script for one frame; `false` if none is running.
-    pub fn advance(&mut self, run: &mut RunState, passed: f64) -> bool {
-        let played = self.active_player(run).map(|player| player.advance(run, passed)).is_some();
-        self.recover(run);
+    /// Plays the script for one frame. Returns `false` if no script is running.
+    pub fn advance(&mut self, run: &mut RunState, elapsed_ms: f64) -> bool {
+        let played = self.active_player(run).map(|player| player.advance(run, elapsed_ms)).is_some();
+        self.recover_if_finished(run);
         played
     }
 
-    /// Steps to the script's next event, action or line; `false` if none is running.
+    /// Steps to the script's next event, action or line. Returns `false` if no script is running.
     pub fn step(&mut self, run: &mut RunState) -> bool {
-        let played = self.active_player(run).map(|player| player.one_step(run.session)).is_some();
-        self.recover(run);
+        let played = self.active_player(run).map(|player| player.step_once(run.session)).is_some();
+        self.recover_if_finished(run);
         played
     }
 
-    /// The task's keyboard shortcuts.
-    pub fn key(&self, command: Command) -> Option<TaskMsg> {
+    /// Returns the task's message for a keyboard shortcut, if it has one.
+    pub fn handle_key(&self, command: Command) -> Option<TaskMsg> {
         match &self.task {
-            Some(OpenTask::Question(question)) => question.key(command),
+            Some(OpenTask::Question(question)) => question.handle_key(command),
             Some(OpenTask::Challenge(_)) => None,
             None => {
                 let can_continue = self.step.as_ref().is_some_and(StepView::can_continue);
-                (command == Command::Continue && can_continue).then_some(TaskMsg::GoOn)
+                (command == Command::Continue && can_continue).then_some(TaskMsg::Continue)
             }
         }
     }
 
+    /// Saves the learner's progress and updates the card's view model.
     pub fn refresh(&mut self, run: &RunState, timeline: &Timeline) {
         self.save_progress(run.session.run());
         let step = self.player.as_mut().and_then(|player| {
-            player.refresh(run.session, timeline.past_access().open().map(Travel::active));
+            player.refresh(run.session, timeline.past_access().travel().map(Travel::active));
             let step = player.history.view(player.step_view())?;
             Some(StepView { diverged: player.diverged_at(run.session).is_some(), ..step })
         });
@@ -195,9 +208,9 @@ impl Learning {
             None if !self.offers_replay => None,
             step => Some(StepView { offers_replay: self.offers_replay, ..step.unwrap_or_default() }),
         };
-        let ahead = self.is_fast_forwarding();
+        let fast_forwarding = self.is_fast_forwarding();
         match &mut self.task {
-            Some(OpenTask::Challenge(challenge)) if !ahead => challenge.refresh(run),
+            Some(OpenTask::Challenge(challenge)) if !fast_forwarding => challenge.refresh(run),
             Some(OpenTask::Question(question)) => {
                 question.refresh(
                     self.player.as_ref().map(|player| &player.performance),
@@ -213,7 +226,7 @@ impl Learning {
     }
 
     /// Moves the keyboard focus after the card is rendered.
-    pub fn paint(&mut self) {
+    pub fn apply_focus(&mut self) {
         if self.has_card() {
             self.focus.apply();
         }
@@ -228,47 +241,51 @@ impl Learning {
         if let Some(player) = self.running_player()
             && let Some(mark) = player.bookmark()
         {
-            let order = orders::lesson(mark, player.start.before.clone(), run.session.run().cloned());
+            let order =
+                orders::open_lesson(mark, player.start.previous_run.clone(), run.session.run().cloned());
             run.on.emit(order.into());
         }
     }
 
     /// Stores the lesson's position, in the learner's progress and beside the run.
     fn save_progress(&mut self, run: Option<&RunId>) {
-        let reads =
-            |player: &&Player| matches!(player.start.task, Some(Task::Lesson(_) | Task::OwnLesson(_)));
-        let Some(player) = self.player.as_ref().filter(reads) else { return };
-        let (step, over) = (player.step().0, player.is_over());
-        if !player.waits() && !over || self.saved_step == Some((step, over)) {
+        let is_lesson =
+            |player: &&Player| matches!(player.start.task, Some(Task::Lesson(_) | Task::CustomLesson(_)));
+        let Some(player) = self.player.as_ref().filter(is_lesson) else { return };
+        let (step, finished) = (player.step().0, player.is_over());
+        if !player.is_paused() && !finished || self.saved_step == Some((step, finished)) {
             return;
         }
-        self.saved_step = Some((step, over));
+        self.saved_step = Some((step, finished));
         let mark = player.bookmark();
-        let own = || TaskNote::OwnLesson(step, player.choices());
+        let custom = || TaskNote::OwnLesson(step, player.choices());
         match run {
-            Some(run) if over => progress_storage::finish_task(run),
-            Some(run) => progress_storage::save_task(run, &mark.clone().map_or_else(own, TaskNote::Lesson)),
+            Some(run) if finished => progress_storage::finish_task(run),
+            Some(run) => {
+                progress_storage::save_task(run, &mark.clone().map_or_else(custom, TaskNote::Lesson))
+            }
             None => {}
         }
-        if let Some(mark) = mark.filter(|_| player.waits()) {
+        if let Some(mark) = mark.filter(|_| player.is_paused()) {
             progress_storage::update_progress(|progress| progress.read_to(mark, player.is_done()));
         }
     }
 
-    /// Whether the run belongs to a task, and not to the user's own script.
-    fn teaches(&self) -> bool {
-        self.task.is_some() || self.player.as_ref().is_some_and(Player::teaches)
+    /// Returns whether the run belongs to a lesson, challenge or exam question, rather than to the user's own
+    /// script.
+    fn is_teaching(&self) -> bool {
+        self.task.is_some() || self.player.as_ref().is_some_and(Player::is_teaching)
     }
 
     /// Restores the cluster to normal operation once the task is over.
-    fn recover(&mut self, run: &mut RunState) {
+    fn recover_if_finished(&mut self, run: &mut RunState) {
         let ended = |player: &Player| player.has_ended() && !player.is_fast_forwarding();
-        let over = self.task.is_none() && self.player.as_ref().is_none_or(ended);
-        if self.teaches() && !over {
+        let finished = self.task.is_none() && self.player.as_ref().is_none_or(ended);
+        if self.is_teaching() && !finished {
             self.needs_recovery = true;
         } else if !run.session.is_past() && std::mem::take(&mut self.needs_recovery) {
             for action in run.session.world().recovery() {
-                // A disk that cannot be read keeps its server from starting.
+                // Ignore failures: a server with an unreadable disk cannot restart.
                 let _ = run.session.act(action);
             }
         }
@@ -295,7 +312,8 @@ struct TaskCard {
 
 #[derive(PartialEq)]
 enum TaskView {
-    /// `None` renders an empty live region: it has to exist before the first text for screen readers to announce that.
+    /// A lesson's step. `None` renders an empty live region, which has to exist before the first text for
+    /// screen readers to announce it.
     Lesson(Option<StepView>),
     Challenge(ChallengeView),
     Question(QuestionView),
@@ -307,7 +325,7 @@ impl Part for TaskCard {
         let (name, live, card) = match &self.view {
             TaskView::Lesson(step) => (scripts::LESSON, true, step.as_ref().map(|step| step.card(on))),
             TaskView::Challenge(view) => (challenges::TITLE, true, Some(view.card(on))),
-            // No live region: the focus moves to what is new.
+            // No live region is needed, because the focus moves to the new content.
             TaskView::Question(view) => (practising::TITLE, false, Some(view.card(on))),
         };
         html! {
@@ -318,10 +336,13 @@ impl Part for TaskCard {
     }
 }
 
+/// Returns the metadata from which a task can be resumed, if it is resumable.
 fn note_of(task: &Task) -> Option<TaskNote> {
     match task {
         Task::Lesson(mark) => Some(TaskNote::Lesson(mark.clone())),
-        Task::OwnLesson(own) => own.read.clone().map(|(step, answers)| TaskNote::OwnLesson(step, answers)),
+        Task::CustomLesson(custom) => {
+            custom.resume_at.clone().map(|(step, answers)| TaskNote::OwnLesson(step, answers))
+        }
         Task::Challenge(posed) => posed.card.map(TaskNote::Challenge),
         Task::Question(posed) if posed.traced.is_empty() => {
             Some(TaskNote::Questions(posed.series.clone(), posed.length))

@@ -20,50 +20,52 @@ use std::rc::Rc;
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct Answer {
     kind: &'static str,
-    /// The question's line in the script, from 1 on.
+    /// The question's line in the script, starting at 1.
     line: usize,
     question: String,
     answer: String,
-    /// The number of the chosen answer, from 1.
+    /// The number of the chosen answer, starting at 1.
     choice: usize,
     correct: bool,
 }
 
-/// The questions that a script asks its reader, and the reader's answers.
+/// The state of a script's notes and questions: the open question, the reader's answers, and the latest
+/// verdict.
 #[derive(Debug, Default)]
-pub struct Conversation {
-    /// The open question: its line, and those of its answers. It stays if the run continues without an answer.
+pub struct LessonState {
+    /// The open question's line, and the lines of its answers. It stays open if the run continues without an
+    /// answer.
     unanswered: Option<(usize, Range<usize>)>,
     /// The last paragraph. A lesson shows it until the next step.
     paragraph: String,
-    /// The line of the answer that was chosen, while the run has yet to judge it.
+    /// The line of the chosen answer, until the run shows whether it is right.
     guess: Option<usize>,
-    /// The first line of the answers that the run has judged last.
+    /// The first line of the answers that were evaluated last.
     judged: Option<usize>,
     /// The verdict on the last answer. It is shown above the script's next text.
     verdict: Option<Rc<Verdict>>,
     /// Whether the card of a finished script was closed.
     closed: bool,
-    /// The answer that the host page has not been sent yet.
-    pub answer: Option<Answer>,
-    /// By the question's line, from 1: the number of the chosen answer, and whether it is right.
-    given: BTreeMap<usize, (usize, bool)>,
+    /// The latest answer, until it has been sent to the host page.
+    pub unreported_answer: Option<Answer>,
+    /// The number of each chosen answer and whether it is right, by the question's line (starting at 1).
+    answers_given: BTreeMap<usize, (usize, bool)>,
 }
 
-impl Conversation {
-    /// An empty one that ignores the answers that the run has already judged.
-    pub fn starting_at(performance: &ScriptPlayer) -> Conversation {
+impl LessonState {
+    /// Creates an empty state that ignores the answers that the script has already evaluated.
+    pub fn starting_at(performance: &ScriptPlayer) -> LessonState {
         let judged = performance.judged().first().map(|answer| answer.line);
-        Conversation { judged, ..Conversation::default() }
+        LessonState { judged, ..LessonState::default() }
     }
 
-    /// Takes over the note or question at which the script has paused.
-    pub fn follow(&mut self, performance: &ScriptPlayer) {
-        let standing = performance.state();
-        if *standing != PlayerState::Going {
+    /// Updates the state with the note or question at which the script has paused.
+    pub fn update(&mut self, performance: &ScriptPlayer) {
+        let state = performance.state();
+        if *state != PlayerState::Going {
             self.judge(performance);
         }
-        match standing {
+        match state {
             PlayerState::Asks { question, answers } => self.unanswered = Some((*question, answers.clone())),
             PlayerState::Speaks(range) => {
                 (self.unanswered, self.paragraph) = (None, prose(performance.lines(), range))
@@ -86,9 +88,9 @@ impl Conversation {
         let decision = right().find_map(|answer| answer.settled_by.as_ref());
         self.verdict = Some(Rc::new(Verdict {
             correct: chosen.map(|answer| answer.right),
-            right: words.join(words::JOINED.say()),
-            because: chosen.filter(|answer| !answer.right).map(lessons::why_wrong),
-            why: decision.and_then(Why::of),
+            right_answer: words.join(words::JOINED.say()),
+            explanation: chosen.filter(|answer| !answer.right).map(lessons::why_wrong),
+            decision: decision.and_then(Why::of),
         }));
         if let Some(chosen) = chosen {
             self.record(lines, chosen.line, chosen.right);
@@ -96,13 +98,13 @@ impl Conversation {
     }
 
     /// Clears the verdict when the reader continues from a note or question.
-    pub fn go_on(&mut self, standing: &PlayerState) {
-        if matches!(standing, PlayerState::Speaks(_) | PlayerState::Asks { .. }) {
+    pub fn clear_verdict(&mut self, state: &PlayerState) {
+        if matches!(state, PlayerState::Speaks(_) | PlayerState::Asks { .. }) {
             self.verdict = None;
         }
     }
 
-    /// Chooses the answer on this line; `false` if it does not belong to the open question.
+    /// Chooses the answer on this line. Returns `false` if it does not belong to the open question.
     fn choose(&mut self, lines: &[Line], chosen: usize) -> bool {
         let Some((_, answers)) = self.unanswered.take_if(|(_, answers)| answers.contains(&chosen)) else {
             return false;
@@ -116,36 +118,41 @@ impl Conversation {
             _ => None,
         });
         let right = if *correct { text.clone() } else { right.collect::<Vec<_>>().join(words::JOINED.say()) };
-        self.verdict = Some(Rc::new(Verdict { correct: Some(*correct), right, because: None, why: None }));
+        self.verdict = Some(Rc::new(Verdict {
+            correct: Some(*correct),
+            right_answer: right,
+            explanation: None,
+            decision: None,
+        }));
         self.record(lines, chosen, *correct);
         true
     }
 
     /// Records the answer on this line.
     fn record(&mut self, lines: &[Line], answer: usize, correct: bool) {
-        let asks = |line: &usize| matches!(lines.get(*line), Some(Line::Question(_)));
-        let asked = (0..answer).rev().find(asks).unwrap_or_default();
-        let (line, choice) = (asked + 1, answer - asked);
-        let (question, answer) = (text_of(lines, asked), text_of(lines, answer));
-        self.given.insert(line, (choice, correct));
-        self.answer = Some(Answer { kind: "answer", line, question, answer, choice, correct });
+        let is_question = |line: &usize| matches!(lines.get(*line), Some(Line::Question(_)));
+        let question_line = (0..answer).rev().find(is_question).unwrap_or_default();
+        let (line, choice) = (question_line + 1, answer - question_line);
+        let (question, answer) = (text_of(lines, question_line), text_of(lines, answer));
+        self.answers_given.insert(line, (choice, correct));
+        self.unreported_answer = Some(Answer { kind: "answer", line, question, answer, choice, correct });
     }
 
-    /// Whether there is no question, guess or verdict to show.
+    /// Returns whether there is no question, guess or verdict to show.
     pub fn is_idle(&self) -> bool {
         self.unanswered.is_none() && self.guess.is_none() && self.verdict.is_none()
     }
 }
 
 impl Player {
-    /// Chooses the answer on this line; `true` if the script was waiting for it.
+    /// Chooses the answer on this line. Returns `true` if the script was waiting for it.
     pub fn answer(&mut self, line: usize) -> bool {
-        let chosen = self.conversation.choose(self.performance.lines(), line);
-        let waits = chosen && matches!(self.performance.state(), PlayerState::Asks { .. });
-        if waits {
+        let chosen = self.lesson_state.choose(self.performance.lines(), line);
+        let was_waiting = chosen && matches!(self.performance.state(), PlayerState::Asks { .. });
+        if was_waiting {
             self.performance.resume();
         }
-        waits
+        was_waiting
     }
 
     /// Repeats the reader's stored answer, while a lesson is fast-forwarded to its bookmark.
@@ -156,55 +163,65 @@ impl Player {
         let number = question_lines(lines).position(|line| line == question + 1);
         let choice = answers.zip(number).and_then(|(answers, number)| answers.get(number));
         if let Some(choice) = choice.filter(|choice| **choice > 0) {
-            self.conversation.choose(lines, question + choice);
+            self.lesson_state.choose(lines, question + choice);
         }
     }
 
-    /// For each question, the number of the chosen answer, or 0 for none.
+    /// Returns the number of the chosen answer for each question, or 0 if it is unanswered.
     pub fn choices(&self) -> Vec<usize> {
-        let choice = |line| self.conversation.given.get(&line).map_or(0, |(choice, _)| *choice);
+        let choice = |line| self.lesson_state.answers_given.get(&line).map_or(0, |(choice, _)| *choice);
         question_lines(self.performance.lines()).map(choice).collect()
     }
 
-    /// The score, once the last question is answered or the script is done; `None` without any answer.
-    pub fn marks(&self) -> Option<Score> {
-        let given = &self.conversation.given;
-        let has_last =
-            || question_lines(self.performance.lines()).last().is_some_and(|line| given.contains_key(&line));
-        if given.is_empty() || !self.is_done() && !has_last() {
+    /// Returns the score once the last question is answered or the script is done. Returns `None` if no
+    /// question was answered.
+    pub fn score(&self) -> Option<Score> {
+        let answers_given = &self.lesson_state.answers_given;
+        let has_last = || {
+            question_lines(self.performance.lines())
+                .last()
+                .is_some_and(|line| answers_given.contains_key(&line))
+        };
+        if answers_given.is_empty() || !self.is_done() && !has_last() {
             return None;
         }
         let name = match &self.start.task {
-            Some(Task::OwnLesson(own)) => own.file.as_deref(),
+            Some(Task::CustomLesson(own)) => own.file.as_deref(),
             _ => self.lesson().map(|lesson| lesson.name),
         };
-        Some(Score::of_lesson(name, &self.choices(), given.values().filter(|(_, right)| *right).count()))
+        Some(Score::of_lesson(
+            name,
+            &self.choices(),
+            answers_given.values().filter(|(_, right)| *right).count(),
+        ))
     }
 
     pub fn bookmark(&self) -> Option<Bookmark> {
         Some(Bookmark { answers: self.choices(), ..Bookmark::at(self.lesson()?, self.step().0) })
     }
 
-    /// The number of the current step (a paragraph or a question), and how many there are.
+    /// Returns the number of the current step (a paragraph or a question) and the total number of steps.
     pub fn step(&self) -> (usize, usize) {
         let lines = self.performance.lines();
-        let begins = |place: usize| match lines.get(place) {
-            Some(Line::Prose(_)) => place == 0 || !matches!(lines.get(place - 1), Some(Line::Prose(_))),
+        let starts_step = |index: usize| match lines.get(index) {
+            Some(Line::Prose(_)) => index == 0 || !matches!(lines.get(index - 1), Some(Line::Prose(_))),
             line => matches!(line, Some(Line::Question(_))),
         };
-        let steps = |lines: usize| (0..lines).filter(|place| begins(*place)).count();
+        let steps = |lines: usize| (0..lines).filter(|index| starts_step(*index)).count();
         (steps(self.performance.line() + 1), steps(lines.len()))
     }
 
-    /// Clears the card; the answers stay.
+    /// Clears the card, but keeps the answers.
     pub fn close(&mut self) {
-        let (judged, given) = (self.conversation.judged, mem::take(&mut self.conversation.given));
-        self.conversation = Conversation { closed: self.is_over(), judged, given, ..Conversation::default() };
+        let (judged, answers_given) =
+            (self.lesson_state.judged, mem::take(&mut self.lesson_state.answers_given));
+        self.lesson_state =
+            LessonState { closed: self.is_over(), judged, answers_given, ..LessonState::default() };
     }
 
-    /// What the card shows now, if anything.
+    /// Returns the view model of the current step, or `None` if there is nothing to show.
     pub fn step_view(&self) -> Option<StepView> {
-        let Conversation { unanswered, paragraph, guess, verdict, closed, .. } = &self.conversation;
+        let LessonState { unanswered, paragraph, guess, verdict, closed, .. } = &self.lesson_state;
         let (lines, is_lesson) = (self.performance.lines(), self.is_lesson());
         let content = match self.performance.state() {
             _ if self.stopped => StepContent::Stopped,
@@ -221,11 +238,11 @@ impl Player {
                 }
                 (None, Some(guess)) => StepContent::Guessed(text_of(lines, guess)),
                 (None, None) if is_lesson && !paragraph.is_empty() => StepContent::Note(paragraph.clone()),
-                (None, None) => StepContent::Nothing,
+                (None, None) => StepContent::Empty,
             },
         };
-        let content = if *closed && content.is_last() { StepContent::Nothing } else { content };
-        if verdict.is_none() && content == StepContent::Nothing {
+        let content = if *closed && content.is_final() { StepContent::Empty } else { content };
+        if verdict.is_none() && content == StepContent::Empty {
             return None;
         }
         let (lesson, challenge) = (self.lesson(), self.solution_of().and_then(|posed| posed.card));
@@ -234,11 +251,11 @@ impl Player {
         Some(StepView {
             title: built_in.map(Into::into).or_else(custom),
             step: content.is_step().then(|| self.step()),
-            between_steps: is_lesson && !self.waits() && unanswered.is_none(),
+            between_steps: is_lesson && !self.is_paused() && unanswered.is_none(),
             verdict: verdict.clone(),
-            marks: if let StepContent::End(_) = content { self.marks() } else { None },
+            score: if let StepContent::End(_) = content { self.score() } else { None },
             content,
-            recovers: self.teaches(),
+            recovers: self.is_teaching(),
             lesson,
             solution: self.solution_of().map(|_| self.solution()).unwrap_or_default(),
             next_challenge: challenge.and_then(ChallengeCard::next),
@@ -246,32 +263,33 @@ impl Player {
         })
     }
 
-    /// The actions of a challenge's solution, and whether each is done.
+    /// Returns the actions of a challenge's solution, and whether each has been executed.
     fn solution(&self) -> Vec<(String, bool)> {
         let lines = self.performance.lines();
         let Some(goal) = lines.iter().rposition(|line| matches!(line, Line::Goal { .. })) else {
             return Vec::new();
         };
         let done = if self.performance.is_over() { lines.len() } else { self.performance.line() };
-        let acts = |(place, line): (usize, &Line)| match line {
+        let to_action = |(index, line): (usize, &Line)| match line {
             Line::Step { step: Step::Wait(_) | Step::Mark(_) | Step::Expect(_), .. } => None,
-            Line::Step { step, .. } => Some((step.to_string(), place < done)),
+            Line::Step { step, .. } => Some((step.to_string(), index < done)),
             _ => None,
         };
-        lines.iter().enumerate().skip(goal).filter_map(acts).collect()
+        lines.iter().enumerate().skip(goal).filter_map(to_action).collect()
     }
 }
 
 /// The steps shown so far, for the card's *Back* button, which also moves the timeline back.
 #[derive(Default)]
 pub struct StepHistory {
-    /// Each with its position in the run.
+    /// Each step with its position in the run.
     steps: Vec<(StepView, ReplayEnd)>,
     /// The index of the revisited step; `None` while the script's current step is shown.
     shown: Option<usize>,
 }
 
 impl StepHistory {
+    /// Records a step at the run's current position, replacing the last one if it has the same content.
     pub fn record(&mut self, view: Option<StepView>, world: &World) {
         let is_kept = |view: &StepView| {
             !view.between_steps && (view.content.is_step() || matches!(view.content, StepContent::End(_)))
@@ -282,7 +300,7 @@ impl StepHistory {
         self.steps.push((view, end));
     }
 
-    /// The revisited step, or else the `live` one.
+    /// Returns the revisited step, or else the `live` one.
     pub fn view(&self, live: Option<StepView>) -> Option<StepView> {
         let has_previous = self.index(live.as_ref()) > 0;
         let view = self.revisited().map(|(view, _)| view.clone()).or(live)?;
@@ -293,7 +311,7 @@ impl StepHistory {
         self.steps.get(self.shown?)
     }
 
-    /// The index of the shown step; between two steps, that of the next.
+    /// Returns the index of the shown step or, between two steps, of the next one.
     fn index(&self, live: Option<&StepView>) -> usize {
         let last = self.steps.last().zip(live);
         let is_last =
@@ -301,34 +319,35 @@ impl StepHistory {
         self.shown.unwrap_or(self.steps.len() - usize::from(is_last))
     }
 
-    /// Shows the previous step, and says where to seek; `None` at the first step.
+    /// Moves to the previous step and returns the message that seeks to it, or `None` at the first step.
     pub fn back(&mut self, live: Option<&StepView>) -> Option<TimelineMsg> {
         self.shown = Some(self.index(live).checked_sub(1)?);
         Some(self.seek_target())
     }
 
-    /// Shows the next step, and says where to seek; `None` unless a step is revisited.
+    /// Moves to the next step and returns the message that seeks to it, or `None` unless a step is being
+    /// revisited.
     pub fn forward(&mut self) -> Option<TimelineMsg> {
         self.shown = Some(self.shown? + 1);
         self.reach_present();
         Some(self.seek_target())
     }
 
-    /// The last recorded step is the script's current one, so it does not count as revisited.
+    /// Ends revisiting if the last recorded step is shown, since that is the script's current step.
     pub fn reach_present(&mut self) {
         self.shown = self.shown.filter(|shown| shown + 1 < self.steps.len());
     }
 
     fn seek_target(&self) -> TimelineMsg {
-        self.revisited().map_or(TimelineMsg::Now, |(_, end)| TimelineMsg::Place(*end))
+        self.revisited().map_or(TimelineMsg::Now, |(_, end)| TimelineMsg::SeekPlace(*end))
     }
 }
 
-/// The lines of the questions that have answers, from 1 on.
+/// Returns the line numbers, starting at 1, of the questions that have answers.
 pub fn question_lines(lines: &[Line]) -> impl Iterator<Item = usize> {
     let answers = |line: &Line| matches!(line, Line::Answer { .. } | Line::Guess { .. });
-    let asks = move |pair: &[Line]| matches!(&pair[0], Line::Question(_)) && answers(&pair[1]);
-    lines.windows(2).enumerate().filter(move |(_, pair)| asks(pair)).map(|(line, _)| line + 1)
+    let is_question = move |pair: &[Line]| matches!(&pair[0], Line::Question(_)) && answers(&pair[1]);
+    lines.windows(2).enumerate().filter(move |(_, pair)| is_question(pair)).map(|(line, _)| line + 1)
 }
 
 fn text_of(lines: &[Line], line: usize) -> String {

@@ -1,7 +1,7 @@
 //! The card of a lesson's step or of a challenge's solution, and its view model.
 
 use super::Score;
-use super::card::{Card, EnterKey, goal, next_challenge, practise, shows_links};
+use super::card::{Card, EnterKey, checklist_item, next_challenge_button, practice_msg, shows_links};
 use crate::page::message::Msg;
 use crate::page::message::learning::{LearnMsg, LearnTab, TaskMsg};
 use crate::page::widgets::buttons::Button;
@@ -14,24 +14,27 @@ use raftglass_view::kit::why::Card as Why;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
+/// The feedback on the reader's answer to a lesson's question.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Verdict {
-    /// `None` if the reader gave no answer.
+    /// Whether the answer was correct; `None` if the reader gave no answer.
     pub correct: Option<bool>,
-    pub right: String,
-    /// Why the chosen answer is wrong.
-    pub because: Option<String>,
-    /// The decision that settled it.
-    pub why: Option<Why>,
+    /// The text of the right answers.
+    pub right_answer: String,
+    /// The explanation of why the chosen answer is wrong.
+    pub explanation: Option<String>,
+    /// The server's decision that determined the right answer.
+    pub decision: Option<Why>,
 }
 
+/// The view model of a lesson's step.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct StepView {
     pub title: Option<AttrValue>,
-    /// The step's number and the total; `None` for a text that is no step.
+    /// The step's number and the total; `None` for a text that is not a numbered step.
     pub step: Option<(usize, usize)>,
     pub has_previous: bool,
-    /// Whether the reader has gone back to it; its answers are then disabled.
+    /// Whether the reader has gone back to this step, which disables its answers.
     pub revisited: bool,
     /// Whether the reader has changed the run.
     pub diverged: bool,
@@ -40,7 +43,7 @@ pub struct StepView {
     pub content: StepContent,
     /// Whether the run was shared, so that the card offers to play its script from the beginning.
     pub offers_replay: bool,
-    pub marks: Option<Score>,
+    pub score: Option<Score>,
     pub lesson: Option<&'static Lesson>,
     /// The actions of a challenge's solution, and whether each is done; otherwise empty.
     pub solution: Vec<(String, bool)>,
@@ -52,13 +55,13 @@ pub struct StepView {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub enum StepContent {
     #[default]
-    Nothing,
+    Empty,
     Note(String),
-    /// A question, and its answers with their lines.
+    /// A question, and its answers with their line numbers.
     Question(String, Vec<(usize, String)>),
-    /// The answer that was given, while the run shows whether it is right.
+    /// The reader's answer, shown while the run plays out whether it is right.
     Guessed(String),
-    /// The end of a lesson, with its take-home sentence or an empty one.
+    /// The end of a lesson, with its summary sentence, which may be empty.
     End(String),
     /// An action could not run, or an expectation did not hold.
     Failed(Failure),
@@ -66,7 +69,7 @@ pub enum StepContent {
 }
 
 impl StepView {
-    /// Whether Enter and a button continue to the next step.
+    /// Returns whether the reader can continue to the next step, with Enter or a button.
     pub fn can_continue(&self) -> bool {
         match &self.content {
             StepContent::Note(_) | StepContent::Guessed(_) => true,
@@ -76,64 +79,68 @@ impl StepView {
     }
 
     pub fn card(&self, on: &Callback<Msg>) -> Card {
-        let solves = !self.solution.is_empty();
+        let shows_solution = !self.solution.is_empty();
         let body = html! {
             <>
                 { self.verdict.as_ref().map(|verdict| verdict.view()).unwrap_or_default() }
-                if self.offers_replay && self.content == StepContent::Nothing {
+                if self.offers_replay && self.content == StepContent::Empty {
                     <p>{ words::MADE_BY_A_SCRIPT }</p>
                 } else {
                     { self.content.view(self, on) }
                 }
-                if solves {
+                if shows_solution {
                     <ol class="solution" aria-label={challenges::SOLUTION}>
-                        { for self.solution.iter().map(|(text, done)| goal(html! { <code>{ text }</code> }, *done)) }
+                        { for self.solution.iter().map(|(text, done)| checklist_item(html! { <code>{ text }</code> }, *done)) }
                     </ol>
                 }
-                { self.marks.as_ref().map(Score::view).unwrap_or_default() }
+                { self.score.as_ref().map(Score::view).unwrap_or_default() }
                 if self.diverged {
                     <p class="hint">{ lessons::STRAYED }</p>
                 }
             </>
         };
-        let button = |word, msg: TaskMsg| Button::new(word, msg.into()).view(on);
+        let button = |label, msg: TaskMsg| Button::new(label, msg.into()).view(on);
         let buttons = html! {
             <>
-                if self.offers_replay { { button(words::FROM_THE_BEGINNING, TaskMsg::Again) } }
-                if self.diverged { { button(lessons::RETURN, TaskMsg::Return) } }
+                if self.offers_replay { { button(words::FROM_THE_BEGINNING, TaskMsg::Restart) } }
+                if self.diverged { { button(lessons::RETURN, TaskMsg::ReturnToScript) } }
                 if self.has_previous { { button(lessons::BACK, TaskMsg::Back) } }
                 { self.next_buttons(on) }
-                if solves { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::RunBefore) } }
+                if shows_solution { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::OpenPreviousRun) } }
             </>
         };
         Card {
             class: self.between_steps.then_some("passing").into(),
             title: self.title.clone(),
-            subtitle: self.step.map(|(step, all)| first_minute::progress(step, all)).unwrap_or_default(),
+            subtitle: self.step.map(|(step, total)| first_minute::progress(step, total)).unwrap_or_default(),
             body,
             buttons,
-            over: self.content == StepContent::Nothing || self.content.is_last(),
-            enter: self.can_continue().then_some(EnterKey { msg: TaskMsg::GoOn, on_answers: false }),
+            finished: self.content == StepContent::Empty || self.content.is_final(),
+            enter: self.can_continue().then_some(EnterKey { msg: TaskMsg::Continue, on_answers: false }),
         }
     }
 
     fn next_buttons(&self, on: &Callback<Msg>) -> Html {
         if self.can_continue() {
-            return Button::new(words::GO_ON, TaskMsg::GoOn.into()).main().view(on);
+            return Button::new(words::GO_ON, TaskMsg::Continue.into()).primary().view(on);
         }
         if !matches!(self.content, StepContent::End(_)) || !shows_links() {
             return Html::default();
         }
-        let next_lesson =
-            |lesson| Button::new(lessons::next_lesson(lesson), LearnMsg::Open(lesson, 1).into()).main();
-        let next =
-            self.lesson.and_then(Lesson::next).map(next_lesson).or(self.next_challenge.map(next_challenge));
+        let next_lesson = |lesson| {
+            Button::new(lessons::next_lesson(lesson), LearnMsg::OpenLesson(lesson, 1).into()).primary()
+        };
+        let next = self
+            .lesson
+            .and_then(Lesson::next)
+            .map(next_lesson)
+            .or(self.next_challenge.map(next_challenge_button));
         html! {
             <>
                 if let Some(lesson) = self.lesson {
-                    { Button::new(lessons::ALL_LESSONS, LearnMsg::Show(LearnTab::Lessons).into()).view(on) }
+                    { Button::new(lessons::ALL_LESSONS, LearnMsg::ShowTab(LearnTab::Lessons).into()).view(on) }
                     { Button { tooltip: practice::kind(lesson.questions).say(),
-                        ..Button::new(lessons::EXAM_QUESTIONS, practise(lesson.questions)) }.view(on) }
+                        ..Button::new(lessons::EXAM_QUESTIONS, practice_msg(lesson.questions)) }.view(on) }
                 }
                 { for next.map(|next| next.view(on)) }
             </>
@@ -144,24 +151,24 @@ impl StepView {
 impl Verdict {
     fn view(&self) -> Html {
         let verdict = match self.correct {
-            Some(true) => html! { <><b class="good">{ words::RIGHT }</b>{" "}{ &self.right }</> },
+            Some(true) => html! { <><b class="good">{ words::RIGHT }</b>{" "}{ &self.right_answer }</> },
             Some(false) => html! {
                 <>
                     <b class="bad">{ words::WRONG }</b>
-                    if !self.right.is_empty() {
-                        {" "}{ words::right_answer(&self.right) }
+                    if !self.right_answer.is_empty() {
+                        {" "}{ words::right_answer(&self.right_answer) }
                     }
                 </>
             },
-            None => html! { words::right_answer(&self.right) },
+            None => html! { words::right_answer(&self.right_answer) },
         };
         html! {
             <>
                 <p class="verdict">{ verdict }</p>
-                if let Some(because) = &self.because {
-                    <p class="needed">{ because }</p>
+                if let Some(explanation) = &self.explanation {
+                    <p class="needed">{ explanation }</p>
                 }
-                if let Some(why) = &self.why {
+                if let Some(why) = &self.decision {
                     <details class="lesson-why">
                         <summary>{ raftglass_text::events::WHY }</summary>
                         <div class="why-card">{ reason(why) }</div>
@@ -173,11 +180,12 @@ impl Verdict {
 }
 
 impl StepContent {
-    pub fn is_last(&self) -> bool {
+    /// Returns whether the script has ended, failed or was stopped.
+    pub fn is_final(&self) -> bool {
         matches!(self, StepContent::Failed(_) | StepContent::Stopped | StepContent::End(_))
     }
 
-    /// Whether it counts as a numbered step.
+    /// Returns whether the content counts as a numbered step.
     pub fn is_step(&self) -> bool {
         match self {
             StepContent::Note(_) | StepContent::Question(..) | StepContent::Guessed(_) => true,
@@ -188,13 +196,13 @@ impl StepContent {
 
     fn view(&self, step: &StepView, on: &Callback<Msg>) -> Html {
         match self {
-            StepContent::Nothing => Html::default(),
+            StepContent::Empty => Html::default(),
             StepContent::Note(text) => html! { <p>{ text }</p> },
             StepContent::Question(question, answers) => html! {
                 <>
                     <p class="question">{ question }</p>
                     if !answers.is_empty() {
-                        <ul aria-label={words::ANSWERS}>{ for answers.iter().map(|answer| choice(answer, step.revisited, on)) }</ul>
+                        <ul aria-label={words::ANSWERS}>{ for answers.iter().map(|answer| answer_button(answer, step.revisited, on)) }</ul>
                     }
                 </>
             },
@@ -220,7 +228,7 @@ impl StepContent {
     }
 }
 
-fn choice((line, text): &(usize, String), revisited: bool, on: &Callback<Msg>) -> Html {
+fn answer_button((line, text): &(usize, String), revisited: bool, on: &Callback<Msg>) -> Html {
     html! {
         <li key={*line}>
             { Button { enabled: !revisited, ..Button::new(text.clone(), TaskMsg::Choose(*line).into()) }.view(on) }

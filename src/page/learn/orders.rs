@@ -1,11 +1,12 @@
-//! Opens a lesson, a challenge, or the script that the page's URL names: fetches and parses its file, and makes the order.
+//! Creates the orders that open a lesson, a challenge, or the script in the page's URL, after fetching and
+//! parsing its file.
 
-use super::{page_address, progress_storage, question_orders};
+use super::{page_url, progress_storage, question_orders};
 use crate::page::browser;
-use crate::page::dom::address::options;
+use crate::page::dom::url::options;
 use crate::page::message::ScriptProblem;
 use crate::page::message::order::{Fetching, Order, OrderOptions, OrderResult, RunSource};
-use crate::page::message::script_start::{OwnLesson, PosedChallenge, ScriptStart, Task, has_questions};
+use crate::page::message::script_start::{CustomLesson, LoadedChallenge, ScriptStart, Task, has_questions};
 use js_sys::Uint8Array;
 use raftglass_embed::{Options, PRACTICE, Persist, SCRIPT_END, ScriptSource};
 use raftglass_input as typed;
@@ -24,23 +25,24 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url, window};
 
-/// The maximum length of a script, in bytes: more than anybody writes.
-const MAX_LENGTH: usize = 1_000_000;
+/// Maximum length of a script, in bytes.
+const MAX_SCRIPT_BYTES: usize = 1_000_000;
 
-/// Why a script could not be loaded, as sentences for the user.
+/// The user-facing errors of a script that could not be loaded.
 type Problems = Vec<ScriptProblem>;
 
 /// Loads the script or the exam question that the URL's options name.
 pub fn read(options: &Options) -> Fetching {
     if let Some(ScriptSource::Url(url)) = &options.script
-        && let Some(wanted) = url.strip_prefix(PRACTICE)
+        && let Some(filter) = url.strip_prefix(PRACTICE)
     {
-        return question_orders::read(wanted, options.seed);
+        return question_orders::open_from_url(filter, options.seed);
     }
     let options = options.clone();
-    Box::pin(async move { order_of(&options).await.map_or_else(OrderResult::Nothing, OrderResult::Order) })
+    Box::pin(async move { order_of(&options).await.map_or_else(OrderResult::Aborted, OrderResult::Order) })
 }
 
+/// Fetches and parses the script in the URL's options, and returns the order that starts or resumes it.
 async fn order_of(options: &Options) -> Result<Order, Problems> {
     let url = match &options.script {
         Some(ScriptSource::Url(url)) => url.as_str(),
@@ -48,12 +50,12 @@ async fn order_of(options: &Options) -> Result<Order, Problems> {
     };
     let (lesson, card) = (Lesson::at(url), ChallengeCard::at(url));
     // After a reload, the task of this tab's last run resumes.
-    let here = browser::last_here().filter(|_| !options.embed && options.persist.is_none());
-    let noted = here.as_ref().and_then(progress_storage::open_task);
-    if let (Some(TaskNote::Challenge(tried)), Some(run)) = (&noted, &here)
-        && card == Some(tried)
+    let last_run = browser::last_run_of_tab().filter(|_| !options.embed && options.persist.is_none());
+    let stored_task = last_run.as_ref().and_then(progress_storage::unfinished_task);
+    if let (Some(TaskNote::Challenge(attempted)), Some(run)) = (&stored_task, &last_run)
+        && card == Some(attempted)
     {
-        return Ok(Order::of(RunSource::Saved(run.clone())));
+        return Ok(Order::new(RunSource::Saved(run.clone())));
     }
     let script = match &options.script {
         Some(ScriptSource::Url(url)) => {
@@ -64,68 +66,69 @@ async fn order_of(options: &Options) -> Result<Order, Problems> {
         None => parse_script("")?,
     };
     let setup = Rc::new(script.setup());
-    let mark = match noted {
+    let mark = match stored_task {
         Some(TaskNote::Lesson(mark)) if lesson == Some(mark.lesson) => Some(mark),
         _ => None,
     };
-    // A custom lesson restarts in the one run that this page keeps.
-    let keeps = options.persist.is_some_and(|persist| persist != Persist::None);
-    let kept = options.id.as_ref().filter(|_| keeps && lesson.is_none() && has_questions(&script));
-    let own = match kept.and_then(progress_storage::open_task) {
+    // A custom lesson restarts in the single run that this embed stores.
+    let persists = options.persist.is_some_and(|persist| persist != Persist::None);
+    let stored_id = options.id.as_ref().filter(|_| persists && lesson.is_none() && has_questions(&script));
+    let custom_progress = match stored_id.and_then(progress_storage::unfinished_task) {
         Some(TaskNote::OwnLesson(step, answers)) => Some((step, answers)),
         _ => None,
     };
-    let source = match here.filter(|_| mark.is_some()) {
-        Some(run) => RunSource::Anew(run, setup),
-        None if own.is_some() => RunSource::New(setup),
-        None => RunSource::Own(setup),
+    let source = match last_run.filter(|_| mark.is_some()) {
+        Some(run) => RunSource::Replace(run, setup),
+        None if custom_progress.is_some() => RunSource::New(setup),
+        None => RunSource::UrlScript(setup),
     };
     let task = match lesson {
         Some(lesson) => Some(Task::Lesson(mark.unwrap_or_else(|| Bookmark::at(lesson, 0)))),
         None => has_questions(&script).then(|| {
-            Task::OwnLesson(OwnLesson {
+            Task::CustomLesson(CustomLesson {
                 file: name_of_file(url).map(Rc::from),
-                read: own,
+                resume_at: custom_progress,
                 recovers: matches!(options.script, Some(ScriptSource::Url(_))),
             })
         }),
     };
     let start = match Challenge::of(&script) {
-        Some(challenge) => challenge_start(Rc::new(PosedChallenge { challenge, card }), None),
+        Some(challenge) => challenge_start(Rc::new(LoadedChallenge { challenge, card }), None),
         None => ScriptStart {
             at: options.at.unwrap_or(Micros::ZERO),
-            plays: !options.paused,
+            autoplay: !options.paused,
             shows_panel: options.panels.is_none() && lesson.is_none(),
             task,
-            ..ScriptStart::watch(Rc::new(script), None)
+            ..ScriptStart::new(Rc::new(script), None)
         },
     };
-    Ok(Order { source, options: OrderOptions { plays: !options.paused, ..start.order_options() } })
+    Ok(Order { source, options: OrderOptions { autoplay: !options.paused, ..start.order_options() } })
 }
 
-/// Opens a lesson at a bookmark: in a new run, or in place of the run `replaced`.
-pub fn lesson(mark: Bookmark, before: Option<RunId>, replaced: Option<RunId>) -> Order {
-    after_fetch("lesson", mark.lesson.name, replaced.is_none(), move || {
-        let (mark, before, replaced) = (mark.clone(), before.clone(), replaced.clone());
+/// Returns the order that opens a lesson at a bookmark, in a new run or in place of the run `replaced`.
+pub fn open_lesson(mark: Bookmark, previous_run: Option<RunId>, replaced: Option<RunId>) -> Order {
+    order_after_fetch("lesson", mark.lesson.name, replaced.is_none(), move || {
+        let (mark, previous_run, replaced) = (mark.clone(), previous_run.clone(), replaced.clone());
         async move {
             let script = Rc::new(fetch_script(&mark.lesson.path()).await?);
             let task = Some(Task::Lesson(mark));
-            let start = ScriptStart { shows_panel: false, task, ..ScriptStart::watch(script, before) };
-            Ok(start.order().in_place_of(replaced))
+            let start = ScriptStart { shows_panel: false, task, ..ScriptStart::new(script, previous_run) };
+            Ok(start.order().replacing(replaced))
         }
     })
 }
 
-/// Opens a built-in challenge in a new run.
-pub fn challenge(card: &'static ChallengeCard, before: Option<RunId>) -> Order {
-    after_fetch("challenge", card.name, true, move || {
-        let before = before.clone();
-        async move { Ok(challenge_start(fetch_challenge(card).await?, before).order()) }
+/// Returns the order that opens a built-in challenge in a new run.
+pub fn open_challenge(card: &'static ChallengeCard, previous_run: Option<RunId>) -> Order {
+    order_after_fetch("challenge", card.name, true, move || {
+        let previous_run = previous_run.clone();
+        async move { Ok(challenge_start(fetch_challenge(card).await?, previous_run).order()) }
     })
 }
 
-/// An order that has to fetch a script first. If that succeeds, the URL gets `parameter=name`.
-fn after_fetch<F: Future<Output = Result<Order, Problems>> + 'static>(
+/// Returns an order that first fetches a script with `read`. On success, `parameter=name` is put into the
+/// URL.
+fn order_after_fetch<F: Future<Output = Result<Order, Problems>> + 'static>(
     parameter: &'static str,
     name: &'static str,
     push: bool,
@@ -135,53 +138,52 @@ fn after_fetch<F: Future<Output = Result<Order, Problems>> + 'static>(
         let read = read();
         async move {
             let read = read.await;
-            if read.is_ok() && ticket.is_wanted() {
-                page_address::show(parameter, name, push);
+            if read.is_ok() && ticket.is_current() {
+                page_url::set_task(parameter, name, push);
             }
-            read.map_or_else(OrderResult::Nothing, OrderResult::Order)
+            read.map_or_else(OrderResult::Aborted, OrderResult::Order)
         }
     })
 }
 
-pub async fn fetch_challenge(card: &'static ChallengeCard) -> Result<Rc<PosedChallenge>, Problems> {
+pub async fn fetch_challenge(card: &'static ChallengeCard) -> Result<Rc<LoadedChallenge>, Problems> {
     let script = fetch_script(&card.path()).await?;
-    let challenge = Challenge::of(&script).ok_or_else(|| not_fetched(&card.path(), ""))?;
-    Ok(Rc::new(PosedChallenge { challenge, card: Some(card) }))
+    let challenge = Challenge::of(&script).ok_or_else(|| fetch_errors(&card.path(), ""))?;
+    Ok(Rc::new(LoadedChallenge { challenge, card: Some(card) }))
 }
 
-/// Fast-forwards to where the learner takes over, and pauses there.
-pub fn challenge_start(posed: Rc<PosedChallenge>, before: Option<RunId>) -> ScriptStart {
-    let start = Rc::new(posed.challenge.start());
+/// Returns the script options that fast-forward a challenge to where the learner takes over, and pause there.
+pub fn challenge_start(loaded: Rc<LoadedChallenge>, previous_run: Option<RunId>) -> ScriptStart {
+    let start = Rc::new(loaded.challenge.start());
     ScriptStart {
         at: SCRIPT_END,
-        plays: false,
+        autoplay: false,
         shows_panel: false,
-        task: Some(Task::Challenge(posed)),
-        ..ScriptStart::watch(start, before)
+        task: Some(Task::Challenge(loaded)),
+        ..ScriptStart::new(start, previous_run)
     }
 }
 
-fn problem(sentence: String) -> ScriptProblem {
-    ScriptProblem { place: None, sentence }
+fn problem(text: String) -> ScriptProblem {
+    ScriptProblem { position: None, message: text }
 }
 
-fn not_fetched(url: &str, reason: &str) -> Problems {
+fn fetch_errors(url: &str, reason: &str) -> Problems {
     let mut problems = vec![problem(words::script_not_fetched(url, reason))];
     problems.extend(known_names(url).map(problem));
     problems
 }
 
-fn syntax_errors(mistakes: &[ScriptError]) -> Problems {
-    let located = |mistake: &ScriptError| ScriptProblem {
-        place: Some((mistake.line, mistake.error.column)),
-        sentence: format!("{}: {}", words::mistake_at(mistake), words::mistake(mistake)),
+fn syntax_errors(errors: &[ScriptError]) -> Problems {
+    let located = |error: &ScriptError| ScriptProblem {
+        position: Some((error.line, error.error.column)),
+        message: format!("{}: {}", words::mistake_at(error), words::mistake(error)),
     };
-    let total =
-        (mistakes.len() > Script::MAX_REPORTED_ERRORS).then(|| problem(words::mistakes(mistakes.len())));
-    mistakes.iter().take(Script::MAX_REPORTED_ERRORS).map(located).chain(total).collect()
+    let total = (errors.len() > Script::MAX_REPORTED_ERRORS).then(|| problem(words::mistakes(errors.len())));
+    errors.iter().take(Script::MAX_REPORTED_ERRORS).map(located).chain(total).collect()
 }
 
-/// The list of lessons or challenges, if the URL names one that does not exist.
+/// Returns the list of valid names if the URL names a lesson or challenge that does not exist.
 fn known_names(url: &str) -> Option<String> {
     if lessons::name_at(url).is_some() && Lesson::at(url).is_none() {
         Some(lessons::names())
@@ -192,41 +194,42 @@ fn known_names(url: &str) -> Option<String> {
     }
 }
 
-/// Only the page's own origin is allowed: a file on another host may be anything.
-pub async fn fetch_script(address: &str) -> Result<Script, Problems> {
+/// Fetches and parses a script. Only the page's own origin is allowed, because files on other hosts are
+/// untrusted.
+pub async fn fetch_script(path: &str) -> Result<Script, Problems> {
     match options().script {
-        // The page is part of a package for a learning platform that contains the script.
+        // The page is part of a package for a learning platform, which contains the script.
         Some(ScriptSource::Url(url)) if lessons::is_packed(&url) => {
-            parse_script(&fetch_text(&lessons::packed(address)).await?)
+            parse_script(&fetch_text(&lessons::packed(path)).await?)
         }
-        _ => parse_script(&fetch_text(address).await?),
+        _ => parse_script(&fetch_text(path).await?),
     }
 }
 
 /// Parses a script, and checks that its cluster can be set up.
 fn parse_script(text: &str) -> Result<Script, Problems> {
-    if text.len() > MAX_LENGTH {
-        return Err(vec![problem(words::script_too_long(MAX_LENGTH))]);
+    if text.len() > MAX_SCRIPT_BYTES {
+        return Err(vec![problem(words::script_too_long(MAX_SCRIPT_BYTES))]);
     }
-    let script = Script::parse(text).map_err(|mistakes| syntax_errors(&mistakes))?;
+    let script = Script::parse(text).map_err(|errors| syntax_errors(&errors))?;
     script.world().map_err(|failure| {
-        vec![ScriptProblem { place: Some((script.setup_line(), 1)), sentence: words::failure(&failure) }]
+        vec![ScriptProblem { position: Some((script.setup_line(), 1)), message: words::failure(&failure) }]
     })?;
     Ok(script)
 }
 
-async fn fetch_text(address: &str) -> Result<String, Problems> {
-    let failed = |error: JsValue| not_fetched(address, &message(&error));
-    let window = window().ok_or_else(|| not_fetched(address, ""))?;
+async fn fetch_text(path: &str) -> Result<String, Problems> {
+    let failed = |error: JsValue| fetch_errors(path, &js_error_message(&error));
+    let window = window().ok_or_else(|| fetch_errors(path, ""))?;
     let location = window.location();
-    let url = Url::new_with_base(address, &location.href().unwrap_or_default()).map_err(failed)?;
+    let url = Url::new_with_base(path, &location.href().unwrap_or_default()).map_err(failed)?;
     if location.origin() != Ok(url.origin()) {
-        return Err(vec![problem(words::script_elsewhere(address))]);
+        return Err(vec![problem(words::script_elsewhere(path))]);
     }
     let response = JsFuture::from(window.fetch_with_str(&url.href())).await;
     let response: Response = response.and_then(|response| response.dyn_into()).map_err(failed)?;
     if !response.ok() {
-        return Err(not_fetched(address, &format!("HTTP {}", response.status())));
+        return Err(fetch_errors(path, &format!("HTTP {}", response.status())));
     }
     // A redirect may have led to another origin.
     if Url::new(&response.url()).map(|url| url.origin()) != Ok(url.origin()) {
@@ -235,10 +238,10 @@ async fn fetch_text(address: &str) -> Result<String, Problems> {
     let bytes = JsFuture::from(response.array_buffer().map_err(failed)?).await.map_err(failed)?;
     match typed::decode(&Uint8Array::new(&bytes).to_vec()) {
         Ok(text) => Ok(text.into_owned()),
-        Err(why) => Err(vec![problem(text::share_error(&ShareError::from(why)))]),
+        Err(error) => Err(vec![problem(text::share_error(&ShareError::from(error)))]),
     }
 }
 
-fn message(error: &JsValue) -> String {
+fn js_error_message(error: &JsValue) -> String {
     error.dyn_ref::<js_sys::Error>().map(|error| String::from(error.message())).unwrap_or_default()
 }

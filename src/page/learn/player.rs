@@ -1,12 +1,12 @@
 //! The script player: for users' scripts, lessons, solutions of challenges, and the runs of exam questions.
 
-use super::lesson::{Conversation, StepHistory, question_lines};
+use super::lesson::{LessonState, StepHistory, question_lines};
 use crate::page::browser::PageSession;
-use crate::page::context::RunState;
-use crate::page::dom::clock::clock;
+use crate::page::dom::clock::now_ms;
 use crate::page::message::script_start::{
-    OwnLesson, PlayMode, PosedChallenge, ScriptStart, Task, has_questions, resume_point,
+    CustomLesson, LoadedChallenge, PlayMode, ScriptStart, Task, has_questions, resume_point,
 };
+use crate::page::run_state::RunState;
 use raftglass_embed::SCRIPT_END;
 use raftglass_run::Pace;
 use raftglass_run::share::performance_at;
@@ -17,35 +17,36 @@ use raftglass_view::kit::bookmark::Bookmark;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// How long a line is highlighted before it runs, in milliseconds of real time.
-const DWELL: f64 = 350.0;
+/// Real time for which a line is highlighted before it runs, in milliseconds.
+const HIGHLIGHT_MS: f64 = 350.0;
 
 /// The time budget of fast-forwarding per frame, in milliseconds, so that the page stays responsive.
-const SLICE: f64 = 12.0;
+const SLICE_MS: f64 = 12.0;
 
 /// The number of steps between two reads of the clock.
-const STEPS: u64 = 200;
+const STEPS_PER_CLOCK_CHECK: u64 = 200;
 
-/// The most virtual time between two flushes.
-const LEAP: Micros = Micros::from_millis(1_000);
+/// Maximum virtual time between two flushes to storage.
+const FLUSH_INTERVAL: Micros = Micros::from_millis(1_000);
 
+/// Plays a script in the open run, frame by frame.
 pub struct Player {
     pub performance: ScriptPlayer,
     pub start: ScriptStart,
     pace: Pace,
-    /// The rest of [`DWELL`] for the next line.
-    dwell: f64,
-    pub conversation: Conversation,
-    /// Whether the user has stopped it before its end.
+    /// The remaining highlight time of the next line, in milliseconds.
+    highlight_left_ms: f64,
+    pub lesson_state: LessonState,
+    /// Whether the user has stopped the script before its end.
     pub stopped: bool,
-    /// Where the script left the run, and the number of actions up to there.
+    /// The position at which the script left the run, and the number of actions up to there.
     position: (Place, usize),
-    /// The branch that it plays in; `None` until the timeline has loaded the history.
+    /// The branch in which the script plays; `None` until the timeline has loaded the history.
     branch: Option<BranchId>,
-    /// Whether it is fast-forwarding to [`ScriptStart::at`].
-    before_start: bool,
-    /// The lesson step that it is fast-forwarding to; 0 once it is there.
-    skips_to: usize,
+    /// Whether the player is fast-forwarding to [`ScriptStart::at`].
+    seeking_start: bool,
+    /// The lesson step that the player is fast-forwarding to, or 0 if none.
+    target_step: usize,
     pub history: StepHistory,
 }
 
@@ -53,23 +54,24 @@ pub struct Player {
 #[derive(Clone)]
 pub struct PlayerView {
     pub lines: Arc<[Line]>,
-    /// The current line, from 0.
+    /// The index of the current line.
     pub line: usize,
-    pub standing: PlayerState,
-    /// How many expectations were met, and how many there are.
-    pub met: (usize, usize),
-    pub left: bool,
+    pub state: PlayerState,
+    /// The number of expectations met, and their total.
+    pub expectations: (usize, usize),
+    /// Whether the user has stopped the script.
+    pub stopped: bool,
     /// Whether there is a run to go back to.
-    pub before: bool,
-    /// When it ended; zero until then.
+    pub has_previous_run: bool,
+    /// The virtual time at which the script ended; zero until then.
     pub end: Micros,
-    /// Whether later lines would reveal the answers to its questions.
+    /// Whether the script is a lesson, whose later lines would reveal the answers to its questions.
     pub is_lesson: bool,
 }
 
 impl PlayerView {
     pub fn is_over(&self) -> bool {
-        self.left || matches!(self.standing, PlayerState::Failed(_) | PlayerState::Done)
+        self.stopped || matches!(self.state, PlayerState::Failed(_) | PlayerState::Done)
     }
 }
 
@@ -77,12 +79,12 @@ impl Player {
     fn new(performance: ScriptPlayer, start: ScriptStart) -> Player {
         Player {
             performance,
-            before_start: start.at > Micros::ZERO,
-            skips_to: resume_point(&start).map_or(0, |(step, _)| step),
+            seeking_start: start.at > Micros::ZERO,
+            target_step: resume_point(&start).map_or(0, |(step, _)| step),
             start,
             pace: Pace::default(),
-            dwell: 0.0,
-            conversation: Conversation::default(),
+            highlight_left_ms: 0.0,
+            lesson_state: LessonState::default(),
             stopped: false,
             position: (Place::default(), 0),
             branch: None,
@@ -90,21 +92,21 @@ impl Player {
         }
     }
 
-    /// A player at the script's beginning.
-    pub fn begin(session: &PageSession, ordered: &ScriptStart) -> Player {
-        let mut start = ordered.clone();
+    /// Creates a player at the script's first line.
+    pub fn begin(session: &PageSession, requested: &ScriptStart) -> Player {
+        let mut start = requested.clone();
         // An embed has only one run, so there is none to go back to.
-        start.before.take_if(|before| session.run() == Some(before));
+        start.previous_run.take_if(|before| session.run() == Some(before));
         Player::new(ScriptPlayer::new(&start.script), start)
     }
 
-    /// A player for the script of a shared run, at the line that the run has reached.
+    /// Creates a player for the script of a shared run, at the line that the run has reached.
     pub fn resume(script: &Script, session: &PageSession) -> Option<Player> {
-        let own = OwnLesson { file: None, read: None, recovers: true };
+        let custom = CustomLesson { file: None, resume_at: None, recovers: true };
         let start = ScriptStart {
             shows_panel: false,
-            task: has_questions(script).then_some(Task::OwnLesson(own)),
-            ..ScriptStart::watch(Rc::new(script.clone()), None)
+            task: has_questions(script).then_some(Task::CustomLesson(custom)),
+            ..ScriptStart::new(Rc::new(script.clone()), None)
         };
         let mut player = Player::new(performance_at(script, session.world())?, start);
         player.record_state(session);
@@ -115,24 +117,27 @@ impl Player {
         Script { lines: self.performance.lines().to_vec() }
     }
 
-    /// Whether the run is where the script left it, so that the script can continue. A custom script allows the reader's
-    /// actions during a pause, since it may ask for them; a built-in one does not.
-    pub fn fits(&self, session: &PageSession) -> bool {
-        let ((place, actions), (left, done)) = (position(session), self.position);
-        place == left && if self.is_built_in() { actions == done } else { actions >= done }
+    /// Returns whether the run is at the position where the script left it, so that the script can continue.
+    /// A custom script allows the reader's actions during a pause, since it may ask for them; a built-in one
+    /// does not.
+    pub fn is_in_sync(&self, session: &PageSession) -> bool {
+        let ((place, actions), (expected_place, expected_actions)) = (position(session), self.position);
+        place == expected_place
+            && if self.is_built_in() { actions == expected_actions } else { actions >= expected_actions }
     }
 
-    /// Records the branch that it plays in.
+    /// Records the branch in which the script plays.
     pub fn refresh(&mut self, session: &PageSession, active: Option<BranchId>) {
-        if !session.is_past() && self.fits(session) {
+        if !session.is_past() && self.is_in_sync(session) {
             self.branch = active;
         }
     }
 
-    /// Where to return to if the reader has changed the run: the branch, the place, and the number of actions there.
+    /// Returns the point to return to if the reader has changed the run: the branch, the position, and the
+    /// number of actions there.
     pub fn diverged_at(&self, session: &PageSession) -> Option<(BranchId, Place, usize)> {
         let (place, actions) = self.position;
-        let diverged = !self.is_over() && !session.is_past() && !self.fits(session);
+        let diverged = !self.is_over() && !session.is_past() && !self.is_in_sync(session);
         self.branch.filter(|_| diverged).map(|branch| (branch, place, actions))
     }
 
@@ -141,49 +146,51 @@ impl Player {
         self.position = position(session);
     }
 
-    /// Whether it plays a task, after which the cluster is restored.
-    pub fn teaches(&self) -> bool {
+    /// Returns whether the script belongs to a task, after which the cluster is restored.
+    pub fn is_teaching(&self) -> bool {
         match &self.start.task {
             None => false,
             // A lesson that starts at its end only shows its final state.
             Some(Task::Lesson(_)) => self.start.at != SCRIPT_END,
-            Some(Task::OwnLesson(own)) => own.recovers && self.start.at != SCRIPT_END,
+            Some(Task::CustomLesson(custom)) => custom.recovers && self.start.at != SCRIPT_END,
             Some(Task::Challenge(_) | Task::Solution(_) | Task::Question(_)) => true,
         }
     }
 
-    /// Whether it was stopped, or is done and shows no question or verdict that is still being read.
+    /// Returns whether the script was stopped, or is done and shows no question or verdict that the reader
+    /// may still be reading.
     pub fn has_ended(&self) -> bool {
-        self.stopped || self.is_done() && (self.is_lesson() || self.conversation.is_idle())
+        self.stopped || self.is_done() && (self.is_lesson() || self.lesson_state.is_idle())
     }
 
+    /// Returns whether the script was stopped, has failed, or is done.
     pub fn is_over(&self) -> bool {
         self.stopped || self.performance.is_over()
     }
 
-    /// The options for restarting it.
-    pub fn beginning(&self) -> ScriptStart {
-        let ScriptStart { at, until, plays, shows_panel, ref script, ref task, .. } = self.start;
+    /// Returns the options for restarting the script.
+    pub fn restart_options(&self) -> ScriptStart {
+        let ScriptStart { at, until, autoplay, shows_panel, ref script, ref task, .. } = self.start;
         let task = task.clone().map(|task| match task {
             Task::Lesson(mark) => Task::Lesson(Bookmark::at(mark.lesson, 0)),
-            Task::OwnLesson(own) => Task::OwnLesson(OwnLesson { read: None, ..own }),
+            Task::CustomLesson(custom) => Task::CustomLesson(CustomLesson { resume_at: None, ..custom }),
             task => task,
         });
-        let again = ScriptStart { task, ..ScriptStart::watch(script.clone(), None) };
-        if at == SCRIPT_END { ScriptStart { at, until, plays, shows_panel, ..again } } else { again }
+        let again = ScriptStart { task, ..ScriptStart::new(script.clone(), None) };
+        if at == SCRIPT_END { ScriptStart { at, until, autoplay, shows_panel, ..again } } else { again }
     }
 
     pub fn is_fast_forwarding(&self) -> bool {
-        (self.before_start || self.skips_to > 0) && !self.is_over()
+        (self.seeking_start || self.target_step > 0) && !self.is_over()
     }
 
-    /// Whether the script has reached its end without a failure.
+    /// Returns whether the script has reached its end without a failure.
     pub fn is_done(&self) -> bool {
         *self.performance.state() == PlayerState::Done
     }
 
-    /// Whether the script is not advancing: at a note, a question, a violation, or its end.
-    pub fn waits(&self) -> bool {
+    /// Returns whether the script is paused: at a note, a question, a violation, or its end.
+    pub fn is_paused(&self) -> bool {
         *self.performance.state() != PlayerState::Going
     }
 
@@ -191,34 +198,34 @@ impl Player {
         PlayerView {
             lines: self.performance.lines().clone(),
             line: self.performance.line(),
-            standing: self.performance.state().clone(),
-            met: self.performance.expectations(),
-            left: self.stopped,
-            before: self.start.before.is_some(),
+            state: self.performance.state().clone(),
+            expectations: self.performance.expectations(),
+            stopped: self.stopped,
+            has_previous_run: self.start.previous_run.is_some(),
             end: if self.is_done() { now } else { Micros::ZERO },
             is_lesson: self.is_lesson(),
         }
     }
 
-    /// The challenge whose solution it shows.
-    pub fn solution_of(&self) -> Option<&Rc<PosedChallenge>> {
+    /// Returns the challenge whose solution is being played, if any.
+    pub fn solution_of(&self) -> Option<&Rc<LoadedChallenge>> {
         match &self.start.task {
-            Some(Task::Solution(posed)) => Some(posed),
+            Some(Task::Solution(loaded)) => Some(loaded),
             _ => None,
         }
     }
 
-    /// Whether it is a built-in lesson, or the solution of a built-in challenge.
+    /// Returns whether the script is a built-in lesson or the solution of a built-in challenge.
     fn is_built_in(&self) -> bool {
-        self.lesson().is_some() || self.solution_of().is_some_and(|posed| posed.card.is_some())
+        self.lesson().is_some() || self.solution_of().is_some_and(|loaded| loaded.card.is_some())
     }
 
-    /// Whether it is built in, or has questions with answers. A lesson ends with a score.
+    /// Returns whether the script is built in or has questions with answers. A lesson ends with a score.
     pub fn is_lesson(&self) -> bool {
         self.is_built_in() || question_lines(self.performance.lines()).next().is_some()
     }
 
-    /// The built-in lesson that it plays.
+    /// Returns the built-in lesson that is being played, if any.
     pub fn lesson(&self) -> Option<&'static Lesson> {
         match &self.start.task {
             Some(Task::Lesson(mark)) => Some(mark.lesson),
@@ -226,42 +233,45 @@ impl Player {
         }
     }
 
-    /// Fast-forwards to the next step; `false` unless this is a lesson between two steps.
+    /// Starts fast-forwarding to the next step. Returns `false` unless the script is a lesson between two
+    /// steps.
     pub fn skip_to_next_step(&mut self) -> bool {
-        let skips = self.is_lesson() && !self.waits();
+        let skips = self.is_lesson() && !self.is_paused();
         if skips {
-            self.skips_to = self.step().0 + 1;
+            self.target_step = self.step().0 + 1;
         }
         skips
     }
 
     /// Continues after a note, a question or a violation.
-    pub fn go_on(&mut self) {
-        self.conversation.go_on(self.performance.state());
+    pub fn proceed(&mut self) {
+        self.lesson_state.clear_verdict(self.performance.state());
         self.performance.resume();
     }
 
-    /// Records the run's position, and what the script says there.
+    /// Records the run's position, and the script's note or question there.
     fn record_state(&mut self, session: &PageSession) {
         self.mark_position(session);
-        self.conversation.follow(&self.performance);
+        self.lesson_state.update(&self.performance);
         self.history.record(self.step_view(), session.world());
     }
 
-    /// Plays for one frame, in which `passed` milliseconds of real time have passed.
-    pub fn advance(&mut self, run: &mut RunState, passed: f64) {
-        if self.waits() {
-            self.go_on();
+    /// Plays the script for one frame of `elapsed_ms` milliseconds of real time.
+    pub fn advance(&mut self, run: &mut RunState, elapsed_ms: f64) {
+        if self.is_paused() {
+            self.proceed();
         }
         match self.start.mode {
-            _ if self.skips_to > 0 => self.skip_steps(run.session),
-            _ if self.before_start => self.fast_forward(run),
-            PlayMode::Watch => self.watch(run, passed),
-            PlayMode::ToTheEnd => self.run(run.session),
+            _ if self.target_step > 0 => self.skip_steps(run.session),
+            _ if self.seeking_start => self.fast_forward(run),
+            PlayMode::Watch => self.play_paced(run, elapsed_ms),
+            PlayMode::ToTheEnd => self.play_fast(run.session),
         }
-        let tolerates = self.is_built_in() || self.start.breach.is_some_and(|breach| !is_broken(breach, run));
-        if tolerates {
-            // A lesson explains its violations itself. The frame's last event may cause one, which the script sees in the next frame.
+        let ignores_violations = self.is_built_in()
+            || self.start.expected_violation.is_some_and(|invariant| !is_violated(invariant, run));
+        if ignores_violations {
+            // A lesson explains its violations itself. The frame's last event may cause one, which the script
+            // detects in the next frame.
             run.session.ignore_past_violations();
             if *self.performance.state() == PlayerState::Broken {
                 self.performance.resume();
@@ -269,70 +279,77 @@ impl Player {
         }
         self.skip_last_pause(run.session);
         self.record_state(run.session);
-        if self.waits() && !self.is_fast_forwarding() {
+        if self.is_paused() && !self.is_fast_forwarding() {
             // A run that starts at the script's end keeps playing, unless it was to start paused.
             let at_end = self.is_done() && self.start.at == SCRIPT_END;
-            run.playback.playing = at_end && self.start.until.is_none() && self.start.plays;
+            run.playback.playing = at_end && self.start.until.is_none() && self.start.autoplay;
         }
     }
 
     /// Fast-forwards to the start time, past all notes and questions.
     fn fast_forward(&mut self, run: &mut RunState) {
-        let ScriptStart { at, until, plays, .. } = self.start;
-        let is_at = |play: &ScriptPlayer, line| play.line() >= line && *play.state() == PlayerState::Going;
-        let is_there = |play: &ScriptPlayer| play.is_over() || until.is_some_and(|line| is_at(play, line));
-        let end = clock() + SLICE;
+        let ScriptStart { at, until, autoplay, .. } = self.start;
+        let is_at_line = |performance: &ScriptPlayer, line| {
+            performance.line() >= line && *performance.state() == PlayerState::Going
+        };
+        let is_at_target = |performance: &ScriptPlayer| {
+            performance.is_over() || until.is_some_and(|line| is_at_line(performance, line))
+        };
+        let end = now_ms() + SLICE_MS;
         let session = &mut *run.session;
-        while session.now() < at && !is_there(&self.performance) && clock() < end {
+        while session.now() < at && !is_at_target(&self.performance) && now_ms() < end {
             self.performance.resume();
-            self.performance.watch(at.min(session.now().plus(LEAP)), session);
+            self.performance.watch(at.min(session.now().plus(FLUSH_INTERVAL)), session);
             session.flush();
         }
         if self.is_done() && at != SCRIPT_END {
             session.pass(at.since(session.now()));
         }
-        if session.now() >= at || is_there(&self.performance) {
-            self.before_start = false;
-            // The reader saw none of this: views take it for a jump, and skipped notes and questions are dropped.
+        if session.now() >= at || is_at_target(&self.performance) {
+            self.seeking_start = false;
+            // The reader saw none of this, so views treat it as a jump, and skipped notes and questions are
+            // dropped.
             run.jumped |= at > Micros::ZERO;
-            self.conversation = Conversation::starting_at(&self.performance);
-            run.playback.playing = plays;
+            self.lesson_state = LessonState::starting_at(&self.performance);
+            run.playback.playing = autoplay;
         }
     }
 
-    /// Fast-forwards to the step `skips_to`.
+    /// Fast-forwards to the step `target_step`, within the frame's time budget.
     fn skip_steps(&mut self, session: &mut PageSession) {
-        let end = clock() + SLICE;
-        while self.skips_to > 0 && clock() < end {
+        let end = now_ms() + SLICE_MS;
+        while self.target_step > 0 && now_ms() < end {
             session.ignore_past_violations();
             self.repeat_answer();
-            self.go_on();
-            self.performance.watch(session.now().plus(LEAP), session);
+            self.proceed();
+            self.performance.watch(session.now().plus(FLUSH_INTERVAL), session);
             self.skip_last_pause(session);
             self.record_state(session);
             session.flush();
-            if self.is_over() || self.waits() && self.step().0 >= self.skips_to {
-                self.skips_to = 0;
+            if self.is_over() || self.is_paused() && self.step().0 >= self.target_step {
+                self.target_step = 0;
             }
         }
     }
 
-    fn watch(&mut self, run: &mut RunState, passed: f64) {
-        if self.dwell > 0.0 {
-            self.dwell -= passed;
+    /// Plays one frame at the page's speed, pausing briefly at each new line.
+    fn play_paced(&mut self, run: &mut RunState, elapsed_ms: f64) {
+        if self.highlight_left_ms > 0.0 {
+            self.highlight_left_ms -= elapsed_ms;
             return;
         }
-        let time = self.pace.pass(passed * self.start.speed_factor, run.playback.speed.millionths());
+        let time = self.pace.pass(elapsed_ms * self.start.speed_factor, run.playback.speed.millionths());
         if self.performance.watch(run.session.now().plus(time), run.session) {
-            self.dwell = DWELL;
+            self.highlight_left_ms = HIGHLIGHT_MS;
         }
     }
 
-    fn run(&mut self, session: &mut PageSession) {
-        let end = clock() + SLICE;
+    /// Plays as fast as possible, within the frame's time budget.
+    fn play_fast(&mut self, session: &mut PageSession) {
+        let end = now_ms() + SLICE_MS;
         let mut flushed = session.now();
-        while self.performance.run(STEPS, session) && clock() < end {
-            if session.now().since(flushed) >= LEAP {
+        while self.performance.run(STEPS_PER_CLOCK_CHECK, session) && now_ms() < end {
+            if session.now().since(flushed) >= FLUSH_INTERVAL {
                 session.flush();
                 flushed = session.now();
             }
@@ -340,9 +357,9 @@ impl Player {
     }
 
     /// Steps to the next event, action or line.
-    pub fn one_step(&mut self, session: &mut PageSession) {
-        self.go_on();
-        self.dwell = 0.0;
+    pub fn step_once(&mut self, session: &mut PageSession) {
+        self.proceed();
+        self.highlight_left_ms = 0.0;
         let line = self.performance.line();
         // The start of a line alone shows nothing, so it takes a second step.
         if self.performance.step(session) && self.performance.line() != line {
@@ -353,27 +370,27 @@ impl Player {
 
     /// Runs to the next line, however long that takes.
     pub fn next_line(&mut self, session: &mut PageSession) {
-        self.go_on();
-        self.dwell = 0.0;
+        self.proceed();
+        self.highlight_left_ms = 0.0;
         // A line that is already highlighted runs first.
         self.performance.watch(Micros(u64::MAX), session);
         self.record_state(session);
     }
 
-    /// A lesson's last note belongs on its end card, so the script does not pause for it.
+    /// Skips the pause at a lesson's last note, which is shown on the end card instead.
     fn skip_last_pause(&mut self, session: &mut PageSession) {
         let lines = self.performance.lines().len();
         if self.is_lesson()
             && matches!(self.performance.state(), PlayerState::Speaks(range) if range.end == lines)
         {
-            self.conversation.follow(&self.performance);
+            self.lesson_state.update(&self.performance);
             self.performance.resume();
             self.performance.watch(session.now(), session);
         }
     }
 }
 
-fn is_broken(invariant: Invariant, run: &RunState) -> bool {
+fn is_violated(invariant: Invariant, run: &RunState) -> bool {
     run.session.world().violations().iter().any(|violation| violation.invariant == invariant)
 }
 

@@ -1,61 +1,65 @@
-//! The learner's progress in localStorage, and beside each saved run the task that is open in it.
+//! Stores the learner's progress in localStorage, and the open task with each saved run.
 
 use crate::page::browser;
 use raftglass_practice::{Learner, Series};
 use raftglass_run::RunId;
 use raftglass_view::learn::progress::{Progress, TaskNote};
 
-/// The key of [`Progress`]. Links and tabs with older versions expect it apart from exam questions.
-const PROGRESS: &str = "lessons";
-/// The key of [`Learner`]: how exam questions went.
-const LEARNER: &str = "practice";
+/// The preference key of [`Progress`]. Links and tabs with older versions expect it to be separate from that
+/// of exam questions.
+const PROGRESS_KEY: &str = "lessons";
+/// The preference key of [`Learner`], the results of exam questions.
+const LEARNER_KEY: &str = "practice";
 
-/// The key of the [`TaskNote`] beside a run.
-const TASK: &str = "task";
-/// The suffix of a finished task's note. The note stays, for the title in the list of runs.
-const OVER: &str = " over";
+/// The metadata key of a run's [`TaskNote`].
+const TASK_KEY: &str = "task";
+/// The suffix that marks a stored task as finished. The task is kept for its title in the list of runs.
+const FINISHED_SUFFIX: &str = " over";
 
-/// The keys of earlier versions, with `RUN=TASK` for each run. Only read.
+/// The preference keys of earlier versions, with `RUN=TASK` for each run. They are read but never written.
 const LEGACY_KEYS: [&str; 3] = ["lesson-runs", "practice-runs", "challenge-runs"];
 
+/// Loads the learner's progress in lessons and challenges.
 pub fn progress() -> Progress {
-    Progress::read(&browser::preference(PROGRESS).unwrap_or_default())
+    Progress::read(&browser::preference(PROGRESS_KEY).unwrap_or_default())
 }
 
 pub fn update_progress(change: impl FnOnce(&mut Progress)) {
     let mut progress = progress();
     change(&mut progress);
-    browser::set_preference(PROGRESS, &progress.to_string());
+    browser::set_preference(PROGRESS_KEY, &progress.to_string());
 }
 
+/// Loads the learner's results in exam questions.
 pub fn learner() -> Learner {
-    Learner::read(&browser::preference(LEARNER).unwrap_or_default())
+    Learner::read(&browser::preference(LEARNER_KEY).unwrap_or_default())
 }
 
 pub fn update_learner(change: impl FnOnce(&mut Learner)) {
     let mut learner = learner();
     change(&mut learner);
-    browser::set_preference(LEARNER, &learner.to_string());
+    browser::set_preference(LEARNER_KEY, &learner.to_string());
 }
 
 pub fn save_task(run: &RunId, task: &TaskNote) {
-    browser::set_run_note(run, TASK, &task.to_string());
+    browser::set_run_note(run, TASK_KEY, &task.to_string());
 }
 
+/// Marks the task that is stored with a run as finished.
 pub fn finish_task(run: &RunId) {
-    if let Some(task) = open_task(run) {
-        browser::set_run_note(run, TASK, &format!("{task}{OVER}"));
+    if let Some(task) = unfinished_task(run) {
+        browser::set_run_note(run, TASK_KEY, &format!("{task}{FINISHED_SUFFIX}"));
     }
 }
 
-/// The task of a run, unless it is finished.
-pub fn open_task(run: &RunId) -> Option<TaskNote> {
-    TaskNote::read(&note_text(run).filter(|text| !text.ends_with(OVER))?)
+/// Returns the task that is stored with a run, unless it is finished.
+pub fn unfinished_task(run: &RunId) -> Option<TaskNote> {
+    TaskNote::read(&note_text(run).filter(|text| !text.ends_with(FINISHED_SUFFIX))?)
 }
 
-/// The title of a run's lesson or challenge, finished or not.
+/// Returns the title of a run's lesson or challenge, finished or not.
 pub fn title_of(run: &RunId) -> Option<String> {
-    TaskNote::read(note_text(run)?.trim_end_matches(OVER))?.title()
+    TaskNote::read(note_text(run)?.trim_end_matches(FINISHED_SUFFIX))?.title()
 }
 
 fn note_text(run: &RunId) -> Option<String> {
@@ -65,12 +69,12 @@ fn note_text(run: &RunId) -> Option<String> {
             notes.find(|(name, _)| *name == run.to_string()).map(|(_, task)| task.to_owned())
         })
     };
-    browser::run_note(run, TASK).or_else(legacy)
+    browser::run_note(run, TASK_KEY).or_else(legacy)
 }
 
-/// The unfinished series of exam questions in a run, and its length.
+/// Returns the unfinished series of exam questions in a run, and its length.
 pub fn questions_in(run: &RunId) -> Option<(Series, usize)> {
-    match open_task(run)? {
+    match unfinished_task(run)? {
         TaskNote::Questions(series, length) => Some((series, length)),
         _ => None,
     }

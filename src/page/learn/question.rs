@@ -3,39 +3,43 @@
 use super::card::{CardFocus, Scroll};
 use super::question_orders::{self, QuestionGenerator};
 use super::{Score, progress_storage};
-use crate::page::context::RunState;
 use crate::page::message::learning::TaskMsg;
 use crate::page::message::script_start::PosedQuestion;
-use crate::page::timeline::soon;
+use crate::page::run_state::RunState;
+use crate::page::timeline::emit_deferred;
 use raftglass_practice::{Answer, Answers, Question, Series, WeakKind};
 use raftglass_script::script::{PlayerState, ScriptPlayer};
 use raftglass_view::kit::keys::Command;
 use raftglass_view::learn::progress::TaskNote;
 use std::rc::Rc;
 
+/// The state of the open exam question and its series.
 pub struct QuestionTask {
     pub view: QuestionView,
     series: Series,
-    /// The question after this one, once this one is answered: it depends on the answer.
+    /// The next question. It depends on the answer, so it is generated only after this one is answered.
     next: Option<NextQuestion>,
-    /// The lines at which the steps of the story begin.
+    /// The script lines at which the steps of the question's story begin.
     steps: Vec<usize>,
 }
 
+/// The view model of an exam question's card.
 #[derive(Clone, PartialEq)]
 pub struct QuestionView {
     pub posed: Rc<PosedQuestion>,
     /// The indexes of the selected options, ascending.
     pub chosen: Vec<usize>,
+    /// The text in the number field.
     pub typed: String,
     pub answer: Option<Answer>,
     /// The score of the series, after its last question.
-    pub marks: Option<Score>,
+    pub score: Option<Score>,
     /// The kinds of question with wrong answers; `Some` once the result is shown.
-    pub weak: Option<Vec<WeakKind>>,
-    /// The step of the story, from 0, that the run has reached.
+    pub weak_kinds: Option<Vec<WeakKind>>,
+    /// The index of the story's step that the run has reached.
     pub step: Option<usize>,
-    pub over: bool,
+    /// Whether the run's script has stopped advancing.
+    pub playback_ended: bool,
 }
 
 enum NextQuestion {
@@ -47,14 +51,23 @@ impl QuestionTask {
     pub fn new(posed: Rc<PosedQuestion>, run: &RunState, focus: &mut CardFocus) -> QuestionTask {
         let answer = posed.series.last().and_then(|(_, answer)| answer).cloned();
         let (chosen, typed) = match &answer {
-            Some(Answer::Chosen(places)) => (places.clone(), String::new()),
+            Some(Answer::Chosen(indexes)) => (indexes.clone(), String::new()),
             Some(Answer::Number(number)) => (Vec::new(), number.to_string()),
             None => Default::default(),
         };
         let series = posed.series.clone();
-        let marks = Score::of_series(&series, posed.length);
+        let score = Score::of_series(&series, posed.length);
         let steps = posed.question.steps();
-        let view = QuestionView { posed, chosen, typed, answer, marks, weak: None, step: None, over: false };
+        let view = QuestionView {
+            posed,
+            chosen,
+            typed,
+            answer,
+            score,
+            weak_kinds: None,
+            step: None,
+            playback_ended: false,
+        };
         let mut task = QuestionTask { view, series, next: None, steps };
         task.focus_newest(focus);
         if task.view.answer.is_some() {
@@ -63,81 +76,87 @@ impl QuestionTask {
         task
     }
 
-    /// Follows the progress of the run; `broken` if a violated safety property has stopped it.
-    pub fn refresh(&mut self, run: Option<&ScriptPlayer>, broken: bool) {
-        let line = run.map(ScriptPlayer::line);
+    /// Updates the view with the script's progress. `broken` is set if a safety violation has stopped the
+    /// run.
+    pub fn refresh(&mut self, performance: Option<&ScriptPlayer>, broken: bool) {
+        let line = performance.map(ScriptPlayer::line);
         self.view.step =
-            line.and_then(|line| self.steps.partition_point(|begins| *begins <= line).checked_sub(1));
-        self.view.over = broken || run.is_none_or(|run| *run.state() != PlayerState::Going);
+            line.and_then(|line| self.steps.partition_point(|start| *start <= line).checked_sub(1));
+        self.view.playback_ended =
+            broken || performance.is_none_or(|performance| *performance.state() != PlayerState::Going);
     }
 
+    /// Requests the focus for the card's newest part: the result, the verdict, the number field or the
+    /// heading.
     fn focus_newest(&self, focus: &mut CardFocus) {
-        let QuestionView { answer, weak, posed, .. } = &self.view;
-        let newest = match (answer, weak, &posed.question.answers) {
+        let QuestionView { answer, weak_kinds, posed, .. } = &self.view;
+        let newest = match (answer, weak_kinds, &posed.question.answers) {
             (_, Some(_), _) => ".result",
             (Some(_), ..) => ".verdict",
             (.., Answers::Number { .. }) => ".number-answer input",
             _ => ".lesson-place",
         };
-        let watches = posed.watched && weak.is_none();
-        focus.request(newest, if watches { Scroll::ToCluster } else { Scroll::ToFocus });
+        let is_demonstration = posed.is_demonstration && weak_kinds.is_none();
+        focus.request(newest, if is_demonstration { Scroll::ToCluster } else { Scroll::ToFocus });
     }
 
     fn start_generating(&mut self, run: &RunState) {
-        let PosedQuestion { question, wanted, traced, .. } = &*self.view.posed;
+        let PosedQuestion { question, filter, traced, .. } = &*self.view.posed;
         if !traced.is_empty() {
             return;
         }
-        // After a question that was requested by name come others of its kind.
-        let wanted = wanted.after(&self.series);
+        // A question that was requested by name is followed by others of its kind.
+        let filter = filter.after(&self.series);
         self.next = Some(NextQuestion::Generating(Box::new(QuestionGenerator::new(
-            wanted,
+            filter,
             Some(question.name.kind),
         ))));
-        soon(run.on, TaskMsg::Work);
+        emit_deferred(run.on, TaskMsg::RunSlice);
     }
 
     pub fn react(&mut self, run: &RunState, focus: &mut CardFocus, msg: &TaskMsg) {
         let (id, speed) = (run.session.run(), run.playback.speed);
-        let open = |posed| run.on.emit(question_orders::order(posed, id, speed).into());
+        let open = |posed| run.on.emit(question_orders::open_question(posed, id, speed).into());
         match msg {
-            TaskMsg::Choose(place) => self.view.choose(*place),
+            TaskMsg::Choose(index) => self.view.choose(*index),
             TaskMsg::Type(typed) => self.view.typed.clone_from(typed),
-            TaskMsg::Answer => {
+            TaskMsg::Submit => {
                 if let (None, Some(answer)) = (&self.view.answer, self.view.draft()) {
-                    self.answer(answer, run);
+                    self.submit(answer, run);
                     self.focus_newest(focus);
                 }
             }
             TaskMsg::Solution => {
                 let (posed, series) = ((*self.view.posed).clone(), self.series.clone());
-                open(PosedQuestion { series, watched: true, instead: None, ..posed });
+                open(PosedQuestion { series, is_demonstration: true, fallback_notice: None, ..posed });
             }
-            TaskMsg::GoOn if self.view.result_is_next() => {
-                self.view.weak = Some(self.series.clone().mark_remaining().weak());
+            TaskMsg::Continue if self.view.result_is_next() => {
+                self.view.weak_kinds = Some(self.series.clone().mark_remaining().weak());
                 self.focus_newest(focus);
             }
-            TaskMsg::GoOn if !self.view.posed.traced.is_empty() => {
+            TaskMsg::Continue if !self.view.posed.traced.is_empty() => {
                 let (traced, series) = (self.view.posed.traced.clone(), self.series.clone());
-                let next = question_orders::about_trace(traced, series, id, speed);
+                let next = question_orders::next_trace_question(traced, series, id, speed);
                 next.into_iter().for_each(|next| run.on.emit(next.into()));
             }
-            TaskMsg::GoOn => {
+            TaskMsg::Continue => {
                 let (series, length) = (self.series.clone(), self.view.posed.length);
-                let wanted = self.view.posed.wanted.after(&series);
+                let filter = self.view.posed.filter.after(&series);
                 match &self.next {
                     Some(NextQuestion::Ready(question)) => {
-                        open(PosedQuestion::after(series, length, (**question).clone(), wanted));
+                        open(PosedQuestion::next_in_series(series, length, (**question).clone(), filter));
                     }
-                    _ => run.on.emit(question_orders::ask(wanted, series, length, id.cloned()).into()),
+                    _ => run
+                        .on
+                        .emit(question_orders::next_question(filter, series, length, id.cloned()).into()),
                 }
             }
-            TaskMsg::Work => self.generate(run),
+            TaskMsg::RunSlice => self.generate(run),
             _ => {}
         }
     }
 
-    fn answer(&mut self, answer: Answer, run: &RunState) {
+    fn submit(&mut self, answer: Answer, run: &RunState) {
         let PosedQuestion { question, length, traced, .. } = &*self.view.posed;
         progress_storage::update_learner(|learner| learner.answer(question, &answer));
         self.series.answer(question, answer.clone());
@@ -145,7 +164,7 @@ impl QuestionTask {
         if let Some(id) = run.session.run().filter(|_| traced.is_empty()) {
             progress_storage::save_task(id, &TaskNote::Questions(self.series.clone(), *length));
         }
-        self.view.marks = Score::of_series(&self.series, *length);
+        self.view.score = Score::of_series(&self.series, *length);
         self.view.answer = Some(answer);
         self.start_generating(run);
     }
@@ -154,26 +173,26 @@ impl QuestionTask {
     fn generate(&mut self, run: &RunState) {
         let Some(NextQuestion::Generating(generator)) = &mut self.next else { return };
         match generator.run_slice() {
-            None => soon(run.on, TaskMsg::Work),
+            None => emit_deferred(run.on, TaskMsg::RunSlice),
             Some(question) => self.next = Some(NextQuestion::Ready(Box::new(question))),
         }
     }
 
-    /// Keyboard shortcuts: digits select, Enter submits and continues.
-    pub fn key(&self, command: Command) -> Option<TaskMsg> {
+    /// Returns the message for a keyboard shortcut: digits select an option, and Enter submits or continues.
+    pub fn handle_key(&self, command: Command) -> Option<TaskMsg> {
         let unanswered = self.view.answer.is_none();
         match command {
             Command::SelectServer(number) if unanswered && !self.view.posed.question.options().is_empty() => {
                 Some(TaskMsg::Choose(usize::from(number).checked_sub(1)?))
             }
-            Command::Continue => Some(if unanswered { TaskMsg::Answer } else { TaskMsg::GoOn }),
+            Command::Continue => Some(if unanswered { TaskMsg::Submit } else { TaskMsg::Continue }),
             _ => None,
         }
     }
 }
 
 impl QuestionView {
-    /// The answer that is selected or typed, if it can be submitted.
+    /// Returns the selected or typed answer, if it can be submitted.
     pub fn draft(&self) -> Option<Answer> {
         match self.posed.question.answers {
             Answers::Number { .. } => self.typed.trim().parse().ok().map(Answer::Number),
@@ -182,21 +201,21 @@ impl QuestionView {
         }
     }
 
-    /// Whether the series' result comes next. A single question has none.
+    /// Returns whether the result of the series is shown next. A single question has no result.
     pub fn result_is_next(&self) -> bool {
-        self.marks.is_some() && self.weak.is_none() && self.posed.length > 1
+        self.score.is_some() && self.weak_kinds.is_none() && self.posed.length > 1
     }
 
-    fn choose(&mut self, place: usize) {
-        if place >= self.posed.question.options().len() || self.answer.is_some() {
+    fn choose(&mut self, index: usize) {
+        if index >= self.posed.question.options().len() || self.answer.is_some() {
             return;
         }
         match self.posed.question.answers {
-            Answers::All(_) => match self.chosen.binary_search(&place) {
+            Answers::All(_) => match self.chosen.binary_search(&index) {
                 Ok(at) => drop(self.chosen.remove(at)),
-                Err(at) => self.chosen.insert(at, place),
+                Err(at) => self.chosen.insert(at, index),
             },
-            _ => self.chosen = vec![place],
+            _ => self.chosen = vec![index],
         }
     }
 }

@@ -1,12 +1,12 @@
 //! The card of an exam question, and the result after the last question of a series.
 
-use super::card::{Card, EnterKey, lesson_button, practise, shows_links};
+use super::card::{Card, EnterKey, lesson_button, practice_msg, shows_links};
 use super::question::QuestionView;
 use crate::page::message::Msg;
 use crate::page::message::learning::{LearnMsg, TaskMsg};
 use crate::page::message::script_start::PosedQuestion;
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::cited::cited;
+use crate::page::widgets::citation::citation;
 use crate::page::widgets::part::{on_click, on_event};
 use raftglass_exam::Table;
 use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt, QuestionFilter, WeakKind};
@@ -14,50 +14,50 @@ use raftglass_text::{exams, practice as words, practising, scripts, study, trace
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, classes, html};
 
-/// The result names at most this many weak kinds: a longer list does not say where to begin.
+/// Maximum number of weak question kinds in the result. A longer list would not show where to begin.
 const MAX_WEAK_KINDS: usize = 4;
 
 impl QuestionView {
     pub fn card(&self, on: &Callback<Msg>) -> Card {
-        let QuestionView { posed, answer, weak, .. } = self;
+        let QuestionView { posed, answer, weak_kinds: weak, .. } = self;
         let question = &posed.question;
         let number = (posed.length > 1).then(|| (posed.series.given().count(), posed.length));
-        let (unanswered, watched) = (answer.is_none(), posed.watched);
+        let (unanswered, is_demonstration) = (answer.is_none(), posed.is_demonstration);
         // Hides the commit marks: a leader that is shown alone would have committed all its entries.
-        let hides = match question.name.kind {
+        let hides_commits = match question.name.kind {
             Kind::Committed | Kind::Statements => unanswered,
-            Kind::Possible => !watched,
+            Kind::Possible => !is_demonstration,
             _ => false,
         };
         // Without servers in the question, the cluster is irrelevant.
-        let alone = question.name.kind == Kind::Study
+        let hides_cluster = question.name.kind == Kind::Study
             || matches!(question.asked, Prompt::Possible(_)) && question.scene.servers.is_empty();
         let class = classes!(
             "practice",
-            (!watched).then_some("unwatched"),
-            (alone && !watched).then_some("alone"),
+            (!is_demonstration).then_some("unwatched"),
+            (hides_cluster && !is_demonstration).then_some("alone"),
             unanswered.then_some("asks"),
-            hides.then_some("asks-commit"),
+            hides_commits.then_some("asks-commit"),
         );
-        let msg = if unanswered { TaskMsg::Answer } else { TaskMsg::GoOn };
+        let msg = if unanswered { TaskMsg::Submit } else { TaskMsg::Continue };
         let frame = Card { class, enter: Some(EnterKey { msg, on_answers: unanswered }), ..Card::default() };
         if let Some(weak) = weak {
-            let (body, buttons) = (self.result(weak, on), self.after_result(on));
+            let (body, buttons) = (self.view_result(weak, on), self.result_button(on));
             return Card { title: Some(practising::TITLE.into()), body, buttons, ..frame };
         }
         let reasons = answer.as_ref().map(|_| words::reasons(question)).unwrap_or_default();
-        let at_options =
+        let option_reasons =
             answer.as_ref().map(|answer| self.option_reasons(answer, &reasons)).unwrap_or_default();
         let level = (question.name.kind != Kind::Study).then(|| words::level(question.name.level));
         Card {
             title: Some(words::kind(question.name.kind).into()),
             subtitle: practising::place(number, level),
-            body: self.question(&at_options, on),
+            body: self.view_question(&option_reasons, on),
             buttons: html! {
                 <>
                     <div class="verdict" tabindex="-1">
                         <div aria-live="polite">{ self.observation(&reasons) }</div>
-                        { self.verdict(!at_options.iter().any(Option::is_some)) }
+                        { self.view_verdict(!option_reasons.iter().any(Option::is_some)) }
                     </div>
                     { self.buttons(on) }
                 </>
@@ -66,24 +66,24 @@ impl QuestionView {
         }
     }
 
-    fn question(&self, reasons: &[Option<String>], on: &Callback<Msg>) -> Html {
-        let PosedQuestion { question, instead, .. } = &*self.posed;
+    fn view_question(&self, reasons: &[Option<String>], on: &Callback<Msg>) -> Html {
+        let PosedQuestion { question, fallback_notice: instead, .. } = &*self.posed;
         html! {
             <key={question.name.to_string()}>
-                { for instead.iter().map(|why| html! { <p class="bad">{ why }</p> }) }
+                { for instead.iter().map(|notice| html! { <p class="bad">{ notice }</p> }) }
                 <p class="needed">
-                    { for self.posed.of_trace().map(|traced| html! { <>{ &traced.about }{" "}</> }) }
+                    { for self.posed.of_trace().map(|traced| html! { <>{ &traced.context }{" "}</> }) }
                     { words::assumed(question) }
                 </p>
-                { self.state() }
+                { self.view_state() }
                 <p class="question" id="question">{ words::asked(question) }</p>
-                { self.answers(reasons, on) }
+                { self.view_answers(reasons, on) }
             </>
         }
     }
 
-    /// The story and the table of servers, which scroll where there is little room.
-    fn state(&self) -> Html {
+    /// Renders the story and the table of servers, which scroll if space is short.
+    fn view_state(&self) -> Html {
         let QuestionView { posed, answer, .. } = self;
         let cells =
             |texts: Vec<String>| texts.into_iter().map(|text| html! { <td>{ text }</td> }).collect::<Html>();
@@ -96,8 +96,8 @@ impl QuestionView {
             }
         };
         let story = words::story(&posed.question);
-        let event = |(place, event): (usize, String)| {
-            let current = (Some(place) == self.step).then_some("step");
+        let event = |(index, event): (usize, String)| {
+            let current = (Some(index) == self.step).then_some("step");
             html! { <li aria-current={current}>{ event }</li> }
         };
         let current_step = self.step.filter(|_| answer.is_none() && !story.is_empty());
@@ -112,11 +112,11 @@ impl QuestionView {
         }
     }
 
-    fn answers(&self, reasons: &[Option<String>], on: &Callback<Msg>) -> Html {
+    fn view_answers(&self, reasons: &[Option<String>], on: &Callback<Msg>) -> Html {
         let QuestionView { posed, typed, answer, .. } = self;
         let question = &posed.question;
         if let Answers::Number { .. } = question.answers {
-            let types = on_event(on, |event: InputEvent| {
+            let on_input = on_event(on, |event: InputEvent| {
                 let field = event.target_dyn_into::<HtmlInputElement>()?;
                 Some(TaskMsg::Type(field.value()))
             });
@@ -124,7 +124,7 @@ impl QuestionView {
                 <p class="number-answer">
                     <label>{ practising::NUMBER }{" "}
                         <input inputmode="numeric" autocomplete="off" maxlength="4" value={typed.clone()}
-                            readonly={answer.is_some()} oninput={types} aria-describedby="question" />
+                            readonly={answer.is_some()} oninput={on_input} aria-describedby="question" />
                     </label>
                 </p>
             };
@@ -132,43 +132,45 @@ impl QuestionView {
         let is_short = |claim: &Claim| matches!(claim, Claim::Server(_) | Claim::Command(_));
         let short = question.options().iter().all(|option| is_short(&option.claim))
             && reasons.iter().all(Option::is_none);
-        let one = matches!(question.answers, Answers::One(_));
+        let is_single_choice = matches!(question.answers, Answers::One(_));
         html! {
-            <ol class={classes!(short.then_some("short"), one.then_some("one"))} aria-label={scripts::ANSWERS}>
-                { for (0..question.options().len()).map(|place| {
-                    self.option(place, reasons.get(place).cloned().flatten(), on)
+            <ol class={classes!(short.then_some("short"), is_single_choice.then_some("one"))} aria-label={scripts::ANSWERS}>
+                { for (0..question.options().len()).map(|index| {
+                    self.view_option(index, reasons.get(index).cloned().flatten(), on)
                 }) }
             </ol>
         }
     }
 
-    /// The reason to show below each option: for those judged wrongly, for the one that the run demonstrates, and for all
-    /// if each option is a question of its own.
+    /// Returns the explanation to show below each option. Options get one if the learner judged them wrongly,
+    /// if the run demonstrates them, or if each option is a question of its own.
     fn option_reasons(&self, answer: &Answer, reasons: &[String]) -> Vec<Option<String>> {
-        let PosedQuestion { question, watched, .. } = &*self.posed;
-        let each = matches!(question.asked, Prompt::Statements(_) | Prompt::Possible(_));
-        let shown = question.shown_option(answer).filter(|_| *watched);
-        if question.is_right(answer) && !each && shown.is_none() {
+        let PosedQuestion { question, is_demonstration, .. } = &*self.posed;
+        let explains_all = matches!(question.asked, Prompt::Statements(_) | Prompt::Possible(_));
+        let shown = question.shown_option(answer).filter(|_| *is_demonstration);
+        if question.is_right(answer) && !explains_all && shown.is_none() {
             return Vec::new();
         }
         let is_explained =
-            |place: usize| each || shown == Some(place) || !question.judges_rightly(answer, place);
+            |index: usize| explains_all || shown == Some(index) || !question.judges_rightly(answer, index);
         // The right answer and the chosen wrong one often have the same reason.
-        let one = matches!(question.answers, Answers::One(_));
-        let is_new = |place: usize| {
-            !one || !(0..place).any(|other| is_explained(other) && reasons.get(other) == reasons.get(place))
+        let is_single_choice = matches!(question.answers, Answers::One(_));
+        let is_new = |index: usize| {
+            !is_single_choice
+                || !(0..index).any(|other| is_explained(other) && reasons.get(other) == reasons.get(index))
         };
-        let show =
-            |(place, why): (usize, &String)| (is_explained(place) && is_new(place)).then(|| why.clone());
+        let show = |(index, reason): (usize, &String)| {
+            (is_explained(index) && is_new(index)).then(|| reason.clone())
+        };
         reasons.iter().enumerate().map(show).collect()
     }
 
-    fn option(&self, place: usize, reason: Option<String>, on: &Callback<Msg>) -> Html {
+    fn view_option(&self, index: usize, reason: Option<String>, on: &Callback<Msg>) -> Html {
         let QuestionView { posed, chosen, answer, .. } = self;
-        let Some(option) = posed.question.options().get(place) else { return Html::default() };
-        let is_chosen = chosen.contains(&place);
+        let Some(option) = posed.question.options().get(index) else { return Html::default() };
+        let is_chosen = chosen.contains(&index);
         let word = |word| html! { <b>{ word }</b> };
-        let (taken, sign) = match (answer, option.right, is_chosen) {
+        let (outcome, badge) = match (answer, option.right, is_chosen) {
             (None, ..) => (None, Html::default()),
             (Some(_), true, true) => (Some("right"), word(practising::RIGHT)),
             (Some(_), true, false) => (Some("missed"), word(practising::MISSED)),
@@ -177,23 +179,24 @@ impl QuestionView {
                 (Some("left"), html! { <span class="unseen">{ practising::RIGHTLY_LEFT }</span> })
             }
         };
-        let is_shown = posed.watched
-            && answer.as_ref().and_then(|answer| posed.question.shown_option(answer)) == Some(place);
+        let is_shown = posed.is_demonstration
+            && answer.as_ref().and_then(|answer| posed.question.shown_option(answer)) == Some(index);
         html! {
-            <li data-taken={taken} class={classes!(is_shown.then_some("shown"))}>
+            <li data-taken={outcome} class={classes!(is_shown.then_some("shown"))}>
                 <button type="button" aria-pressed={if is_chosen { "true" } else { "false" }} disabled={answer.is_some()}
-                    onclick={on_click(on, TaskMsg::Choose(place).into())}>
-                    <kbd>{ place + 1 }</kbd>
+                    onclick={on_click(on, TaskMsg::Choose(index).into())}>
+                    <kbd>{ index + 1 }</kbd>
                     <span>{ words::claim(&option.claim) }</span>
-                    { sign }
+                    { badge }
                 </button>
                 { for reason.map(|reason| html! { <p class="option-reason">{ reason }</p> }) }
             </li>
         }
     }
 
-    /// Right or wrong, the learner's misconception, and with `whole` the deciding numbers (otherwise shown at the options).
-    fn verdict(&self, whole: bool) -> Html {
+    /// Renders the verdict and the learner's misconception. With `with_reason`, also renders the explanation,
+    /// which is otherwise shown at the options.
+    fn view_verdict(&self, with_reason: bool) -> Html {
         let question = &self.posed.question;
         let Some(answer) = &self.answer else {
             return match question.answers {
@@ -212,20 +215,21 @@ impl QuestionView {
         } else {
             html! { <b class="bad">{ scripts::WRONG }</b> }
         };
-        let why = question.misconception(answer).map(words::misconception);
+        let misconception = question.misconception(answer).map(words::misconception);
         let reason = words::reason(question);
-        let whole = whole.then_some(reason.sentence);
-        let rest = html! { <>{ for why }{" "}{ for whole }{" "}{ cited(reason.section) }</> };
+        let explanation = with_reason.then_some(reason.sentence);
+        let rest =
+            html! { <>{ for misconception }{" "}{ for explanation }{" "}{ citation(reason.section) }</> };
         match number {
             Some(number) => html! { <><p>{ word }{" "}{ number }</p><p>{ rest }</p></> },
             None => html! { <p>{ word }{" "}{ rest }</p> },
         }
     }
 
-    /// What the demonstration has shown, once it stops.
+    /// Renders the outcome of the demonstration, once it has stopped.
     fn observation(&self, reasons: &[String]) -> Html {
         let QuestionView { posed, answer, .. } = self;
-        let Some(answer) = answer.as_ref().filter(|_| posed.watched && self.over) else {
+        let Some(answer) = answer.as_ref().filter(|_| posed.is_demonstration && self.playback_ended) else {
             return Html::default();
         };
         let of_option = || reasons.get(posed.question.shown_option(answer)?).cloned();
@@ -236,11 +240,12 @@ impl QuestionView {
 
     fn buttons(&self, on: &Callback<Msg>) -> Html {
         let Some(answer) = &self.answer else {
-            let submit = Button::new(practising::ANSWER, TaskMsg::Answer.into()).main();
+            let submit = Button::new(practising::ANSWER, TaskMsg::Submit.into()).primary();
             return Button { enabled: self.draft().is_some(), ..submit }.view(on);
         };
         let posed = &self.posed;
-        let place = posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, traced.show().into()));
+        let show_line =
+            posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, traced.show_msg().into()));
         let watch = Button::new(practising::WATCH, TaskMsg::Solution.into());
         let next = if self.result_is_next() { practising::TO_RESULT } else { practising::NEXT };
         html! {
@@ -248,26 +253,26 @@ impl QuestionView {
                 if posed.question.has_demonstration(answer) {
                     { Button { tooltip: practising::WATCH_ABOUT.say(), ..watch }.view(on) }
                 }
-                { for place.map(|place| place.view(on)) }
+                { for show_line.map(|place| place.view(on)) }
                 if self.result_is_next() || posed.has_next() {
-                    { Button::new(next, TaskMsg::GoOn.into()).main().view(on) }
+                    { Button::new(next, TaskMsg::Continue.into()).primary().view(on) }
                 }
             </>
         }
     }
 
-    fn result(&self, weak: &[WeakKind], on: &Callback<Msg>) -> Html {
+    fn view_result(&self, weak: &[WeakKind], on: &Callback<Msg>) -> Html {
         // Questions about a trace have no result code.
         let traced = !self.posed.traced.is_empty();
-        let named = self.posed.series.given().any(|(name, answer)| {
+        let named_right = self.posed.series.given().any(|(name, answer)| {
             name.study() == Some(2) && answer.is_some_and(|answer| name.question().is_right(answer))
         });
         html! {
             <div class="result" tabindex="-1">
                 <h2>{ practising::RESULT }</h2>
-                { for self.marks.iter().map(|marks| if traced { marks.view_points() } else { marks.view() }) }
-                if self.posed.wanted.kind == Some(Kind::Study) {
-                    <p>{ study::study_results() }{" "}if named { { study::SO_DID_YOU } }</p>
+                { for self.score.iter().map(|score| if traced { score.view_points() } else { score.view() }) }
+                if self.posed.filter.kind == Some(Kind::Study) {
+                    <p>{ study::study_results() }{" "}if named_right { { study::SO_DID_YOU } }</p>
                 }
                 if weak.is_empty() {
                     <p>{ practising::ALL_RIGHT }</p>
@@ -279,23 +284,23 @@ impl QuestionView {
         }
     }
 
-    /// The button that begins the next series, or leads back to the trace that was asked about.
-    fn after_result(&self, on: &Callback<Msg>) -> Html {
+    /// Renders the button that begins the next series, or returns to the trace that the questions were about.
+    fn result_button(&self, on: &Callback<Msg>) -> Html {
         if let Some(traced) = self.posed.of_trace() {
-            return Button::new(traces::BACK_TO_TRACE, traced.show().into()).main().view(on);
+            return Button::new(traces::BACK_TO_TRACE, traced.show_msg().into()).primary().view(on);
         }
-        // The quiz has no other questions.
-        let more = match self.posed.wanted.kind {
+        // The study's quiz is fixed, so continue with general questions.
+        let more = match self.posed.filter.kind {
             Some(Kind::Study) => LearnMsg::Practise(QuestionFilter::default()).into(),
-            _ => TaskMsg::GoOn.into(),
+            _ => TaskMsg::Continue.into(),
         };
-        Button::new(practising::AGAIN, more).main().view(on)
+        Button::new(practising::AGAIN, more).primary().view(on)
     }
 }
 
 fn weak_kind(weak: &WeakKind, on: &Callback<Msg>) -> Html {
     let WeakKind { kind, right, of, why } = *weak;
-    let more = Button::new(practising::MORE, practise(kind));
+    let more = Button::new(practising::MORE, practice_msg(kind));
     html! {
         <li>
             <p><b>{ words::kind(kind) }</b>{" "}{ practising::right_of(right, of) }</p>

@@ -1,6 +1,6 @@
 //! The messages of the Learn dialog, and of a task's card.
 
-use super::script_start::PosedChallenge;
+use super::script_start::LoadedChallenge;
 use raftglass_practice::QuestionFilter;
 use raftglass_run::RunId;
 use raftglass_text::challenges::ChallengeCard;
@@ -8,21 +8,22 @@ use raftglass_text::faq::Question;
 use raftglass_text::lessons::Lesson;
 use std::rc::Rc;
 
-/// Messages of the Learn dialog.
+/// A message for the Learn dialog.
 #[derive(Debug)]
 pub enum LearnMsg {
-    /// Opens a lesson at this step, from 1; 0 for its beginning.
-    Open(&'static Lesson, usize),
-    /// Shows the short answer to a frequent question.
-    Answer(&'static Question),
+    /// Opens a lesson at this step, starting at 1; 0 opens it at its beginning.
+    OpenLesson(&'static Lesson, usize),
+    /// Shows the short answer to a frequently asked question.
+    ShowAnswer(&'static Question),
     /// Opens the rules lab.
-    Rules,
-    Try(&'static ChallengeCard),
+    OpenRules,
+    /// Opens a built-in challenge.
+    OpenChallenge(&'static ChallengeCard),
     /// Starts a series of exam questions.
     Practise(QuestionFilter),
     Print(PrintMsg),
     /// Opens the dialog at this tab.
-    Show(LearnTab),
+    ShowTab(LearnTab),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -33,46 +34,50 @@ pub enum LearnTab {
     Practice,
 }
 
+/// A message for the form that downloads a printable exam.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PrintMsg {
+    /// Sets the number of questions.
     Questions(usize),
+    /// Sets the number of versions.
     Versions(usize),
     /// Downloads the exam: one file for each version, so that it can be printed on both sides.
-    Sheet,
-    Key,
+    SaveSheet,
+    /// Downloads the answer key.
+    SaveKey,
 }
 
-/// Messages of a task's card, and of the script panel's buttons.
+/// A message from a task's card or from the script panel's buttons.
 #[derive(Clone, Debug)]
 pub enum TaskMsg {
     /// Continues to the next step of a lesson, or to the next exam question.
-    GoOn,
+    Continue,
     /// Shows the previous step again.
     Back,
     /// Returns the run to where the script left it.
-    Return,
+    ReturnToScript,
     /// Selects an answer: in a lesson by its line, in an exam question by its index.
     Choose(usize),
     /// The text in the number field has changed.
     Type(String),
     /// Submits the answer to an exam question.
-    Answer,
+    Submit,
     Hint,
     /// Plays the solution of a challenge, or the demonstration of the right answer.
     Solution,
     /// Restarts the task or the script.
-    Again,
+    Restart,
     /// Opens the previous run, or the challenge whose solution was shown.
-    RunBefore,
+    OpenPreviousRun,
     /// Closes the card, and stops its task.
     Close,
-    /// Stops the script; its card stays and says so.
+    /// Stops the script. Its card stays open and shows that it was stopped.
     Stop,
     NextLine,
     /// The file of this run's challenge has been fetched.
-    Pose(Rc<PosedChallenge>),
+    ChallengeFetched(Rc<LoadedChallenge>),
     /// This run belongs to a finished lesson or exam question, so its cluster is to be restored.
     Recover(RunId),
     /// Does the next slice of background work: judging the run, or generating the next question.
-    Work,
+    RunSlice,
 }

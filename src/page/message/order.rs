@@ -1,4 +1,5 @@
-//! An order to open a run: its source, and what starts in it. A later order cancels it.
+//! Orders, which are requests to open a run: the run's source, and what starts in it. A later order cancels
+//! an earlier one.
 
 use super::script_start::ScriptStart;
 use super::{Msg, ScriptProblem};
@@ -12,95 +13,103 @@ use std::pin::Pin;
 use std::rc::Rc;
 use yew::Callback;
 
+/// A request to open a run. A later order cancels it.
 #[derive(Clone, Debug)]
 pub struct Order {
     pub source: RunSource,
     pub options: OrderOptions,
 }
 
+/// The source of the run that an order opens.
 #[derive(Clone, Debug)]
 pub enum RunSource {
-    /// The one that a visit to this address begins with, but for a link.
+    /// The run that a visit to the page's URL starts with, ignoring any link in the fragment.
     Visit,
-    /// The one in the link that the address holds.
+    /// The shared run in the URL's fragment.
     Link,
-    /// The one in the file that came before the page could read it.
+    /// The run in the file that was dropped before the application started.
     File,
     New(Rc<Setup>),
-    /// The one that this page keeps for itself; a new one if there is none yet.
-    Own(Rc<Setup>),
-    /// A new one in the place of one that this browser keeps.
-    Anew(RunId, Rc<Setup>),
-    /// One that this browser keeps.
+    /// The run for the script in the URL: the stored run of an embed that has an ID, or else a new one.
+    UrlScript(Rc<Setup>),
+    /// A new run that replaces the saved run with this ID.
+    Replace(RunId, Rc<Setup>),
+    /// A run that is saved in this browser.
     Saved(RunId),
-    /// One that another tab had open when it was ordered.
-    Elsewhere(RunInOtherTab, Access),
-    /// A new one with the disks of one that cannot be read.
-    Disks(UnreadableRun),
-    /// Known only after a fetch. The open run stays until then.
+    /// A run that another tab had open when it was requested.
+    OtherTab(RunInOtherTab, Access),
+    /// A new run that starts with the disks of an unreadable run.
+    FromDisks(UnreadableRun),
+    /// A source that is known only after a fetch. The open run stays until then.
     Fetched(Fetch),
-    /// Only cancels the pending order.
-    Nothing,
+    /// No run. Only cancels the pending order.
+    Cancel,
 }
 
-/// How the run of another tab is opened.
+/// The way to open a run that another tab has locked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Access {
-    /// The run itself, if the other tab has given it back.
-    Itself,
+    /// Opens the run itself, if the other tab has released it.
+    Original,
+    /// Opens a copy under a new ID.
     Copy,
-    /// Read-only.
+    /// Opens the saved state in memory, without writing it back.
     View,
 }
 
+/// The options for a run once an order has opened it.
 #[derive(Clone)]
 pub struct OrderOptions {
-    pub plays: bool,
-    /// Whether it is introduced, if it is new.
-    pub introduces: bool,
-    /// The script that is played in it, if it is new.
+    /// Whether the run starts playing.
+    pub autoplay: bool,
+    /// Whether to show the introduction, if the run is new.
+    pub starts_introduction: bool,
+    /// The script to play, if the run is new.
     pub script: Option<Rc<ScriptStart>>,
-    /// Called once with the outcome.
+    /// The callback that receives the order's outcome, at most once.
     pub reply: Option<Reply>,
 }
 
 pub type Reply = Rc<dyn Fn(Outcome)>;
 
+/// The outcome of an order, as reported to its sender.
 #[derive(Clone, Copy)]
 pub enum Outcome<'a> {
     Open(&'a World),
+    /// A later order has cancelled this one.
     Replaced,
     Failed(&'a ScriptProblem),
 }
 
 impl Order {
-    /// An order with the default options: the run plays.
-    pub fn of(source: RunSource) -> Order {
+    /// Creates an order with the default options, under which the run starts playing.
+    pub fn new(source: RunSource) -> Order {
         Order { source, options: OrderOptions::default() }
     }
 
-    /// An order that is known once something was fetched or made.
+    /// Creates an order whose source is determined by an asynchronous `fetch`.
     pub fn fetched<F: Future<Output = OrderResult> + 'static>(
         fetch: impl Fn(Ticket) -> F + 'static,
     ) -> Order {
-        Order::of(RunSource::Fetched(Fetch::new(move |ticket| Box::pin(fetch(ticket)))))
+        Order::new(RunSource::Fetched(Fetch::new(move |ticket| Box::pin(fetch(ticket)))))
     }
 
-    /// The same, with a new run in the place of one that this browser keeps.
-    pub fn in_place_of(self, run: Option<RunId>) -> Order {
+    /// Makes an order for a new run replace the saved run `run`, if one is given. Other orders are returned
+    /// unchanged.
+    pub fn replacing(self, run: Option<RunId>) -> Order {
         match (run, &self.source) {
-            (Some(run), RunSource::New(setup)) => self.instead(RunSource::Anew(run, setup.clone())),
+            (Some(run), RunSource::New(setup)) => self.with_source(RunSource::Replace(run, setup.clone())),
             _ => self,
         }
     }
 
-    /// A copy for a retry, without the reply.
-    pub fn again(&self) -> Order {
-        self.instead(self.source.clone())
+    /// Returns a copy of the order for a retry, without the reply callback.
+    pub fn retry(&self) -> Order {
+        self.with_source(self.source.clone())
     }
 
-    /// The same options for another source, without the reply.
-    pub fn instead(&self, source: RunSource) -> Order {
+    /// Returns an order with the same options for another source, without the reply callback.
+    pub fn with_source(&self, source: RunSource) -> Order {
         Order { source, options: OrderOptions { reply: None, ..self.options.clone() } }
     }
 }
@@ -113,12 +122,13 @@ impl From<Order> for Msg {
 
 impl Default for OrderOptions {
     fn default() -> OrderOptions {
-        OrderOptions { plays: true, introduces: false, script: None, reply: None }
+        OrderOptions { autoplay: true, starts_introduction: false, script: None, reply: None }
     }
 }
 
 impl OrderOptions {
-    pub fn tell(&mut self, outcome: Outcome) {
+    /// Passes the outcome to the reply callback, unless that has been called already.
+    pub fn report(&mut self, outcome: Outcome) {
         if let Some(reply) = self.reply.take() {
             reply(outcome);
         }
@@ -131,7 +141,7 @@ impl fmt::Debug for OrderOptions {
     }
 }
 
-/// A cancellation token: only the latest ticket is wanted.
+/// A cancellation token. Only the most recently issued ticket is current.
 #[derive(Clone, Debug, Default)]
 pub struct Ticket {
     number: u32,
@@ -146,19 +156,20 @@ impl Ticket {
         Ticket { number, last: self.last.clone() }
     }
 
-    pub fn is_wanted(&self) -> bool {
+    /// Returns whether no later ticket has been issued.
+    pub fn is_current(&self) -> bool {
         self.number == self.last.get()
     }
 
-    /// A callback that updates the progress bar, and returns `false` once the ticket is cancelled.
-    pub fn progress_callback(&self, doing: Label, on: &Callback<Msg>) -> ProgressCallback {
+    /// Returns a callback that updates the progress bar, and returns `false` once the ticket is cancelled.
+    pub fn progress_callback(&self, label: Label, on: &Callback<Msg>) -> ProgressCallback {
         let (ticket, on) = (self.clone(), on.clone());
-        Rc::new(move |done, all| {
-            let wanted = ticket.is_wanted();
-            if wanted && all > 0 {
-                on.emit(Msg::Progress(ticket.clone(), doing, (done, all)));
+        Rc::new(move |done, total| {
+            let is_current = ticket.is_current();
+            if is_current && total > 0 {
+                on.emit(Msg::Progress(ticket.clone(), label, (done, total)));
             }
-            wanted
+            is_current
         })
     }
 }
@@ -167,15 +178,17 @@ impl Ticket {
 #[derive(Clone)]
 pub struct Fetch(Rc<dyn Fn(Ticket) -> Fetching>);
 
+/// A future for the result of an asynchronous step of an order.
 pub type Fetching = Pin<Box<dyn Future<Output = OrderResult>>>;
 
+/// The result of an asynchronous step of an order.
 pub enum OrderResult {
-    /// The order to continue with. It inherits the reply.
+    /// The order to continue with, which inherits the reply callback.
     Order(Order),
     Opened(Opened),
-    /// Nothing to open, and the errors to show.
-    Nothing(Vec<ScriptProblem>),
-    /// The code that opens it could not be fetched.
+    /// No run is opened. Holds the errors to show, if any.
+    Aborted(Vec<ScriptProblem>),
+    /// The code that opens the run could not be fetched.
     NotFetched,
 }
 

@@ -1,4 +1,4 @@
-//! What is done to the panels.
+//! Messages for the panels.
 
 use super::script_start::PlayMode;
 use raftglass_raft::ServerId;
@@ -9,102 +9,107 @@ use raftglass_text::events::Kind;
 use raftglass_view::kit::knobs::Knob;
 use std::rc::Rc;
 
-/// What is done to the space-time diagram.
+/// A message for the space-time diagram.
 #[derive(Debug)]
 pub enum DiagramMsg {
-    /// The drawing has this size in CSS pixels.
-    Size(f64, f64),
-    /// It is looked at more closely, or less.
+    /// The drawing was resized to this width and height, in CSS pixels.
+    Resize(f64, f64),
+    /// Zooms in or out.
     Zoom {
-        /// How long the view is afterwards, in percent.
+        /// The new length of the visible time span, in percent of the current one.
         percent: u64,
-        /// About here, in pixels from the drawing's left edge; `None` for the present, or the middle.
+        /// The zoom's center, in pixels from the drawing's left edge. `None` uses the current time if it is
+        /// visible, or else the middle.
         x: Option<f64>,
     },
-    /// It is moved by so many pixels.
+    /// Pans by this many pixels.
     Drag(f64),
-    /// It is moved by so many percent of its width.
+    /// Pans by this percentage of the visible time span.
     Pan(i64),
-    /// As much as possible is in sight.
+    /// Zooms out to show as much of the run as possible.
     Fit,
-    /// The beginning of the run is in sight.
-    Beginning,
-    /// The present is in sight, and followed.
-    Present,
-    /// It follows the present, or no more.
-    Follow,
-    /// Heartbeats are folded, or no more.
-    Fold,
-    /// The pointer is here, or gone.
-    Point(Option<(f64, f64)>),
-    Press(f64, f64),
-    /// On to the next thing, or back to the one before.
-    Walk {
-        /// Forwards or back.
-        onward: bool,
+    /// Pans to the beginning of the run.
+    GoToStart,
+    /// Pans to the current time and follows it.
+    GoToPresent,
+    /// Toggles whether the view follows the current time.
+    ToggleFollow,
+    /// Toggles whether heartbeats are collapsed.
+    ToggleHeartbeats,
+    /// The pointer has moved to this position, or has left the drawing (`None`).
+    Hover(Option<(f64, f64)>),
+    /// The drawing was clicked at this position.
+    Click(f64, f64),
+    /// Moves the keyboard selection to the next or previous item.
+    MoveSelection {
+        /// Whether to move forward in time.
+        forward: bool,
     },
-    /// To the thing that was walked to.
-    Enter,
-    /// Nothing is pointed at any more.
-    Leave,
-    /// Keys go to it, or no more.
+    /// Seeks to the item that is selected by keyboard.
+    GoToSelection,
+    /// Clears the hovered item and the keyboard selection.
+    ClearSelection,
+    /// The drawing has gained or lost the keyboard focus.
     Focus(bool),
-    /// A picture for print.
+    /// Downloads the diagram as an SVG file.
     SaveSvg,
-    /// A picture of pixels.
+    /// Downloads the diagram as a PNG file.
     SavePng,
 }
 
-/// What is done to the list of events.
+/// A message for the list of events.
 #[derive(Debug)]
 pub enum EventsMsg {
-    /// A kind is listed, or is not any more.
-    Toggle(Kind),
-    /// Only what is about this server; `None` for all.
-    Server(Option<ServerId>),
-    /// Only what has these words.
-    Words(String),
-    /// All that is usual is listed.
-    Clear,
-    /// The list is turned round.
-    TurnRound,
-    /// The choice of kinds opens, or closes.
-    Kinds,
-    /// A row of the list is gone to, by its key.
-    Go(u64),
-    /// The list has been scrolled to an end, and there may be more.
-    Edge {
-        /// Towards where the run goes on, or towards its beginning.
+    /// Shows or hides the events of one kind.
+    ToggleKind(Kind),
+    /// Lists only the events of this server; `None` lists those of all servers.
+    FilterServer(Option<ServerId>),
+    /// Lists only the events that contain these words.
+    FilterText(String),
+    /// Resets the filter to its default.
+    ResetFilter,
+    /// Reverses the order of the list.
+    ReverseOrder,
+    /// Opens or closes the filter for event kinds.
+    ToggleKindMenu,
+    /// Selects the row with this key, and seeks to its event.
+    SelectRow(u64),
+    /// The list was scrolled to one of its ends, where more events may have to be loaded.
+    ReachedEnd {
+        /// Whether it is the end with the newest events.
         newer: bool,
     },
-    /// Back to the row of the moment.
-    Present,
-    Decision {
-        /// The next one, or the one before.
-        onward: bool,
+    /// Scrolls to the row of the current event.
+    RevealCurrent,
+    /// Seeks to the next or previous decision of a server.
+    StepDecision {
+        /// Whether to move forward in time.
+        forward: bool,
     },
-    /// Why it was decided so is shown, or not.
-    Why,
+    /// Shows or hides the reason for the selected decision.
+    ToggleWhy,
 }
 
+/// A message for the panel of safety properties.
 #[derive(Debug)]
 pub enum InvariantsMsg {
     /// Continues the run despite the violation.
     Continue,
 }
 
+/// A message for the network panel.
 #[derive(Debug)]
 pub enum NetworkMsg {
     /// Turns the drawing of partitions on the stage on or off.
-    Mode(bool),
+    PartitionMode(bool),
     /// Moves a server to the other group of the planned partition.
     ToggleGroup(ServerId),
-    /// Makes the planned partition.
+    /// Applies the planned partition.
     Split,
     IsolateLeader,
-    /// Puts one direction of a link into its next state: whole, cut, slow.
+    /// Cycles one direction of a link through its states: connected, cut, slow.
     CycleLink(ServerId, ServerId),
-    /// A slider is being dragged.
+    /// Previews a value while its slider is being dragged.
     PreviewDial(Knob, u64),
     SetDial(Knob, u64),
     TypeDial(Knob, String),
@@ -115,6 +120,7 @@ pub enum NetworkMsg {
     HealEverything,
 }
 
+/// A message for the rules panel, in which the user changes the rules of Figure 2.
 #[derive(Debug)]
 pub enum RulesMsg {
     /// Expands or collapses the choices of the rule with this index.
@@ -130,22 +136,22 @@ pub enum RulesMsg {
     Fill,
     Search,
     Stop,
-    /// The search's generation, a worker's index, and its report.
+    /// A progress report of the search, with the search's generation and the worker's index.
     Report(u32, usize, SearchProgress),
     /// Opens the run that the search found.
     Watch,
     Question(QuestionMsg),
 }
 
-/// Messages of the form that asks many runs a question.
+/// A message for the form that evaluates a question over many runs.
 #[derive(Debug)]
 pub enum QuestionMsg {
     Typed(String),
-    /// The shortest and the longest election timeout, in milliseconds.
+    /// Sets the minimum and maximum election timeout, in milliseconds.
     Timeouts(u64, u64),
     Ask,
     Stop,
-    /// The workers' generation, and a report.
+    /// A worker's progress report, with the generation of the workers.
     Report(u32, SearchProgress),
     /// Opens a run with this answer.
     Watch(Answer),
@@ -158,7 +164,8 @@ pub enum ExportFormat {
     Svg,
 }
 
-/// Messages of the editor and the record. A playing script gets a [`TaskMsg`](super::learning::TaskMsg).
+/// A message for the script editor and the record. A playing script gets a
+/// [`TaskMsg`](super::learning::TaskMsg) instead.
 #[derive(Debug)]
 pub enum ScriptMsg {
     Show(ScriptTab),

@@ -1,6 +1,6 @@
 //! The options with which a script starts in a new run, and the learning task that it belongs to.
 
-use super::arrivals::TraceMsg;
+use super::imports::TraceMsg;
 use super::order::{Order, OrderOptions, RunSource};
 use raftglass_practice::{Question, QuestionFilter, Series};
 use raftglass_run::RunId;
@@ -10,44 +10,48 @@ use raftglass_text::challenges::ChallengeCard;
 use raftglass_view::kit::bookmark::Bookmark;
 use std::rc::Rc;
 
+/// A script with the options for starting it in a new run.
 #[derive(Clone)]
 pub struct ScriptStart {
     pub script: Rc<Script>,
     pub mode: PlayMode,
-    /// The script is fast-forwarded to this time.
+    /// The virtual time to which the script is fast-forwarded.
     pub at: Micros,
-    /// Fast-forwarding stops at this line, from 0, if that comes first.
+    /// The index of the line at which fast-forwarding stops, if that comes before `at`.
     pub until: Option<usize>,
-    /// Whether time passes after fast-forwarding.
-    pub plays: bool,
+    /// Whether the run plays after fast-forwarding.
+    pub autoplay: bool,
+    /// Whether to show the script panel.
     pub shows_panel: bool,
-    /// The run that was open before, for the button that leads back.
-    pub before: Option<RunId>,
+    /// The previously open run, for the button that returns to it.
+    pub previous_run: Option<RunId>,
     pub task: Option<Task>,
-    /// Multiplies the page's speed.
+    /// The factor by which the page's speed is multiplied.
     pub speed_factor: f64,
-    /// The safety property that the script is about: violations of others do not stop it.
-    pub breach: Option<Invariant>,
+    /// The safety property that the script is expected to violate. Violations of other properties do not stop
+    /// the script.
+    pub expected_violation: Option<Invariant>,
 }
 
 impl ScriptStart {
-    /// Plays from the first line, at the page's speed, with the script panel shown.
-    pub fn watch(script: Rc<Script>, before: Option<RunId>) -> ScriptStart {
+    /// Creates the default options: play from the first line, at the page's speed, with the script panel
+    /// shown.
+    pub fn new(script: Rc<Script>, previous_run: Option<RunId>) -> ScriptStart {
         ScriptStart {
             script,
             mode: PlayMode::Watch,
             at: Micros::ZERO,
             until: None,
-            plays: true,
+            autoplay: true,
             shows_panel: true,
-            before,
+            previous_run,
             task: None,
             speed_factor: 1.0,
-            breach: None,
+            expected_violation: None,
         }
     }
 
-    /// The order that opens a new run with this script.
+    /// Returns the order that opens a new run with this script.
     pub fn order(self) -> Order {
         Order { source: RunSource::New(Rc::new(self.script.setup())), options: self.order_options() }
     }
@@ -57,6 +61,7 @@ impl ScriptStart {
     }
 }
 
+/// The pace at which a script is played.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlayMode {
     /// At the page's speed, pausing at notes and questions.
@@ -65,32 +70,35 @@ pub enum PlayMode {
     ToTheEnd,
 }
 
+/// The learning task that a script belongs to.
 #[derive(Clone)]
 pub enum Task {
     /// A built-in lesson, fast-forwarded to the bookmark.
     Lesson(Bookmark),
-    OwnLesson(OwnLesson),
-    Challenge(Rc<PosedChallenge>),
-    Solution(Rc<PosedChallenge>),
+    CustomLesson(CustomLesson),
+    Challenge(Rc<LoadedChallenge>),
+    /// The playback of a challenge's solution.
+    Solution(Rc<LoadedChallenge>),
     /// An exam question, or the demonstration of its answer.
     Question(Rc<PosedQuestion>),
 }
 
 /// A custom lesson: a script with questions from a user's file or a host page.
 #[derive(Clone)]
-pub struct OwnLesson {
+pub struct CustomLesson {
     /// The file's name, which is part of the result code.
     pub file: Option<Rc<str>>,
-    /// Where to resume: the step, and the answers as in a [`Bookmark`].
-    pub read: Option<(usize, Vec<usize>)>,
+    /// The point at which to resume: the step, and the answers as in a [`Bookmark`].
+    pub resume_at: Option<(usize, Vec<usize>)>,
     /// Whether the cluster is restored at the end. Otherwise the host page continues with it as it is.
     pub recovers: bool,
 }
 
+/// A challenge whose script has been loaded.
 #[derive(PartialEq, Eq, Debug)]
-pub struct PosedChallenge {
+pub struct LoadedChallenge {
     pub challenge: Challenge,
-    /// Its entry in the Learn dialog, if it is built in.
+    /// The challenge's entry in the Learn dialog, if it is built in.
     pub card: Option<&'static ChallengeCard>,
 }
 
@@ -99,15 +107,15 @@ pub struct PosedChallenge {
 pub struct PosedQuestion {
     pub question: Question,
     /// The filter for the questions of the series.
-    pub wanted: QuestionFilter,
-    /// The questions so far, this one last, with what was answered.
+    pub filter: QuestionFilter,
+    /// The questions so far with their answers, ending with this one.
     pub series: Series,
     /// The number of questions in the series.
     pub length: usize,
     /// Whether the run demonstrates the right answer.
-    pub watched: bool,
-    /// Why it is asked instead of the questions that the URL names.
-    pub instead: Option<String>,
+    pub is_demonstration: bool,
+    /// The error to show if this question replaces an invalid selection in the URL.
+    pub fallback_notice: Option<String>,
     /// All questions about the open trace, if this is one of them; otherwise empty.
     pub traced: Rc<[TracedQuestion]>,
 }
@@ -116,22 +124,22 @@ pub struct PosedQuestion {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TracedQuestion {
     pub question: Question,
-    /// The trace's line, and what happens there.
-    pub about: String,
+    /// The description of the trace line that the question is about.
+    pub context: String,
     /// The indexes of the test and of its event.
-    pub place: (usize, usize),
+    pub event_index: (usize, usize),
 }
 
 impl TracedQuestion {
-    /// Shows its line in the trace.
-    pub fn show(&self) -> TraceMsg {
-        let (test, event) = self.place;
-        TraceMsg::Place { test, event }
+    /// Returns the message that shows the question's event in the trace viewer.
+    pub fn show_msg(&self) -> TraceMsg {
+        let (test, event) = self.event_index;
+        TraceMsg::ShowEvent { test, event }
     }
 }
 
 impl PosedQuestion {
-    /// This question's entry in `traced`.
+    /// Returns this question's entry in `traced`, if it is about a trace.
     pub fn of_trace(&self) -> Option<&TracedQuestion> {
         self.traced.get(self.series.given().count().checked_sub(1)?)
     }
@@ -145,11 +153,13 @@ pub fn has_questions(script: &Script) -> bool {
     script.lines.iter().any(|line| matches!(line, Line::Question(_)))
 }
 
-/// Where a lesson resumes: the step, from 1, and the answers given before.
+/// Returns the point at which a lesson resumes: the step, starting at 1, and the answers given before.
 pub fn resume_point(start: &ScriptStart) -> Option<(usize, &[usize])> {
     match &start.task {
         Some(Task::Lesson(mark)) => Some((mark.step.max(1), &mark.answers)),
-        Some(Task::OwnLesson(own)) => own.read.as_ref().map(|(step, answers)| (*step, answers.as_slice())),
+        Some(Task::CustomLesson(custom)) => {
+            custom.resume_at.as_ref().map(|(step, answers)| (*step, answers.as_slice()))
+        }
         _ => None,
     }
 }

@@ -4,11 +4,12 @@ use std::cell::RefCell;
 use std::fmt;
 use std::rc::Rc;
 
+/// A shared slot whose value can be taken once, through any of its clones.
 pub struct TakeOnce<T>(Rc<RefCell<Option<T>>>);
 
 impl<T> TakeOnce<T> {
-    pub fn new(what: T) -> TakeOnce<T> {
-        TakeOnce(Rc::new(RefCell::new(Some(what))))
+    pub fn new(value: T) -> TakeOnce<T> {
+        TakeOnce(Rc::new(RefCell::new(Some(value))))
     }
 
     pub fn take(&self) -> Option<T> {

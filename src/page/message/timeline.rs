@@ -6,11 +6,12 @@ use raftglass_text::timeline::Kind;
 use raftglass_view::kit::geometry::{Point, Ring};
 use std::rc::Rc;
 
-/// Widths and `x` are CSS pixels from the strip's left edge; `onward` is forwards in time. Seeking stays in the viewed branch.
+/// A message for the timeline. Widths and `x` are in CSS pixels from the strip's left edge. Seeking stays in
+/// the viewed branch.
 #[derive(Debug)]
 pub enum TimelineMsg {
     Resize(f64),
-    /// A press on the strip, or else a drag.
+    /// The pointer was pressed on the strip or, if `pressed` is false, dragged along it.
     Pointer {
         x: f64,
         pressed: bool,
@@ -26,35 +27,35 @@ pub enum TimelineMsg {
     ZoomAll,
     /// Steps by one event or one action.
     Step {
-        onward: bool,
+        forward: bool,
         stride: Stride,
     },
     /// Seeks by a tenth of the strip.
     Page {
-        onward: bool,
+        forward: bool,
     },
-    /// Seeks to right after this many events, and all actions before the next one.
-    Event(u64),
-    /// Seeks to a place.
-    Place(ReplayEnd),
-    /// Seeks to a time, at most to the branch's head.
-    Moment(Micros),
+    /// Seeks to just after this many events, including all actions before the next event.
+    SeekEvent(u64),
+    /// Seeks to a position in the run.
+    SeekPlace(ReplayEnd),
+    /// Seeks to a virtual time, at most to the branch's head.
+    SeekTime(Micros),
     /// Returns to the head of the active branch.
     Now,
-    /// Seeks to the next or previous mark; without a kind, to any but a commit.
+    /// Seeks to the next or previous marker of a kind. Without a kind, seeks to any marker except a commit.
     Jump {
         kind: Option<Kind>,
-        onward: bool,
+        forward: bool,
     },
     Undo,
     Redo,
     /// Closes the notification.
     Dismiss,
     /// Opens or closes the branches dialog.
-    Menu(bool),
+    BranchesDialog(bool),
     Activate(BranchId),
-    /// Deletes the branch that has just `begun`, and returns to the one that it `left`.
-    Withdraw {
+    /// Deletes the newly created branch `begun`, and returns to the previous branch `left`.
+    DiscardBranch {
         begun: BranchId,
         left: BranchId,
     },
@@ -66,16 +67,16 @@ pub enum TimelineMsg {
     ConfirmDelete(BranchId),
     /// Puts a branch on side 0 or 1 of the comparison.
     CompareBranch(usize, BranchId),
-    /// Compares the two branches this long after their first difference.
+    /// Compares the two branches at this time after their first difference.
     CompareAfter(Micros),
 }
 
 /// A drag on the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Gesture {
-    /// The flag says whether it may drag servers, or only draw lines.
+    /// A drag has started at a point. The flag is set if it may move servers, rather than only draw lines.
     Begin(Rc<Ring>, Point, bool),
-    Go(Point),
+    Move(Point),
     End,
     Cancel,
 }

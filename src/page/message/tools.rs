@@ -13,32 +13,33 @@ use raftglass_view::kit::presenter_keys::Press;
 use std::rc::Rc;
 use web_sys::Element;
 
-/// The embed dialog's options have changed to these.
+/// The new options of the embed dialog.
 #[derive(Debug)]
 pub struct EmbedMsg(pub Rc<Embedding>);
 
-/// A file may not have been saved.
+/// A file whose download may have been blocked, for the fallback dialog.
 #[derive(Debug)]
 pub struct FileMsg(pub Rc<File>);
 
+/// A message for the list of first things to try, which follows the introduction.
 #[derive(Clone, Copy, Debug)]
 pub enum FirstThingsMsg {
     Try(FirstThing),
     /// Hides the list, also for later visits.
     Dismiss,
-    /// Shows what is left to try, when the introduction ends.
+    /// Shows the remaining suggestions, when the introduction ends.
     Show,
 }
 
-/// Messages for the connection to the host page, which has this one in a frame.
+/// A message for the connection to the host page, which embeds this page in an iframe.
 #[derive(Clone, Copy, Debug)]
 pub enum HostMsg {
-    /// The host page has called.
+    /// The host page has made a call.
     Called,
-    /// The browser is idle: a long call can continue.
-    Work,
-    /// A timer: checks whether the host's script lines run in a visible frame.
-    Look,
+    /// The browser is idle, so a long-running call can continue.
+    ContinueCall,
+    /// A timer has fired. Checks whether the iframe is visible while the host page's script lines run.
+    CheckVisibility,
 }
 
 #[derive(Clone, Debug)]
@@ -48,12 +49,12 @@ pub enum MenuMsg {
     Close,
 }
 
-/// What a context menu is for, and where that is in the viewport.
+/// The subject of a context menu, and its position in the viewport.
 #[derive(Clone, Debug)]
 pub struct MenuAnchor {
     pub subject: Selection,
     pub area: Area,
-    /// Gets the focus back when the menu closes.
+    /// The element that gets the focus back when the menu closes.
     pub opener: Option<Element>,
 }
 
@@ -64,7 +65,7 @@ pub enum PaletteMsg {
 
 #[derive(Debug)]
 pub enum PictureMsg {
-    /// The picture's start and end, in milliseconds of the run.
+    /// Sets the start and end of the exported image, in milliseconds of virtual time.
     Range(u64, u64),
     Save,
 }
@@ -82,7 +83,7 @@ pub enum ShareMsg {
     Copy,
     Copied(CopyResult),
     Save,
-    /// Keeps a run from a link or file in this browser's storage.
+    /// Saves a run from a link or file in this browser's storage.
     Keep,
     /// The storage for `Keep` is ready, or has failed.
     RunSlot(TakeOnce<Result<RunSlot, StorageError>>),

@@ -12,56 +12,56 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;
 
-/// Throttles the clock and the panels while the run plays, in milliseconds: nobody reads faster.
-const PANELS_EVERY: f64 = 120.0;
+/// Minimum interval between refreshes of the clock and the panels while the run plays, in milliseconds.
+const PANEL_REFRESH_MS: f64 = 120.0;
 
-/// The longest slice of virtual time, in milliseconds. The world keeps only recent events, and a late frame at a high
-/// speed has a second of them.
-const HEAR_EVERY: f64 = 100.0;
+/// Maximum virtual time simulated in one slice, in milliseconds. The simulated cluster keeps only recent
+/// events, and a late frame at a high speed can cover a second of them.
+const MAX_SLICE_MS: f64 = 100.0;
 
 impl OpenRun {
-    /// Returns whether more than the animation has changed.
-    pub(super) fn frame(&mut self, passed: f64) -> bool {
+    /// Advances the run by one animation frame. Returns whether the page has to be rendered again.
+    pub(super) fn frame(&mut self, elapsed_ms: f64) -> bool {
         if !self.playback.playing {
             return false;
         }
-        let card = self.sentence();
-        let passed = self.paced(passed.min(Pace::MAX_FRAME_MS));
-        self.advance(passed);
+        let card = self.introduction_card();
+        let elapsed_ms = self.pace_introduction(elapsed_ms.min(Pace::MAX_FRAME_MS));
+        self.advance(elapsed_ms);
         self.check_introduction();
         self.session.flush();
-        // The buttons show it, too, when the run has stopped in this frame.
-        let changed = self.refresh(passed) || self.sentence() != card || !self.playback.playing;
+        // If the run has stopped in this frame, the playback buttons have to be rendered again.
+        let changed = self.refresh(elapsed_ms) || self.introduction_card() != card || !self.playback.playing;
         if !changed {
             self.paint();
         }
         changed
     }
 
-    /// Advances by `passed` milliseconds of real time.
-    pub(super) fn advance(&mut self, passed: f64) {
-        let fast = f64::from(self.playback.speed.millionths()) / 1e6;
-        let slices = (passed * fast / HEAR_EVERY).ceil().max(1.0);
+    /// Advances the simulation by `elapsed_ms` milliseconds of real time.
+    pub(super) fn advance(&mut self, elapsed_ms: f64) {
+        let speed = f64::from(self.playback.speed.millionths()) / 1e6;
+        let slices = (elapsed_ms * speed / MAX_SLICE_MS).ceil().max(1.0);
         for _ in 0..slices as u32 {
-            self.with(|context, notify| tools::advance(context, passed / slices, notify));
-            // Something may have stopped the run.
+            self.with_context(|context, notify| tools::advance(context, elapsed_ms / slices, notify));
+            // A violation or a script may have paused the run.
             if !self.playback.playing {
                 break;
             }
         }
     }
 
-    /// Refreshes the view models; `true` if one has changed.
-    pub(super) fn refresh(&mut self, passed: f64) -> bool {
+    /// Refreshes the view models. Returns `true` if one has changed.
+    pub(super) fn refresh(&mut self, elapsed_ms: f64) -> bool {
         let world = self.session.world();
-        self.narrator.listen(passed, self.playback.playing, world.notable());
+        self.narrator.listen(elapsed_ms, self.playback.playing, world.notable());
         let mut changed = self.snapshot.refresh(world, self.narrator.current());
-        self.panels_age += passed;
-        if !self.playback.playing || self.panels_age >= PANELS_EVERY {
-            self.panels_age = 0.0;
-            self.snapshot.answer = self.last_command.answer(world);
-            self.check_keeping();
-            self.with(|context, notify| {
+        self.panels_age_ms += elapsed_ms;
+        if !self.playback.playing || self.panels_age_ms >= PANEL_REFRESH_MS {
+            self.panels_age_ms = 0.0;
+            self.snapshot.command_status = self.last_command.status(world);
+            self.check_save_status();
+            self.with_context(|context, notify| {
                 context.timeline.refresh(context.run);
                 notify(context, RunEvent::Changed);
                 context.timeline.schedule_work(context.run);
@@ -72,13 +72,13 @@ impl OpenRun {
     }
 
     /// Shows a notice, once, when the run is no longer saved.
-    fn check_keeping(&mut self) {
-        let keeping = self.session.persistence();
-        if self.keeping != keeping {
-            if let Some(notice) = opening::keeping_notice(&keeping) {
+    fn check_save_status(&mut self) {
+        let status = self.session.persistence();
+        if self.save_status != status {
+            if let Some(notice) = opening::unsaved_notice(&status) {
                 self.on.emit(Msg::Notice(notice));
             }
-            self.keeping = keeping;
+            self.save_status = status;
         }
     }
 
@@ -95,7 +95,7 @@ impl OpenRun {
                 ring: &self.ring,
                 scale: &self.scale,
                 selected,
-                clock: !self.playback.playing || self.panels_age == 0.0,
+                update_clock: !self.playback.playing || self.panels_age_ms == 0.0,
             });
         }
     }
@@ -109,21 +109,22 @@ impl OpenRun {
             self.painter = Painter::new(&window, &root, self.world().members().iter());
         }
         if let Some(stage) = self.stage.cast::<Element>() {
-            let tell = self.on.reform(|(width, height)| Msg::StageSize(width, height));
-            self.size_observer = SizeObserver::new(&stage, tell);
+            let on_resize = self.on.reform(|(width, height)| Msg::StageSize(width, height));
+            self.size_observer = SizeObserver::new(&stage, on_resize);
         }
     }
 
+    /// Applies the layout's dock sizes, and updates the resize handles if the docks have changed.
     pub(super) fn size_docks(&mut self, root: &NodeRef) {
         let Some(page) = root.cast::<Element>() else { return };
-        self.sizes.apply(&page, &self.layout);
+        self.dock_sizes.apply(&page, &self.layout);
         if std::mem::take(&mut self.docks_changed) {
-            resize_handle::measure(&page);
+            resize_handle::update_aria_values(&page);
         }
     }
 
-    /// Lays out the ring; `true` if it has changed.
-    pub(super) fn arrange(&mut self, width: f64, height: f64) -> bool {
+    /// Lays out the ring for a stage of this size. Returns `true` if the ring has changed.
+    pub(super) fn layout_ring(&mut self, width: f64, height: f64) -> bool {
         self.docks_changed = true;
         let ring = Ring::new(self.world().members().len(), width, height);
         let changed = *self.ring != ring;

@@ -17,70 +17,72 @@ use std::mem;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
+/// The state of the introduction that a first visit shows.
 pub struct Introduction {
     minute: FirstMinute,
-    /// The earlier moments with their times, for *Back*.
-    before: Vec<(Moment, Micros)>,
-    /// The time of the current moment.
-    since: Micros,
+    /// The earlier steps with their virtual times, for *Back*.
+    history: Vec<(Moment, Micros)>,
+    /// The virtual time at which the current step began.
+    step_start: Micros,
     /// The reader's answer: whether the command is lost when the leader crashes.
     guess: Option<bool>,
-    /// `prefers-reduced-motion`: nothing moves while a card is read.
-    calm: bool,
-    /// The layout to restore at its end.
+    /// Whether `prefers-reduced-motion` is set, so that nothing moves while a card is read.
+    reduced_motion: bool,
+    /// The layout to restore when the introduction ends.
     layout: Layout,
 }
 
-/// How long time passes at most until the next moment, in milliseconds of virtual time.
-const LONGEST_WAIT: u32 = 3_000;
+/// Maximum virtual time to fast-forward in search of the next step, in milliseconds.
+const MAX_FAST_FORWARD_MS: u32 = 3_000;
 
-/// The message that restarts the introduction in a new run.
-pub fn again() -> Msg {
-    let setup = opening::usual(opening::another_seed());
-    let options = OrderOptions { introduces: true, ..OrderOptions::default() };
+/// Returns the message that restarts the introduction in a new run.
+pub fn restart_msg() -> Msg {
+    let setup = opening::default_setup(opening::random_seed());
+    let options = OrderOptions { starts_introduction: true, ..OrderOptions::default() };
     Order { source: RunSource::New(Rc::new(setup)), options }.into()
 }
 
 impl OpenRun {
-    pub fn introduce(&mut self) {
-        opening::skip_the_wait(&mut self.session, LEAD);
+    pub fn start_introduction(&mut self) {
+        opening::skip_idle_time(&mut self.session, LEAD);
         self.playback.playing = true;
-        let calm =
-            web_sys::window().and_then(|it| it.match_media("(prefers-reduced-motion: reduce)").ok()?);
+        let reduced_motion = web_sys::window()
+            .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
         self.introduction = Some(Introduction {
             minute: FirstMinute::default(),
-            before: Vec::new(),
-            since: self.session.now(),
+            history: Vec::new(),
+            step_start: self.session.now(),
             guess: None,
-            calm: calm.is_some_and(|query| query.matches()),
+            reduced_motion: reduced_motion.is_some_and(|query| query.matches()),
             layout: mem::take(&mut self.layout),
         });
     }
 
-    /// The user's layout, also while the introduction hides it.
-    pub fn usual_layout(&self) -> Layout {
+    /// Returns the user's layout, even while the introduction replaces it.
+    pub fn user_layout(&self) -> Layout {
         self.introduction.as_ref().map_or(self.layout, |introduction| introduction.layout)
     }
 
-    pub fn introduces(&self) -> bool {
+    pub fn is_introducing(&self) -> bool {
         self.introduction.is_some()
     }
 
-    /// The page's CSS class.
+    /// Returns the page's CSS class during and after the introduction.
     pub fn introduction_class(&self) -> Option<&'static str> {
-        if self.introduces() { Some("introducing") } else { self.introduced.then_some("introduced") }
+        if self.is_introducing() { Some("introducing") } else { self.introduced.then_some("introduced") }
     }
 
-    /// What a message means during the introduction.
-    pub fn in_introduction(&mut self, msg: Msg) -> Msg {
-        if !self.introduces() {
+    /// Maps shortcuts and selections to their meaning during the introduction. Other shortcuts end the
+    /// introduction.
+    pub fn map_introduction_msg(&mut self, msg: Msg) -> Msg {
+        if !self.is_introducing() {
             return msg;
         }
         match msg {
             Msg::Key(Command::Continue | Command::PlayPause | Command::Step) => Msg::IntroductionNext,
             Msg::Key(Command::Back) => Msg::IntroductionBack,
             Msg::Key(Command::Deselect) => Msg::EndIntroduction,
-            // Nothing can be looked into yet; the click goes on.
+            // The inspector is hidden during the introduction, so a click only advances it.
             Msg::Select(_) => Msg::Select(Selection::Nothing),
             Msg::Key(_) => {
                 self.end_introduction();
@@ -94,44 +96,49 @@ impl OpenRun {
         if let Some(introduction) = self.introduction.take() {
             (self.layout, self.introduced) = (introduction.layout, true);
             if self.session.is_past() {
-                self.with(|context, _| context.timeline.return_to_now(context.run));
+                self.with_context(|context, _| context.timeline.return_to_now(context.run));
             }
             self.playback.playing = true;
             self.on.emit(FirstThingsMsg::Show.into());
         }
     }
 
-    /// *Next*: shows the next moment, and fast-forwards to it if needed.
-    pub(super) fn go_on(&mut self) {
+    /// Handles *Next*: shows the next step. If the run has not reached it, a repeated press fast-forwards to
+    /// it.
+    pub(super) fn introduction_next(&mut self) {
         let Some(Introduction { minute, .. }) = &mut self.introduction else { return };
         self.playback.playing = true;
         if minute.is_unseen() {
             return;
         }
-        let known = !minute.hurry();
-        if !self.next_moment(false) && known {
-            self.hurry();
+        let is_repeated = !minute.hurry();
+        if !self.next_introduction_step(false) && is_repeated {
+            self.skip_to_next_step();
         }
     }
 
-    pub(super) fn guess(&mut self, lost: bool) {
-        if let Some(introduction) = self.introduction.as_mut().filter(|it| !it.minute.is_unseen()) {
+    /// Records the reader's answer to the introduction's question, and continues.
+    pub(super) fn answer_introduction(&mut self, lost: bool) {
+        if let Some(introduction) =
+            self.introduction.as_mut().filter(|introduction| !introduction.minute.is_unseen())
+        {
             introduction.guess = Some(lost);
-            self.go_on();
+            self.introduction_next();
         }
     }
 
-    /// Shows the next moment, or does the action that leads to it; `false` if time has to pass first.
-    fn next_moment(&mut self, by_itself: bool) -> bool {
+    /// Shows the next step, or applies the action that leads to it. Returns `false` if time has to pass
+    /// first.
+    fn next_introduction_step(&mut self, automatic: bool) -> bool {
         let (world, past) = (self.session.world(), self.session.is_past());
         let Some(introduction) = &mut self.introduction else { return false };
         let from = introduction.minute.moment();
-        if introduction.minute.advance(by_itself) {
-            introduction.before.push((from, introduction.since));
-            introduction.since = world.now();
+        if introduction.minute.advance(automatic) {
+            introduction.history.push((from, introduction.step_start));
+            introduction.step_start = world.now();
             return true;
         }
-        // In the past it is done as it was.
+        // In the past, the recorded action is replayed instead.
         match introduction.minute.action(world).filter(|_| !past) {
             Some(Action::Propose { command, .. }) => self.propose(&command),
             Some(action) => self.act(action),
@@ -141,60 +148,70 @@ impl OpenRun {
         true
     }
 
-    fn hurry(&mut self) {
+    /// Fast-forwards until the next step is reached, by at most `MAX_FAST_FORWARD_MS`.
+    fn skip_to_next_step(&mut self) {
         let millisecond = 1e6 / f64::from(self.playback.speed.millionths());
-        for _ in 0..LONGEST_WAIT {
+        for _ in 0..MAX_FAST_FORWARD_MS {
             self.advance(millisecond);
             self.check_introduction();
-            if self.next_moment(false) {
+            if self.next_introduction_step(false) {
                 return;
             }
         }
     }
 
-    pub(super) fn go_back(&mut self) {
+    pub(super) fn introduction_back(&mut self) {
         let Some(introduction) = &mut self.introduction else { return };
-        let Some((moment, at)) = introduction.before.pop() else { return };
-        (introduction.minute, introduction.since) = (FirstMinute::at(moment, false), at);
-        self.with(|context, _| context.timeline.visit(context.run, at));
+        let Some((moment, at)) = introduction.history.pop() else { return };
+        (introduction.minute, introduction.step_start) = (FirstMinute::at(moment, false), at);
+        self.with_context(|context, _| context.timeline.seek_to_time(context.run, at));
         self.playback.playing = true;
     }
 
-    /// Checks whether the next moment has come.
+    /// Checks whether the run has reached the introduction's next step.
     pub(super) fn check_introduction(&mut self) {
         if let Some(introduction) = &mut self.introduction {
             introduction.minute.refresh(self.session.world());
         }
     }
 
-    /// How much of a frame's time passes for the run.
-    pub(super) fn paced(&mut self, passed: f64) -> f64 {
-        let Some(Introduction { minute, calm, .. }) = &mut self.introduction else { return passed };
-        let speed = match minute.pass(passed, self.session.world(), *calm) {
-            Pace::GoOn if self.next_moment(true) => 0,
+    /// Scales a frame's elapsed time to the introduction's pace, and advances to the next step when that is
+    /// due.
+    pub(super) fn pace_introduction(&mut self, elapsed_ms: f64) -> f64 {
+        let Some(Introduction { minute, reduced_motion, .. }) = &mut self.introduction else {
+            return elapsed_ms;
+        };
+        let speed = match minute.pass(elapsed_ms, self.session.world(), *reduced_motion) {
+            Pace::GoOn if self.next_introduction_step(true) => 0,
             Pace::GoOn => FOLLOWED_BY_EYE,
             Pace::Pass(speed) => speed,
         };
-        passed * f64::from(speed) / f64::from(self.playback.speed.millionths())
+        elapsed_ms * f64::from(speed) / f64::from(self.playback.speed.millionths())
     }
 
-    /// The entry whose copies are shown: that of the command.
+    /// Returns the log entry of the introduction's command, whose replicas are highlighted.
     pub(super) fn introduced_entry(&self) -> Option<(ServerId, Index)> {
-        let request = self.world().requests().last().filter(|_| self.introduces())?;
+        let request = self.world().requests().last().filter(|_| self.is_introducing())?;
         Some((request.server, request.entry.index))
     }
 
-    pub(super) fn sentence(&self) -> Option<IntroductionCard> {
-        let Introduction { minute, before, guess, .. } = self.introduction.as_ref()?;
+    pub(super) fn introduction_card(&self) -> Option<IntroductionCard> {
+        let Introduction { minute, history, guess, .. } = self.introduction.as_ref()?;
         let on = self.on.clone();
-        Some(IntroductionCard { moment: minute.moment(), goes_back: !before.is_empty(), guess: *guess, on })
+        Some(IntroductionCard {
+            moment: minute.moment(),
+            can_go_back: !history.is_empty(),
+            guess: *guess,
+            on,
+        })
     }
 
-    /// The client whose command the introduction follows.
-    pub(super) fn client(&self) -> Html {
+    /// Renders the client whose command the introduction follows.
+    pub(super) fn view_client(&self) -> Html {
         let Some(_) = self.introduction else { return Html::default() };
         let request = self.world().requests().last();
-        let answered = request.is_some_and(|it| matches!(it.outcome, RequestOutcome::Answered { .. }));
+        let answered =
+            request.is_some_and(|request| matches!(request.outcome, RequestOutcome::Answered { .. }));
         html! {
             <p class="client">
                 <b>{ text::CLIENT }</b>
@@ -205,20 +222,21 @@ impl OpenRun {
     }
 }
 
+/// The card with the introduction's current step and its buttons.
 #[derive(PartialEq)]
 pub struct IntroductionCard {
     moment: Moment,
-    goes_back: bool,
+    can_go_back: bool,
     guess: Option<bool>,
     on: Callback<Msg>,
 }
 
 impl Part for IntroductionCard {
     fn view(&self) -> Html {
-        let IntroductionCard { moment, goes_back, guess, on } = self;
+        let IntroductionCard { moment, can_go_back, guess, on } = self;
         let verdict = guess.filter(|_| matches!(moment, Moment::Kept(_)));
-        let button = |word: raftglass_text::Label, msg: Msg| {
-            html! { <button type="button" class="main" onclick={on_click(on, msg)}>{ word }</button> }
+        let button = |label: raftglass_text::Label, msg: Msg| {
+            html! { <button type="button" class="main" onclick={on_click(on, msg)}>{ label }</button> }
         };
         html! {
             <section class="introduction" aria-label={text::INTRODUCTION}>
@@ -230,7 +248,7 @@ impl Part for IntroductionCard {
                     { moment.says() }
                 </p>
                 <footer>
-                    <button type="button" disabled={!goes_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>
+                    <button type="button" disabled={!can_go_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>
                     if matches!(moment, Moment::Committed(..)) {
                         { button(text::LOST, Msg::IntroductionAnswer(true)) }
                         { button(text::NOT_LOST, Msg::IntroductionAnswer(false)) }

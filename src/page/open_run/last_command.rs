@@ -6,40 +6,43 @@ use raftglass_run::Refused;
 use raftglass_sim::{RequestId, World};
 use raftglass_text::{self as text, CommandState};
 
+/// The last command entered in the command line, and its result.
 pub enum LastCommand {
     Nothing,
-    /// Its sentence is made when it is shown: the language may have changed by then.
-    Not(CommandError),
+    /// The command was not proposed. The error is formatted when it is shown, since the language may change.
+    Failed(CommandError),
     Request(RequestId),
 }
 
 pub enum CommandError {
-    NoCommand(ParseError),
+    Parse(ParseError),
     NoLeader(String),
     Refused(String, Refused),
 }
 
 impl LastCommand {
-    pub fn answer(&self, world: &World) -> Option<CommandStatus> {
-        let (standing, sentence) = match self {
+    /// Returns the status line for the command, or `None` if there is nothing to show.
+    pub fn status(&self, world: &World) -> Option<CommandStatus> {
+        let (state, message) = match self {
             LastCommand::Nothing => return None,
-            LastCommand::Not(CommandError::NoLeader(command)) => text::no_leader(command),
-            LastCommand::Not(CommandError::NoCommand(error)) => text::no_command(error),
-            LastCommand::Not(CommandError::Refused(command, Refused::Action(error))) => {
+            LastCommand::Failed(CommandError::NoLeader(command)) => text::no_leader(command),
+            LastCommand::Failed(CommandError::Parse(error)) => text::no_command(error),
+            LastCommand::Failed(CommandError::Refused(command, Refused::Action(error))) => {
                 text::not_taken(command, error)
             }
-            LastCommand::Not(CommandError::Refused(_, refused)) => {
-                (CommandState::Failed, self::refused(refused))
+            LastCommand::Failed(CommandError::Refused(_, refused)) => {
+                (CommandState::Failed, self::refusal_message(refused))
             }
             LastCommand::Request(id) => {
                 text::request(world.requests().iter().rev().find(|request| request.id == *id)?)
             }
         };
-        Some(CommandStatus { standing, sentence: sentence.into() })
+        Some(CommandStatus { state, message: message.into() })
     }
 }
 
-pub fn refused(refused: &Refused) -> String {
+/// Returns the user-facing message for a rejected action.
+pub fn refusal_message(refused: &Refused) -> String {
     match refused {
         Refused::Action(error) => text::refused(error),
         Refused::StorageFull => text::STILL_FULL.to_string(),

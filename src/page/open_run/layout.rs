@@ -26,39 +26,39 @@ use yew::{AttrValue, Html, html};
 
 impl OpenRun {
     pub fn view(&self, notices: Html, dark: bool, options: &Options, loading: Loading) -> Html {
-        let (shown, selected) = (&self.snapshot, self.selection.server());
+        let (snapshot, selected) = (&self.snapshot, self.selection.server());
         let on = || self.on.clone();
         let introduction = self.introduction.as_ref();
-        // Nothing but the ring and a sentence, as long as it lasts.
+        // During the introduction, only the ring and one sentence are shown.
         let tools = self.tools.as_ref().filter(|_| introduction.is_none());
         let setup = self.world().setup();
         let header = Header {
-            leadership: Leadership::of(&shown.servers),
+            leadership: Leadership::of(&snapshot.servers),
             modified: setup.rules.modified().then(|| not_raft(setup).into()),
-            keeping: opening::keeping_words(&self.keeping),
+            save_status: opening::save_status_label(&self.save_status),
             dark,
             introduction: introduction.map(|_| self.playback.playing),
             embedded: options.embed,
-            whole: (options.embed && !options.hide.has(embed::Part::Links))
-                .then(|| self.full_page_address(options)),
+            full_page_url: (options.embed && !options.hide.has(embed::Part::Links))
+                .then(|| self.full_page_url(options)),
             on: on(),
         };
         let stage = Stage {
-            place: self.stage.clone(),
+            node_ref: self.stage.clone(),
             ring: self.ring.clone(),
-            servers: shown.servers.clone(),
+            servers: snapshot.servers.clone(),
             selected,
             quorum: self.quorum(),
             overlay: tools.map(|tools| tools.overlay(&self.ring, self.selection, &self.on)),
-            corner: self.client(),
+            corner: self.view_client(),
             names: Names::default(),
             on: on(),
         };
         let command_line = CommandLine {
-            servers: self.servers(),
+            servers: self.server_count(),
             target: self.target,
-            answer: shown.answer.clone(),
-            field: self.field.clone(),
+            status: snapshot.command_status.clone(),
+            field: self.command_field.clone(),
             on: on(),
         };
         let shows = |part| !options.hide.has(part);
@@ -70,7 +70,7 @@ impl OpenRun {
                 <div class="notices">
                     { self.slot(Slot::Banner(&self.timeline, &self.safety)) }
                     { notices }
-                    // In an element that stays: what is put before it is inserted before that.
+                    // Wrap this in a permanent element, so that new notices are inserted before it.
                     <div>{ self.welcome(options) }</div>
                 </div>
                 if shows(embed::Part::Narration) {
@@ -101,25 +101,25 @@ impl OpenRun {
                         }
                     </section>
                 }
-                { tools.map(|tools| tools.view(Slot::Layer, &self.on)).unwrap_or_default() }
+                { tools.map(|tools| tools.view(Slot::TopLayer, &self.on)).unwrap_or_default() }
             </>
         }
     }
 
-    /// The introduction's card, and after it the first things to try.
+    /// Renders the introduction's card or, after the introduction, the first things to try.
     fn welcome(&self, options: &Options) -> Html {
-        // The inspector and Figure 2 need the room.
-        let nothing =
+        // The inspector and Figure 2 need the space.
+        let has_space =
             self.selection == Selection::Nothing && !self.layout.in_sight(Panel::Rules) && !options.embed;
-        match self.sentence() {
-            Some(sentence) => part(sentence),
-            None if nothing => self.slot(Slot::Invitation),
+        match self.introduction_card() {
+            Some(card) => part(card),
+            None if has_space => self.slot(Slot::Onboarding),
             None => Html::default(),
         }
     }
 
     fn narration(&self) -> Html {
-        // Reasons are drawn by the tools.
+        // The reasons for decisions are rendered by the tools.
         let event = self.narrator.current().filter(|_| self.tools.is_some());
         let decided = |event: &Happening| {
             matches!(event.what, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
@@ -127,8 +127,8 @@ impl OpenRun {
         let reason = self.reason();
         let narration = Narration {
             text: self.snapshot.narration.clone(),
-            begun: self.snapshot.term > Term::ZERO,
-            reason: event.is_some_and(decided).then_some(reason.is_some()),
+            had_election: self.snapshot.term > Term::ZERO,
+            reason_expanded: event.is_some_and(decided).then_some(reason.is_some()),
             on: self.on.clone(),
         };
         html! {
@@ -141,18 +141,18 @@ impl OpenRun {
         }
     }
 
-    /// The address of *Open full page*: this cluster outside of its frame.
-    fn full_page_address(&self, options: &Options) -> AttrValue {
+    /// Returns the URL for *Open full page*, which shows this cluster outside of its iframe.
+    fn full_page_url(&self, options: &Options) -> AttrValue {
         let Options { script, seed, language, theme, .. } = options.clone();
         let cluster = Some(self.world().setup()).filter(|_| script.is_none());
         let (servers, seed) = (cluster.map(|setup| setup.servers), cluster.map(|setup| setup.seed).or(seed));
         format!("?{}", Options { servers, seed, script, language, theme, ..Options::default() }).into()
     }
 
-    /// A dock, unless it is empty.
+    /// Renders a dock, unless it is empty.
     fn dock(&self, dock: Dock, loading: Loading) -> Html {
         let Some(front) = self.layout.front(dock) else { return Html::default() };
-        let tabs = if self.introduces() {
+        let tabs = if self.is_introducing() {
             html! { <h2 class="dock-title">{ front.title() }</h2> }
         } else {
             part(Tabs { layout: self.layout, dock, on: self.on.clone() })
@@ -168,7 +168,7 @@ impl OpenRun {
         }
     }
 
-    /// The panel in front. Each is scrolled by itself.
+    /// Renders a dock's front panel. Each panel has its own scroll position.
     fn panel(&self, panel: Panel, loading: Loading) -> Html {
         match panel {
             Panel::Logs => self.logs(),
@@ -177,7 +177,7 @@ impl OpenRun {
         }
     }
 
-    /// The replicas of the hovered entry, or else of the selected one.
+    /// Returns the replicas of the hovered log entry, or else of the selected one.
     fn quorum(&self) -> Option<Rc<Quorum>> {
         let chosen = match self.selection {
             Selection::Entry(server, index) => Some((server, index)),
@@ -188,12 +188,12 @@ impl OpenRun {
     }
 
     fn logs(&self) -> Html {
-        let shown = &self.snapshot;
+        let snapshot = &self.snapshot;
         let below = self.layout.place(Panel::Logs) == Some(Dock::Bottom);
         let room = self.layout.size(Dock::Bottom).filter(|_| below);
         html! {
-            <Logs key={Panel::Logs as u64} logs={shown.logs.clone()} states={shown.states.clone()}
-                servers={shown.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
+            <Logs key={Panel::Logs as u64} logs={snapshot.logs.clone()} states={snapshot.states.clone()}
+                servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
                 {room} language={text::language()} on={self.on.clone()} />
         }
     }

@@ -1,4 +1,4 @@
-//! The states of all panels.
+//! [`Panels`], the collection that holds the state of every panel.
 
 use super::panel::PanelState;
 use raftglass_embed::Panel;
@@ -16,7 +16,8 @@ macro_rules! panels {
                 Panels { $($field: PanelState::new(world),)+ }
             }
 
-            /// Returns `None` for the logs, which the run draws itself, before the other panels are loaded.
+            /// Returns the state of `panel`, or `None` for the logs, which the open run renders itself before
+            /// the other panels are loaded.
             pub fn get(&self, panel: Panel) -> Option<&dyn PanelState> {
                 match panel {
                     $(Panel::$panel => Some(&self.$field),)+
@@ -24,6 +25,7 @@ macro_rules! panels {
                 }
             }
 
+            /// Calls `act` for each panel except the logs.
             pub fn each(&mut self, mut act: impl FnMut(Panel, &mut dyn PanelState)) {
                 $(act(Panel::$panel, &mut self.$field);)+
             }

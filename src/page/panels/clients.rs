@@ -1,6 +1,6 @@
 //! The clients panel: the key-value stores side by side, clients' commands, and requests.
 
-mod paths;
+mod command_row;
 
 use crate::page::message::Msg;
 use crate::page::panels::panel::{PanelContext, PanelState};
@@ -23,26 +23,26 @@ impl PanelState for ClientsPanel {
         ClientsPanel::default()
     }
 
-    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
-        if in_sight {
+    fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
+        if visible {
             self.clients = Rc::new(Clients::of(context.run.session.world()));
         }
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        part(View { clients: self.clients.clone(), on: on.clone() })
+        part(ClientsView { clients: self.clients.clone(), on: on.clone() })
     }
 }
 
 #[derive(PartialEq)]
-struct View {
+struct ClientsView {
     clients: Rc<Clients>,
     on: Callback<Msg>,
 }
 
-impl Part for View {
+impl Part for ClientsView {
     fn view(&self) -> Html {
-        let View { clients, on } = self;
+        let ClientsView { clients, on } = self;
         let row = |request: &Rc<ClientRequest>| {
             keyed_part(request.number, RequestRow { request: request.clone(), on: on.clone() })
         };
@@ -70,6 +70,7 @@ impl Part for View {
     }
 }
 
+/// Renders the key-value stores of all servers side by side, one row per key.
 fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
     if clients.pairs.is_empty() {
         return html! { <p class="hint">{ text::NO_PAIRS }</p> };
@@ -79,16 +80,16 @@ fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
         let applied = column.applied.map_or_else(|| words::STOPPED.to_string(), |index| index.to_string());
         html! { <td>{ applied }</td> }
     };
-    let differs = if clients.all_applied_equally() { text::DIFFERS_FOR_GOOD } else { text::DIFFERS };
+    let differs_label = if clients.all_applied_equally() { text::DIFFERS_FOR_GOOD } else { text::DIFFERS };
     html! {
         <div class="services" tabindex="0" role="group" aria-label={text::STATE_MACHINES}>
             <table>
                 <thead><tr><th scope="col">{ text::KEY }</th>{ for clients.columns.iter().map(name) }</tr></thead>
-                <tbody>{ for clients.pairs.iter().map(|pair| key_row(pair, differs)) }</tbody>
+                <tbody>{ for clients.pairs.iter().map(|pair| key_row(pair, differs_label)) }</tbody>
                 <tfoot><tr><th scope="row">{ text::APPLIED }</th>{ for clients.columns.iter().map(applied) }</tr></tfoot>
             </table>
             if clients.pairs.iter().any(|pair| pair.differs) {
-                <p class="hint">{ differs }</p>
+                <p class="hint">{ differs_label }</p>
             }
             if clients.more_pairs > 0 {
                 <p class="hint">{ words::more_pairs(clients.more_pairs) }</p>
@@ -97,15 +98,15 @@ fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn key_row(pair: &KeyRow, differs: Label) -> Html {
+fn key_row(pair: &KeyRow, differs_label: Label) -> Html {
     // A long value is truncated here; its server's inspector shows all of it.
     let value = |value: &Option<String>| html! { <td title={value.clone()}>{ value.clone().unwrap_or_else(|| "—".to_string()) }</td> };
     html! {
-        <tr class={classes!(pair.differs.then_some("differs"))} title={pair.differs.then(|| differs.say())}>
+        <tr class={classes!(pair.differs.then_some("differs"))} title={pair.differs.then(|| differs_label.say())}>
             <th scope="row">
                 { &pair.key }
                 if pair.differs {
-                    <span class="unseen">{" "}{ differs }</span>
+                    <span class="unseen">{" "}{ differs_label }</span>
                 }
             </th>
             { for pair.values.iter().map(value) }
@@ -123,15 +124,16 @@ impl Part for RequestRow {
     fn view(&self) -> Html {
         let RequestRow { request, on } = self;
         html! {
-            <li class={paths::state_class(request.state)}>
+            <li class={command_row::state_class(request.state)}>
                 <time>{ words::seconds(request.at) }</time>
                 <span>{ &request.sentence }</span>
-                { paths::entry_badge(request.entry, on) }
+                { command_row::entry_badge(request.entry, on) }
             </li>
         }
     }
 }
 
+/// Renders the clients' commands, their messages in flight, and each server's duplicate table.
 fn commands_section(clients: &Clients, on: &Callback<Msg>) -> Html {
     let line = |line: &String| html! { <li>{ line }</li> };
     let table = |(server, rows): &(ServerId, Vec<(raftglass_node::kv::RequestTag, String)>)| {
@@ -142,7 +144,7 @@ fn commands_section(clients: &Clients, on: &Callback<Msg>) -> Html {
         <section class="panel">
             <h2>{ text::CALLERS }</h2>
             <p class="hint">{ text::SIGNS }</p>
-            <ol class="commands">{ for clients.paths.iter().map(|path| paths::row(path, on)) }</ol>
+            <ol class="commands">{ for clients.paths.iter().map(|path| command_row::row(path, on)) }</ol>
             if !clients.messages.is_empty() {
                 <h3>{ text::ON_THE_WAY }</h3>
                 <ul class="lines">{ for clients.messages.iter().map(line) }</ul>

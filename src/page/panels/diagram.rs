@@ -1,7 +1,7 @@
-//! The panel of the space-time diagram: its state, and how it reacts to messages.
+//! The space-time diagram panel: its state and message handling.
 //!
-//! While it is visible it reads new events in each frame. The SVG is one string, rebuilt about ten times a second at
-//! most and whenever the viewport jumps. In between it is only translated.
+//! While visible, the panel reads new events in each frame. The SVG is one string, rebuilt at most about ten
+//! times a second and whenever the viewport jumps. In between it is only translated.
 
 mod canvas;
 mod controls;
@@ -10,10 +10,10 @@ mod navigation;
 mod painting;
 mod tooltip;
 
-use crate::page::context::RunState;
 use crate::page::message::Msg;
 use crate::page::message::panels::DiagramMsg;
 use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
 use crate::page::widgets::part::part;
 use canvas::Canvas;
@@ -36,15 +36,15 @@ pub struct DiagramPanel {
     painter: Painter,
     pointer: Option<(f64, f64)>,
     /// The item that was clicked, or reached with the arrow keys.
-    chosen: Option<Key>,
+    selected_item: Option<Key>,
     focused: bool,
     tooltip: Option<Tooltip>,
     screen_reader_lines: Rc<[AttrValue]>,
     labels: Rc<[LaneLabel]>,
-    /// The branch and the last happening of the overview: when they change, it is redrawn.
+    /// Branch and last happening number that the overview was drawn for. A change triggers a redraw.
     overview_version: Option<(BranchId, u64)>,
-    /// The moment that the viewport followed last.
-    followed: Option<Micros>,
+    /// Virtual time that the viewport last followed.
+    followed_time: Option<Micros>,
 }
 
 impl DiagramPanel {
@@ -52,19 +52,19 @@ impl DiagramPanel {
         let PanelContext { run, timeline, .. } = context;
         let now = run.session.now();
         match *msg {
-            DiagramMsg::Size(width, height) => {
+            DiagramMsg::Resize(width, height) => {
                 self.size = (width, height);
                 if width > 0.0 && self.view.is_none() {
                     self.view = Some(Viewport::new(now, width));
                 }
             }
-            DiagramMsg::Point(point) => self.point(run, timeline, point),
-            DiagramMsg::Press(x, y) => self.click(run, timeline, (x, y)),
-            DiagramMsg::Walk { onward } => self.choose_next(run, timeline, onward),
-            DiagramMsg::Enter => self.go_to_chosen(run, timeline),
-            DiagramMsg::Leave => (self.pointer, self.chosen) = (None, None),
+            DiagramMsg::Hover(point) => self.point(run, timeline, point),
+            DiagramMsg::Click(x, y) => self.click(run, timeline, (x, y)),
+            DiagramMsg::MoveSelection { forward } => self.select_adjacent(run, timeline, forward),
+            DiagramMsg::GoToSelection => self.seek_to_selected(run, timeline),
+            DiagramMsg::ClearSelection => (self.pointer, self.selected_item) = (None, None),
             DiagramMsg::Focus(true) => self.focused = true,
-            DiagramMsg::Focus(false) => (self.focused, self.chosen) = (false, None),
+            DiagramMsg::Focus(false) => (self.focused, self.selected_item) = (false, None),
             DiagramMsg::SaveSvg => self.save_svg(run, timeline),
             DiagramMsg::SavePng => self.save_png(run, timeline),
             _ => {
@@ -74,7 +74,8 @@ impl DiagramPanel {
         }
     }
 
-    /// The pointer has moved or left. Repaints only the highlight and the tooltip.
+    /// Updates the pointer position (`None` if the pointer has left). Repaints only the highlight and the
+    /// tooltip.
     pub fn point(&mut self, run: &RunState, timeline: &Timeline, point: Option<(f64, f64)>) {
         self.pointer = point;
         self.tooltip = self.find_tooltip(run, timeline);
@@ -82,12 +83,13 @@ impl DiagramPanel {
         painter.paint_tooltip(run, &scene);
     }
 
-    /// Follows the current time, adds new events to the chart, and has the timeline replay those that are missing.
+    /// Scrolls with the current time, adds new events to the chart, and asks the timeline to replay missing
+    /// ones.
     fn catch_up(&mut self, run: &RunState, timeline: &mut Timeline) {
         let Some(view) = &mut self.view else { return };
         let now = run.session.now();
-        if self.followed != Some(now) {
-            self.followed = Some(now);
+        if self.followed_time != Some(now) {
+            self.followed_time = Some(now);
             view.follow(now);
         }
         if view.is_far() {
@@ -105,12 +107,13 @@ impl DiagramPanel {
             self.cache.update(journal, source, (range.from, range.to))
         });
         if let Some(number) = self.cache.missing() {
-            timeline.read(run.session, number);
+            timeline.load_journal_slice(run.session, number);
         }
     }
 
-    /// The chart or overview, and the viewport's area on it.
-    fn visible<'a>(
+    /// Returns the chart or overview and the drawing area of the viewport, or `None` until both are
+    /// available.
+    fn visible_diagram<'a>(
         &'a self,
         run: &RunState,
         timeline: &'a Timeline,
@@ -127,16 +130,18 @@ impl DiagramPanel {
     ) -> Option<(&'a mut Painter, Scene<'a>)> {
         let (view, tooltip) = (self.view.as_ref()?, self.tooltip.as_ref());
         let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
-        let loading = if view.is_far() { timeline.is_at_work() } else { self.cache.missing().is_some() };
+        let loading =
+            if view.is_far() { timeline.has_pending_work() } else { self.cache.missing().is_some() };
         Some((&mut self.painter, Scene { diagram, view, size: self.size, tooltip, loading }))
     }
 
-    fn folds(&self) -> bool {
+    /// Returns whether heartbeats are collapsed.
+    fn folds_heartbeats(&self) -> bool {
         self.view.is_some_and(|view| view.folds)
     }
 
     fn item_under(&self, point: (f64, f64)) -> Option<Key> {
-        self.painter.under(self.view.as_ref()?, self.size.0, point)
+        self.painter.item_at(self.view.as_ref()?, self.size.0, point)
     }
 }
 
@@ -145,10 +150,10 @@ impl PanelState for DiagramPanel {
         DiagramPanel::default()
     }
 
-    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
+    fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
         let PanelContext { run, timeline, .. } = context;
-        if !in_sight {
-            // A hidden panel keeps no memory.
+        if !visible {
+            // Free the chart's memory while the panel is hidden.
             self.cache = ChartCache::default();
             self.painter.reset();
             return;
@@ -156,16 +161,16 @@ impl PanelState for DiagramPanel {
         self.catch_up(run, timeline);
         self.tooltip = self.find_tooltip(run, timeline);
         self.screen_reader_lines = self.describe_latest(run, timeline).unwrap_or_default();
-        self.labels = controls::lane_labels(run, self.visible(run, timeline), self.size.1);
+        self.labels = controls::lane_labels(run, self.visible_diagram(run, timeline), self.size.1);
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
         let (refs, follows) = (&self.painter.refs, self.view.is_some_and(|view| view.follows));
         html! {
             <div class="diagram">
-                { part(Toolbar { follows, folds: self.folds(), caption: refs.caption.clone(), on: on.clone() }) }
+                { part(Toolbar { follows, folds: self.folds_heartbeats(), caption: refs.caption.clone(), on: on.clone() }) }
                 <div class="dg-frame">
-                    <div class="dg-inside" ref={refs.inside.clone()}>
+                    <div class="dg-inside" ref={refs.container.clone()}>
                         { part(LaneLabels { labels: self.labels.clone(), on: on.clone() }) }
                         { part(Canvas { refs: refs.clone(), on: on.clone() }) }
                     </div>
@@ -193,6 +198,7 @@ impl PanelState for DiagramPanel {
     }
 }
 
+/// Returns the overview if the viewport is zoomed far out, and the detailed chart otherwise.
 fn chart_or_overview<'a>(
     run: &RunState,
     timeline: &'a Timeline,
@@ -207,7 +213,7 @@ fn chart_or_overview<'a>(
     Some(DiagramView::Far(Overview { track: timeline.track()?, servers, now }))
 }
 
-/// Zooms or pans. A viewport stops following when the current time leaves it.
+/// Zooms or pans the viewport. It stops following the current time once that is out of view.
 fn move_viewport(view: &mut Viewport, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
     match msg {
         DiagramMsg::Zoom { percent, x } => {
@@ -224,17 +230,17 @@ fn move_viewport(view: &mut Viewport, msg: &DiagramMsg, now: Micros, end: Micros
             view.follows &= view.window.shows(now);
         }
         DiagramMsg::Fit => view.fit(end),
-        DiagramMsg::Beginning => {
+        DiagramMsg::GoToStart => {
             view.pan(i64::MIN / 2, end);
             view.follows = false;
         }
-        DiagramMsg::Follow if view.follows => view.follows = false,
-        DiagramMsg::Follow | DiagramMsg::Present => {
+        DiagramMsg::ToggleFollow if view.follows => view.follows = false,
+        DiagramMsg::ToggleFollow | DiagramMsg::GoToPresent => {
             view.follows = true;
             view.show(now);
             view.follow(now);
         }
-        DiagramMsg::Fold => view.folds = !view.folds,
+        DiagramMsg::ToggleHeartbeats => view.folds = !view.folds,
         _ => {}
     }
 }

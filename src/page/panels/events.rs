@@ -8,11 +8,11 @@ mod list;
 mod rows;
 
 use crate::page::browser::PageSession;
-use crate::page::context::RunState;
 use crate::page::message::panels::EventsMsg;
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::message::{Msg, Selection};
 use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::run_state::RunState;
 use crate::page::timeline::{Past, Timeline};
 use crate::page::widgets::part::part;
 use card::WhyCard;
@@ -28,7 +28,8 @@ use rows::EventRows;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// A window that is this many happenings behind restarts at the present instead of loading them.
+/// Maximum number of happenings by which a window may lag. Beyond that it restarts at the current time
+/// instead of catching up.
 const MAX_LAG: u64 = 4_000;
 
 pub struct EventsPanel {
@@ -38,20 +39,21 @@ pub struct EventsPanel {
     newest_first: bool,
     kinds_open: bool,
     why_open: bool,
-    /// The clicked row. It counts only while the run is at its event.
-    chosen: Option<Rc<EventLine>>,
-    /// The decision that was stepped to. It counts only while the run is at its event.
-    decided: Option<Rc<EventLine>>,
+    /// The clicked row. Valid only while the run is at its event.
+    selected_row: Option<Rc<EventLine>>,
+    /// The decision that the user stepped to. Valid only while the run is at its event.
+    selected_decision: Option<Rc<EventLine>>,
     /// A step to the next (`true`) or previous decision that waits for loading.
     pending_step: Option<bool>,
-    /// The end at which `list` and `decisions` have to load more.
+    /// The end at which `list` has to load more rows.
     load_list: Option<Side>,
+    /// The end at which `decisions` has to load more rows.
     load_decisions: Option<Side>,
     visible: bool,
     model: EventRows,
     servers: u8,
     card: Option<Rc<Card>>,
-    /// The selected server: `decisions` has only its decisions.
+    /// The selected server, to which `decisions` is restricted.
     decider: Option<ServerId>,
     paused: bool,
 }
@@ -68,89 +70,93 @@ impl EventsPanel {
         };
         let mut seek = None;
         match msg {
-            EventsMsg::Toggle(kind) => change_filter(&|filter| filter.kinds = filter.kinds.toggled(*kind)),
-            EventsMsg::Server(server) => change_filter(&|filter| filter.server = *server),
-            EventsMsg::Words(words) => change_filter(&|filter| filter.words.clone_from(words)),
-            EventsMsg::Clear => change_filter(&|filter| *filter = Filter::default()),
-            EventsMsg::TurnRound => self.newest_first = !self.newest_first,
-            EventsMsg::Kinds => self.kinds_open = !self.kinds_open,
-            EventsMsg::Why => self.why_open = !self.why_open,
-            EventsMsg::Edge { newer } => {
+            EventsMsg::ToggleKind(kind) => {
+                change_filter(&|filter| filter.kinds = filter.kinds.toggled(*kind))
+            }
+            EventsMsg::FilterServer(server) => change_filter(&|filter| filter.server = *server),
+            EventsMsg::FilterText(query) => change_filter(&|filter| filter.words.clone_from(query)),
+            EventsMsg::ResetFilter => change_filter(&|filter| *filter = Filter::default()),
+            EventsMsg::ReverseOrder => self.newest_first = !self.newest_first,
+            EventsMsg::ToggleKindMenu => self.kinds_open = !self.kinds_open,
+            EventsMsg::ToggleWhy => self.why_open = !self.why_open,
+            EventsMsg::ReachedEnd { newer } => {
                 self.load_list = Some(if *newer { Side::Newer } else { Side::Older })
             }
-            EventsMsg::Present => self.model.reveal += 1,
-            EventsMsg::Go(key) => seek = self.choose_row(run, *key),
-            EventsMsg::Decision { onward } => seek = self.step_decision(run, *onward, timeline),
+            EventsMsg::RevealCurrent => self.model.reveal += 1,
+            EventsMsg::SelectRow(key) => seek = self.select_row(run, *key),
+            EventsMsg::StepDecision { forward } => seek = self.step_decision(run, *forward, timeline),
         }
         if let Some(seek) = seek {
             timeline.react(run, &seek);
         }
     }
 
-    /// Handles the shortcuts for the previous and next decision; returns where to seek.
-    pub fn key(
+    /// Handles the shortcuts for the previous and next decision. Returns the seek to perform, if any.
+    pub fn handle_key(
         &mut self,
         run: &mut RunState,
         command: Command,
         timeline: &mut Timeline,
     ) -> Option<TimelineMsg> {
-        let onward = match command {
+        let forward = match command {
             Command::PreviousDecision => false,
             Command::NextDecision => true,
             _ => return None,
         };
         if !self.visible {
             self.why_open = true;
-            run.on.emit(Msg::Show(Panel::Events));
+            run.on.emit(Msg::ShowPanel(Panel::Events));
             self.refresh(run, timeline);
         }
-        self.step_decision(run, onward, timeline)
+        self.step_decision(run, forward, timeline)
     }
 
-    /// Selects a row's server or message; returns where to seek.
-    fn choose_row(&mut self, run: &mut RunState, key: u64) -> Option<TimelineMsg> {
+    /// Selects a row's server or message. Returns the seek to the row's event.
+    fn select_row(&mut self, run: &mut RunState, key: u64) -> Option<TimelineMsg> {
         let line = self.list.lines().iter().find(|line| line.key() == key)?;
         *run.selection = match &line.occurrence {
             Occurrence::Happened(HappeningKind::Sent(trip)) => Selection::Message(trip.id),
-            Occurrence::Happened(what) => about(what).0.map_or(*run.selection, Selection::Server),
+            Occurrence::Happened(kind) => about(kind).0.map_or(*run.selection, Selection::Server),
             Occurrence::Broken(violation) => Selection::Server(violation.server),
         };
-        self.chosen = Some(line.clone());
-        Some(TimelineMsg::Event(line.event))
+        self.selected_row = Some(line.clone());
+        Some(TimelineMsg::SeekEvent(line.event))
     }
 
-    /// Steps to the next or previous decision; returns where to seek. If it is not loaded, the step is repeated later.
+    /// Steps to the next or previous decision and returns the seek to it. If the decision is not loaded yet,
+    /// the step is retried later.
     fn step_decision(
         &mut self,
         run: &mut RunState,
-        onward: bool,
+        forward: bool,
         timeline: &Timeline,
     ) -> Option<TimelineMsg> {
         let journal = timeline.past(run.session).journal;
-        let here = self.shown_decision(run.session.world()).map_or(0, |line| line.number);
+        let current = self.shown_decision(run.session.world()).map_or(0, |line| line.number);
         let lines = self.decisions.lines();
-        let index = if onward {
-            Some(lines.partition_point(|line| line.number <= here))
+        let index = if forward {
+            Some(lines.partition_point(|line| line.number <= current))
         } else {
-            lines.partition_point(|line| line.number < here).checked_sub(1)
+            lines.partition_point(|line| line.number < current).checked_sub(1)
         };
         let Some(line) = index.and_then(|index| lines.get(index)).cloned() else {
-            let side = if onward { Side::Newer } else { Side::Older };
+            let side = if forward { Side::Newer } else { Side::Older };
             if self.decisions.has_more(side, journal) {
-                self.pending_step = Some(onward);
+                self.pending_step = Some(forward);
                 self.load_decisions = Some(side);
             }
             return None;
         };
-        self.chosen = Some(line.clone());
-        self.decided = Some(line.clone());
-        Some(TimelineMsg::Event(line.event))
+        self.selected_row = Some(line.clone());
+        self.selected_decision = Some(line.clone());
+        Some(TimelineMsg::SeekEvent(line.event))
     }
 
-    /// The decision on the card: the one that was stepped to, or else the latest up to now.
+    /// Returns the decision for the card: the one that the user stepped to, or else the latest up to the
+    /// current time.
     fn shown_decision(&self, world: &World) -> Option<&Rc<EventLine>> {
-        let here = |line: &&Rc<EventLine>| line.event == world.events();
-        self.decided.as_ref().filter(here).or_else(|| {
+        let is_current = |line: &&Rc<EventLine>| line.event == world.events();
+        self.selected_decision.as_ref().filter(is_current).or_else(|| {
             let now = world.happening_count();
             let lines = self.decisions.lines();
             lines.get(lines.partition_point(|line| line.number <= now).checked_sub(1)?)
@@ -158,7 +164,7 @@ impl EventsPanel {
     }
 
     fn refresh(&mut self, run: &mut RunState, timeline: &mut Timeline) {
-        timeline.keep_journal(run.session);
+        timeline.update_journal(run.session);
         let past = timeline.past(run.session);
         let now = run.session.world().happening_count();
         let decider = run.selection.server();
@@ -171,12 +177,12 @@ impl EventsPanel {
             self.list = EventWindow::at(past.journal, now, self.list.filter().clone());
             self.model.generation += 1;
         }
-        self.keep_up(run.session, past);
+        self.sync_windows(run.session, past);
         self.load(run, timeline);
         self.paused = !run.playback.playing;
         let world = run.session.world();
         self.card = self.shown_decision(world).and_then(|line| match &line.occurrence {
-            Occurrence::Happened(what) => Card::of(what).map(Rc::new),
+            Occurrence::Happened(kind) => Card::of(kind).map(Rc::new),
             Occurrence::Broken(_) => None,
         });
         self.servers = world.setup().servers;
@@ -184,7 +190,7 @@ impl EventsPanel {
     }
 
     /// Moves both windows so that they are on the viewed branch and include the current moment.
-    fn keep_up(&mut self, session: &PageSession, past: Past<'_>) {
+    fn sync_windows(&mut self, session: &PageSession, past: Past<'_>) {
         let other_branch = self.branch != past.branch;
         self.branch = past.branch;
         let now = session.world().happening_count();
@@ -199,7 +205,7 @@ impl EventsPanel {
                 *list = EventWindow::at(past.journal, now, list.filter().clone());
                 restarted = true;
             } else if missed {
-                // The head ran faster than the journal could follow.
+                // The head advanced faster than the journal could record.
                 *load = Some(Side::Newer);
             }
         }
@@ -214,7 +220,7 @@ impl EventsPanel {
         }
     }
 
-    /// Loads one slice of what the windows lack: a few milliseconds of work.
+    /// Loads one slice of the windows' missing events, a few milliseconds of work.
     fn load(&mut self, run: &RunState, timeline: &mut Timeline) {
         let EventsPanel { list, decisions, load_list, load_decisions, .. } = self;
         for (list, load) in [(list, load_list), (decisions, load_decisions)] {
@@ -224,14 +230,14 @@ impl EventsPanel {
                 timeline.request_work();
             } else {
                 let missing = list.missing(side, journal);
-                timeline.read(run.session, missing);
+                timeline.load_journal_slice(run.session, missing);
                 *load = Some(side);
             }
         }
         if self.load_decisions.is_none()
-            && let Some(onward) = self.pending_step.take()
+            && let Some(forward) = self.pending_step.take()
         {
-            run.on.emit(EventsMsg::Decision { onward }.into());
+            run.on.emit(EventsMsg::StepDecision { forward }.into());
         }
     }
 }
@@ -245,8 +251,8 @@ impl PanelState for EventsPanel {
             newest_first: true,
             kinds_open: false,
             why_open: true,
-            chosen: None,
-            decided: None,
+            selected_row: None,
+            selected_decision: None,
             pending_step: None,
             load_list: None,
             load_decisions: None,
@@ -259,11 +265,11 @@ impl PanelState for EventsPanel {
         }
     }
 
-    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
-        if in_sight {
+    fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
+        if visible {
             self.refresh(context.run, context.timeline);
         }
-        self.visible = in_sight;
+        self.visible = visible;
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {

@@ -1,4 +1,5 @@
-//! Raft's safety properties, and whether they hold. A violation stops the run.
+//! The safety panel, which lists Raft's safety properties and whether they hold, and the banner shown when a
+//! violation stops the run.
 
 mod highlight;
 
@@ -8,7 +9,7 @@ use crate::page::message::{Dialog, Msg};
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::safety_stop::SafetyStop;
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::cited::cited;
+use crate::page::widgets::citation::citation;
 use crate::page::widgets::part::{Part, part};
 use raftglass_embed::Panel;
 use raftglass_sim::{Invariant, Setup, Violation, World};
@@ -19,46 +20,47 @@ use yew::{AttrValue, Callback, Html, html};
 pub struct SafetyPanel {
     status: SafetyStatus,
     /// Whether the simulator checks the properties.
-    checks: bool,
+    checks_enabled: bool,
     /// The violation that has stopped the run, until the run continues.
     stopped_by: Option<Violation>,
     /// Whether the last frame set a highlight.
     highlighted: bool,
     /// The warning that names the rules that are switched off.
-    modified: Option<AttrValue>,
+    rules_warning: Option<AttrValue>,
 }
 
 impl SafetyPanel {
     pub fn react(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
-        context.safety.before_time(context.run);
+        context.safety.before_advance(context.run);
         context.run.playback.playing = true;
     }
 }
 
 impl PanelState for SafetyPanel {
     fn new(world: &World) -> SafetyPanel {
-        let (checks, modified) = (world.checks_invariants(), modified(world.setup()));
+        let (checks_enabled, rules_warning) =
+            (world.checks_invariants(), modified_rules_warning(world.setup()));
         SafetyPanel {
             status: SafetyStatus::default(),
-            checks,
+            checks_enabled,
             stopped_by: None,
             highlighted: false,
-            modified,
+            rules_warning,
         }
     }
 
-    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
+    fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
         self.stopped_by = context.safety.violation().copied();
-        if in_sight {
+        if visible {
             let world = context.run.session.world();
-            self.checks = world.checks_invariants();
+            self.checks_enabled = world.checks_invariants();
             self.status.refresh(world);
         }
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        let (status, modified) = (self.status.clone(), self.modified.clone());
-        part(List { status, checks: self.checks, modified, on: on.clone() })
+        let (status, rules_warning) = (self.status.clone(), self.rules_warning.clone());
+        part(PropertyList { status, checks_enabled: self.checks_enabled, rules_warning, on: on.clone() })
     }
 
     fn paint(&mut self, _: &mut PanelContext) {
@@ -70,15 +72,16 @@ impl PanelState for SafetyPanel {
     }
 
     fn retranslate(&mut self, context: &mut PanelContext) {
-        self.modified = modified(context.run.session.world().setup());
+        self.rules_warning = modified_rules_warning(context.run.session.world().setup());
     }
 }
 
-fn modified(setup: &Setup) -> Option<AttrValue> {
+/// Returns a warning that names the rules that are switched off, or `None` if the setup follows the paper.
+fn modified_rules_warning(setup: &Setup) -> Option<AttrValue> {
     setup.rules.modified().then(|| words::not_raft(setup).into())
 }
 
-/// The banner at the top of the page while a violation stops the run.
+/// Renders the banner at the top of the page while a violation stops the run.
 pub fn banner(safety: &SafetyStop, on: &Callback<Msg>) -> Html {
     safety.violation().map(|&violation| part(Banner { violation, on: on.clone() })).unwrap_or_default()
 }
@@ -96,9 +99,9 @@ impl Part for Banner {
         html! {
             <section class="run-stopped" role="alert" aria-label={words::STOPPED}>
                 <h2>{ words::stopped_by(violation) }</h2>
-                <p>{ explanation.sentence }{" "}{ cited(explanation.section) }</p>
+                <p>{ explanation.sentence }{" "}{ citation(explanation.section) }</p>
                 <div class="bar">
-                    { Button::new(words::WHY, Msg::Show(Panel::Promises)).view(on) }
+                    { Button::new(words::WHY, Msg::ShowPanel(Panel::Promises)).view(on) }
                     { Button::new(words::SHARE_IT, Msg::Dialog(Some(Dialog::Share))).view(on) }
                     { Button::new(words::GO_ON_ANYWAY, InvariantsMsg::Continue.into()).view(on) }
                 </div>
@@ -108,34 +111,34 @@ impl Part for Banner {
 }
 
 #[derive(PartialEq)]
-struct List {
+struct PropertyList {
     status: SafetyStatus,
-    checks: bool,
-    modified: Option<AttrValue>,
+    checks_enabled: bool,
+    rules_warning: Option<AttrValue>,
     on: Callback<Msg>,
 }
 
-impl Part for List {
+impl Part for PropertyList {
     fn view(&self) -> Html {
-        let (broken, all) = (self.status.broken.len(), Invariant::ALL.len());
+        let (violated_count, total) = (self.status.broken.len(), Invariant::ALL.len());
         html! {
             <section class="panel promises" aria-label={words::PROMISES_TITLE}>
                 <h2>{ words::PROMISES_TITLE }</h2>
-                if self.checks {
-                    <p class={if broken == 0 { "sum good" } else { "sum bad" }} role="status">
-                        { words::properties_hold(broken, all) }
+                if self.checks_enabled {
+                    <p class={if violated_count == 0 { "sum good" } else { "sum bad" }} role="status">
+                        { words::properties_hold(violated_count, total) }
                     </p>
                 } else {
                     <p class="sum">{ words::UNCHECKED }</p>
                 }
                 <p class="hint">{ words::PROMISES_ABOUT }</p>
-                { Button::new(words::TO_THE_RULES, Msg::Show(Panel::Rules)).view(&self.on) }
-                if let Some(modified) = &self.modified {
-                    <p class="not-raft">{ modified }</p>
+                { Button::new(words::TO_THE_RULES, Msg::ShowPanel(Panel::Rules)).view(&self.on) }
+                if let Some(rules_warning) = &self.rules_warning {
+                    <p class="not-raft">{ rules_warning }</p>
                 }
-                if broken > 0 {
+                if violated_count > 0 {
                     <h3>{ words::BROKEN }</h3>
-                    <ul>{ for self.status.broken.iter().map(|broken| violation_row(broken, &self.on)) }</ul>
+                    <ul>{ for self.status.broken.iter().map(|violated| violation_row(violated, &self.on)) }</ul>
                 }
                 { for words::FAMILIES.iter().map(|family| self.family(family)) }
             </section>
@@ -143,45 +146,45 @@ impl Part for List {
     }
 }
 
-impl List {
+impl PropertyList {
     fn family(&self, family: &words::Family) -> Html {
         html! {
             <>
                 <h3>{ family.title }</h3>
-                <ul>{ for family.promises.iter().map(|invariant| property_row(*invariant, self.status.of(*invariant), self.checks)) }</ul>
+                <ul>{ for family.promises.iter().map(|invariant| property_row(*invariant, self.status.of(*invariant), self.checks_enabled)) }</ul>
             </>
         }
     }
 }
 
-fn property_row(invariant: Invariant, broken: Option<&ViolatedProperty>, checks: bool) -> Html {
+fn property_row(invariant: Invariant, violated: Option<&ViolatedProperty>, checks_enabled: bool) -> Html {
     let (sentence, section) = words::promise(invariant);
-    let (class, sign, state) = match broken {
+    let (class, symbol, state) = match violated {
         Some(ViolatedProperty { first, times }) => {
             ("broken", "✕", html! { <span class="state">{ words::broken_at(first, *times) }</span> })
         }
         // Only screen readers need the word.
-        None if checks => ("holds", "✓", html! { <span class="unseen">{ words::HOLDS }</span> }),
+        None if checks_enabled => ("holds", "✓", html! { <span class="unseen">{ words::HOLDS }</span> }),
         None => ("unchecked", "–", Html::default()),
     };
     html! {
         <li {class} data-invariant={invariant.name()}>
-            <span class="sign" aria-hidden="true">{ sign }</span>
+            <span class="sign" aria-hidden="true">{ symbol }</span>
             <p><b>{ text::invariant_name(invariant) }</b>{" "}{ state }</p>
-            <p class="sentence">{ sentence }{" "}{ cited(section) }</p>
+            <p class="sentence">{ sentence }{" "}{ citation(section) }</p>
         </li>
     }
 }
 
-/// A property's first violation, with a button that seeks to it.
-fn violation_row(broken: &ViolatedProperty, on: &Callback<Msg>) -> Html {
-    let explanation = text::violation(&broken.first);
-    let seek = TimelineMsg::Event(broken.first.event);
+/// Renders a property's first violation, with a button that seeks to it.
+fn violation_row(violated: &ViolatedProperty, on: &Callback<Msg>) -> Html {
+    let explanation = text::violation(&violated.first);
+    let seek = TimelineMsg::SeekEvent(violated.first.event);
     html! {
         <li class="broken">
             <span class="sign" aria-hidden="true">{ "✕" }</span>
-            <p>{ explanation.sentence }{" "}{ cited(explanation.section) }</p>
-            <p class="state">{ words::broken_at(&broken.first, broken.times) }</p>
+            <p>{ explanation.sentence }{" "}{ citation(explanation.section) }</p>
+            <p class="state">{ words::broken_at(&violated.first, violated.times) }</p>
             { Button::new(words::TO_THE_EVENT, seek.into()).view(on) }
         </li>
     }

@@ -16,7 +16,7 @@ use raftglass_view::kit::views::{KvView, LogView, ServerView, term_colour};
 use raftglass_view::panels::logs::cell::{self, Cell};
 use raftglass_view::panels::logs::walk;
 use raftglass_view::panels::logs::window::{self, ColumnKeys, Extent, Window};
-use row::{InspectedEntry, LogRow, STRIP};
+use row::{InspectedEntry, LogRow, MARK_AREA_HEIGHT};
 use row_layout::RowLayout;
 use std::rc::Rc;
 use web_sys::{Element, MediaQueryList};
@@ -25,9 +25,9 @@ use yew::{AttrValue, Callback, Component, Context, FocusEvent, Html, NodeRef, Pr
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub logs: Rc<[LogView]>,
-    /// The key-value states, in the same order.
+    /// The key-value states, in the order of `logs`.
     pub states: Rc<[KvView]>,
-    /// The servers, in the same order.
+    /// The servers, in the order of `logs`.
     pub servers: Rc<[ServerView]>,
     /// The server in the inspector.
     pub selected: Option<ServerId>,
@@ -44,44 +44,47 @@ pub struct Props {
     pub on: Callback<Msg>,
 }
 
-/// The logs follow the newest entry until the user scrolls back.
+/// The logs component. It follows the newest entry until the user scrolls back.
 pub struct Logs {
     scroller: NodeRef,
     /// A hidden sample text, to measure the width of a letter in this browser.
     sample: NodeRef,
     /// Resize observers of the scroller and of the browser window.
     size_observer: [Option<SizeObserver>; 2],
-    /// Matches where the window is high, or the page scrolls.
-    roomy: Option<MediaQueryList>,
+    /// Media query that matches if the window is tall, or so narrow that the page scrolls.
+    tall_rows_query: Option<MediaQueryList>,
     extent: Extent,
     layout: RowLayout,
-    /// How wide a letter of a command is, in pixels.
-    letter: f64,
-    /// Whether commands are letters, as in the figures of the paper: no key has a value then.
-    letters: bool,
-    elements: ColumnKeys,
+    /// Width of one character of a command, in pixels.
+    char_width: f64,
+    /// Whether commands are single letters, as in the figures of the paper. No key has a value then.
+    single_letter_commands: bool,
+    column_keys: ColumnKeys,
     /// The scroll position, in pixels.
-    scrolled: f64,
+    scroll_left: f64,
     /// The scroll position while following.
     follow_position: f64,
+    /// Whether the view scrolls with the newest entry, or with the index `at`.
     follows: bool,
-    /// The entry that a key has moved to since the last render: the next key may come before new props do.
+    /// The entry that the arrow keys have moved to since the last render. The next key press may arrive
+    /// before new props do.
     key_cursor: Option<(ServerId, Index)>,
 }
 
-pub enum Change {
+pub enum LogsMsg {
     /// The viewport's new width.
     Width(f64),
     WindowResized,
     Scrolled,
-    /// Back to the newest entries.
+    /// Scrolls back to the newest entries.
     Follow,
+    /// Scrolls to this log index and selects its entry.
     Jump(u64),
     Key(String),
 }
 
 impl Component for Logs {
-    type Message = Change;
+    type Message = LogsMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<Logs>) -> Logs {
@@ -89,81 +92,82 @@ impl Component for Logs {
             scroller: NodeRef::default(),
             sample: NodeRef::default(),
             size_observer: [None, None],
-            roomy: web_sys::window().and_then(|window| window.match_media(ROOMY).ok().flatten()),
+            tall_rows_query: web_sys::window()
+                .and_then(|window| window.match_media(TALL_ROWS_QUERY).ok().flatten()),
             extent: Extent::default(),
             layout: RowLayout::default(),
-            letter: cell::LETTER,
-            letters: false,
-            elements: ColumnKeys::default(),
-            scrolled: 0.0,
+            char_width: cell::LETTER,
+            single_letter_commands: false,
+            column_keys: ColumnKeys::default(),
+            scroll_left: 0.0,
             follow_position: 0.0,
             follows: true,
             key_cursor: None,
         };
-        logs.fit(ctx);
+        logs.update_layout(ctx);
         logs
     }
 
-    fn update(&mut self, ctx: &Context<Logs>, change: Change) -> bool {
-        match change {
-            Change::Width(width) => {
+    fn update(&mut self, ctx: &Context<Logs>, msg: LogsMsg) -> bool {
+        match msg {
+            LogsMsg::Width(width) => {
                 self.extent.view = width;
-                self.letter = self.measure_letter().unwrap_or(cell::LETTER);
-                self.fit(ctx);
+                self.char_width = self.measure_char_width().unwrap_or(cell::LETTER);
+                self.update_layout(ctx);
             }
-            Change::WindowResized => self.fit(ctx),
-            Change::Follow => self.follows = true,
-            Change::Jump(index) => self.jump(ctx, index),
-            Change::Key(key) => self.walk(ctx, &key),
-            Change::Scrolled => {
+            LogsMsg::WindowResized => self.update_layout(ctx),
+            LogsMsg::Follow => self.follows = true,
+            LogsMsg::Jump(index) => self.jump(ctx, index),
+            LogsMsg::Key(key) => self.handle_key(ctx, &key),
+            LogsMsg::Scrolled => {
                 let Some(scroller) = self.scroller.cast::<Element>() else { return false };
                 let at = f64::from(scroller.scroll_left());
-                // Browsers stop up to a pixel before the end of what is not a whole number of pixels wide.
-                if (at - self.scrolled).abs() <= 1.0 {
+                // If the width is fractional, browsers stop scrolling up to a pixel before the end.
+                if (at - self.scroll_left).abs() <= 1.0 {
                     return false;
                 }
-                let left = f64::from(scroller.scroll_width()) - at - f64::from(scroller.client_width());
-                let rests = self.follows || ctx.props().at.is_none();
-                (self.follows, self.scrolled) = (left <= 1.0 && rests, at);
+                let remaining = f64::from(scroller.scroll_width()) - at - f64::from(scroller.client_width());
+                let may_follow = self.follows || ctx.props().at.is_none();
+                (self.follows, self.scroll_left) = (remaining <= 1.0 && may_follow, at);
             }
         }
-        self.elements.show(self.window());
+        self.column_keys.show(self.window());
         true
     }
 
     fn changed(&mut self, ctx: &Context<Logs>, old: &Props) -> bool {
         self.follows |= ctx.props().at != old.at;
-        self.fit(ctx);
+        self.update_layout(ctx);
         self.key_cursor = None;
-        self.elements.show(self.window());
+        self.column_keys.show(self.window());
         true
     }
 
     fn rendered(&mut self, ctx: &Context<Logs>, first_render: bool) {
         let Some(scroller) = self.scroller.cast::<Element>() else { return };
         if first_render {
-            let width = ctx.link().callback(|(width, _)| Change::Width(width));
+            let width = ctx.link().callback(|(width, _)| LogsMsg::Width(width));
             let window = scroller.owner_document().and_then(|document| document.document_element());
-            let resized = ctx.link().callback(|_| Change::WindowResized);
+            let resized = ctx.link().callback(|_| LogsMsg::WindowResized);
             self.size_observer = [
                 SizeObserver::new(&scroller, width),
                 window.and_then(|window| SizeObserver::new(&window, resized)),
             ];
         }
         let end = self.follow_position;
-        if self.follows && self.scrolled != end && !self.user_scrolled_back(&scroller, end) {
+        if self.follows && self.scroll_left != end && !self.user_scrolled_back(&scroller, end) {
             scroller.set_scroll_left(end as i32);
             // An element without layout does not scroll. That must not count as the user scrolling back.
             let reached = f64::from(scroller.scroll_left());
-            self.scrolled = if reached < end - 1.0 { reached } else { end };
+            self.scroll_left = if reached < end - 1.0 { reached } else { end };
         }
     }
 
     fn view(&self, ctx: &Context<Logs>) -> Html {
         let Props { logs, states, servers, selected, quorum, on, names, .. } = ctx.props();
         let window = self.window();
-        // Nothing has a state before something was applied.
-        let applied = !self.letters && states.iter().any(KvView::has_applied);
+        // Hide the state column until a command has been applied.
+        let applied = !self.single_letter_commands && states.iter().any(KvView::has_applied);
         let RowLayout { height, class, has_legend } = self.layout;
         let width = self.extent.view as i32;
         let active = quorum.as_ref().filter(|quorum| window.shows(quorum.entry.index));
@@ -171,10 +175,10 @@ impl Component for Logs {
         html! {
             <section {class} aria-label={text::LOGS}>
                 <div class="log-names">
-                    <div class="log-head">{ input::jump_field(ctx.link().callback(Change::Jump)) }</div>
+                    <div class="log-head">{ input::jump_field(ctx.link().callback(LogsMsg::Jump)) }</div>
                     { for servers.iter().map(|view| row_name(view, *selected == Some(view.id), names, on)) }
                 </div>
-                <div class="log-scroller" ref={self.scroller.clone()} onscroll={ctx.link().callback(|_| Change::Scrolled)} tabindex="0"
+                <div class="log-scroller" ref={self.scroller.clone()} onscroll={ctx.link().callback(|_| LogsMsg::Scrolled)} tabindex="0"
                     role="listbox" aria-label={text::LOGS_SCROLL} aria-activedescendant={active}
                     onkeydown={ctx.link().batch_callback(input::on_key)} onblur={on.reform(|_: FocusEvent| Msg::Hover(None))}>
                     <div class="log-window" onmouseover={on.reform(input::on_mouse_over)} onmouseout={on.reform(input::on_mouse_out)}
@@ -185,7 +189,7 @@ impl Component for Logs {
                         </svg>
                         { for logs.iter().map(|view| {
                             let inspected = inspected_entry(view, quorum.as_deref());
-                            let row = LogRow { view: view.clone(), window, letter: self.letter, elements: self.elements, width, height, inspected, names: names.clone() };
+                            let row = LogRow { view: view.clone(), window, char_width: self.char_width, column_keys: self.column_keys, width, height, inspected, names: names.clone() };
                             keyed_part(u64::from(view.id.number()), row)
                         }) }
                     </div>
@@ -204,10 +208,10 @@ impl Component for Logs {
                 </div>
                 if !self.follows {
                     <button class="follow" type="button" aria-label={text::FOLLOW} title={text::FOLLOW}
-                        onclick={ctx.link().callback(|_| Change::Follow)}>{ icons::icon(icons::STEP) }</button>
+                        onclick={ctx.link().callback(|_| LogsMsg::Follow)}>{ icons::icon(icons::STEP) }</button>
                 }
                 if has_legend {
-                    { log_marks::key(logs, quorum.as_deref(), names) }
+                    { log_marks::legend(logs, quorum.as_deref(), names) }
                 }
             </section>
         }
@@ -215,56 +219,63 @@ impl Component for Logs {
 }
 
 impl Logs {
-    /// Makes rows as high as there is room for, and columns as wide as the logs need them.
-    fn fit(&mut self, ctx: &Context<Logs>) {
+    /// Recomputes the row height from the available space, and the column width from the newest commands.
+    fn update_layout(&mut self, ctx: &Context<Logs>) {
         let Props { logs, room, at, .. } = ctx.props();
-        let roomy = self.roomy.as_ref().is_some_and(MediaQueryList::matches);
-        self.layout = RowLayout::new(logs.len(), *room, roomy);
-        self.letters = logs.iter().all(|view| {
+        let tall_rows = self.tall_rows_query.as_ref().is_some_and(MediaQueryList::matches);
+        self.layout = RowLayout::new(logs.len(), *room, tall_rows);
+        self.single_letter_commands = logs.iter().all(|view| {
             let newest = view.log.get(view.last().index);
             newest
                 .is_none_or(|entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2))
         });
-        let cell = Cell { column: 0.0, height: self.layout.height - STRIP, letter: self.letter };
-        let (term, longest) = newest(logs);
-        let least = if self.letters { 1 } else { MIN_LETTERS };
-        let wide = cell.column_for(longest.clamp(least, MAX_LETTERS), term);
+        let cell =
+            Cell { column: 0.0, height: self.layout.height - MARK_AREA_HEIGHT, letter: self.char_width };
+        let (term, longest) = term_and_command_width(logs);
+        let min_chars = if self.single_letter_commands { 1 } else { MIN_COLUMN_CHARS };
+        let preferred_width = cell.column_for(longest.clamp(min_chars, MAX_COLUMN_CHARS), term);
         let Extent { view, last_index, column } = &mut self.extent;
         *last_index = max_index(logs);
-        *column = window::column(*view, *last_index, (wide, cell.column_for(least, term)), self.letters);
+        *column = window::column(
+            *view,
+            *last_index,
+            (preferred_width, cell.column_for(min_chars, term)),
+            self.single_letter_commands,
+        );
         let end = self.extent.end();
-        let there = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
-        self.follow_position = there.unwrap_or(end).floor();
+        let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
+        self.follow_position = target.unwrap_or(end).floor();
     }
 
-    fn measure_letter(&self) -> Option<f64> {
+    fn measure_char_width(&self) -> Option<f64> {
         let width = self.sample.cast::<Element>()?.get_bounding_client_rect().width();
         (width > 0.0).then_some(width / SAMPLE_TEXT.len() as f64)
     }
 
-    /// Whether the user has just scrolled back and the scroll event is still pending. A new entry must not undo that.
+    /// Returns whether the user has just scrolled back and the scroll event is still pending. A new entry
+    /// must not undo that.
     fn user_scrolled_back(&self, scroller: &Element, end: f64) -> bool {
-        self.scrolled <= end && f64::from(scroller.scroll_left()) < self.scrolled - 1.0
+        self.scroll_left <= end && f64::from(scroller.scroll_left()) < self.scroll_left - 1.0
     }
 
     /// Scrolls an index into view.
     fn scroll_to(&mut self, index: u64) {
-        let (Some(there), Some(scroller)) =
-            (self.extent.towards(index, self.scrolled), self.scroller.cast::<Element>())
+        let (Some(target), Some(scroller)) =
+            (self.extent.towards(index, self.scroll_left), self.scroller.cast::<Element>())
         else {
             return;
         };
-        (self.follows, self.scrolled) = (false, there.floor());
-        // Fits: see `MAX_SCROLL`.
-        scroller.set_scroll_left(self.scrolled as i32);
+        (self.follows, self.scroll_left) = (false, target.floor());
+        // The cast cannot overflow: see `MAX_SCROLL`.
+        scroller.set_scroll_left(self.scroll_left as i32);
     }
 
     fn window(&self) -> Window {
-        self.extent.window(if self.follows { self.follow_position } else { self.scrolled })
+        self.extent.window(if self.follows { self.follow_position } else { self.scroll_left })
     }
 
-    /// Arrow keys move to another entry; Enter and the space bar select it.
-    fn walk(&mut self, ctx: &Context<Logs>, key: &str) {
+    /// Handles a key press: arrow keys move to another entry, and Enter and the space bar select it.
+    fn handle_key(&mut self, ctx: &Context<Logs>, key: &str) {
         let Props { logs, quorum, on, .. } = ctx.props();
         let at = self.key_cursor.or(quorum.as_ref().map(|quorum| (quorum.server, quorum.entry.index)));
         if let (" " | "Enter", Some((server, index))) = (key, at) {
@@ -283,16 +294,18 @@ impl Logs {
         let index = index.clamp(1, self.extent.last_index.max(1));
         self.follows = false;
         self.scroll_to(index);
-        let has_it = |view: &&LogView| view.last().index.0 >= index;
-        let chosen = logs.iter().find(|view| Some(view.id) == *selected).filter(has_it);
-        if let Some(view) = chosen.or_else(|| logs.iter().max_by_key(|view| view.last().term)).filter(has_it)
+        let has_entry = |view: &&LogView| view.last().index.0 >= index;
+        let selected_log = logs.iter().find(|view| Some(view.id) == *selected).filter(has_entry);
+        if let Some(view) =
+            selected_log.or_else(|| logs.iter().max_by_key(|view| view.last().term)).filter(has_entry)
         {
             on.emit(Msg::Select(Selection::Entry(view.id, Index(index))));
         }
     }
 }
 
-/// The heading of the state column. While an entry is inspected: on how many disks it is.
+/// Returns the heading of the state column or, while an entry is inspected, the number of disks that store
+/// the entry.
 fn state_heading(quorum: Option<&Quorum>, applied: bool) -> AttrValue {
     match quorum {
         Some(quorum) => {
@@ -306,10 +319,10 @@ fn state_heading(quorum: Option<&Quorum>, applied: bool) -> AttrValue {
 fn inspected_entry(view: &LogView, quorum: Option<&Quorum>) -> Option<InspectedEntry> {
     let quorum = quorum?;
     let index = quorum.entry.index;
-    Some(InspectedEntry { index, holds: quorum.at(view.id), here: quorum.server == view.id })
+    Some(InspectedEntry { index, presence: quorum.at(view.id), in_this_row: quorum.server == view.id })
 }
 
-/// The last index of the longest log, or to which a leader's nextIndex leads.
+/// Returns the highest index to show: the end of the longest log, or the index before a leader's nextIndex.
 fn max_index(logs: &[LogView]) -> u64 {
     logs.iter()
         .map(|view| view.last().index.0.max(view.marks.map_or(0, |marks| marks.next.0 - 1)))
@@ -317,25 +330,28 @@ fn max_index(logs: &[LogView]) -> u64 {
         .unwrap_or(0)
 }
 
-/// The latest term of the entries, and how many letters the longest of the newest commands has.
-fn newest(logs: &[LogView]) -> (Term, usize) {
+/// Returns the highest term of the logs' last entries, and the length in characters of the longest recent
+/// command.
+fn term_and_command_width(logs: &[LogView]) -> (Term, usize) {
     let term = logs.iter().map(|view| view.last().term).max().unwrap_or_default();
     let commands = logs.iter().flat_map(|view| {
         let last = view.last().index.0;
-        (last.saturating_sub(NEWEST)..last).filter_map(|before| view.log.get(Index(before + 1)))
+        (last.saturating_sub(WIDTH_SAMPLE_ENTRIES)..last).filter_map(|before| view.log.get(Index(before + 1)))
     });
     (term, commands.map(|entry| cell::letters(&entry.payload)).max().unwrap_or_default())
 }
 
-/// The media query for higher rows.
-const ROOMY: &str = "(min-height: 45em), (max-width: 44.9375em)";
+/// Media query under which rows are taller.
+const TALL_ROWS_QUERY: &str = "(min-height: 45em), (max-width: 44.9375em)";
 const SAMPLE_TEXT: &str = "0000000000";
-/// This many of the newest entries decide the column width.
-const NEWEST: u64 = 24;
-/// The range of letters in a column. Five tell commands apart: `k1=11`, `no-op`.
-const MIN_LETTERS: usize = 5;
-const MAX_LETTERS: usize = 16;
+/// Number of newest entries that determine the column width.
+const WIDTH_SAMPLE_ENTRIES: u64 = 24;
+/// Minimum column width in characters. Five are enough to distinguish commands: `k1=11`, `no-op`.
+const MIN_COLUMN_CHARS: usize = 5;
+/// Maximum column width in characters.
+const MAX_COLUMN_CHARS: usize = 16;
 
+/// Renders the header row of log indexes.
 fn indexes(window: &Window) -> Html {
     (0..window.columns)
         .map(|column| {

@@ -8,11 +8,11 @@ mod matrix;
 mod overlay;
 
 use crate::page::browser::random;
-use crate::page::context::RunState;
 use crate::page::message::panels::NetworkMsg;
 use crate::page::message::timeline::Gesture;
 use crate::page::message::{Msg, Selection};
 use crate::page::panels::panel::{PanelContext, PanelState};
+use crate::page::run_state::RunState;
 use crate::page::stage::ring::Overlay;
 use crate::page::widgets::part::part;
 use raftglass_raft::ServerSet;
@@ -25,8 +25,8 @@ use raftglass_view::panels::network::partition::{Groups, Stroke};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
-/// Seeds of chaos are short enough to say aloud.
-const SEEDS: u64 = 1_000_000;
+/// Exclusive upper bound of the initial chaos seed, which keeps it short enough to read out.
+const CHAOS_SEED_LIMIT: u64 = 1_000_000;
 
 pub struct NetworkPanel {
     model: Rc<NetworkView>,
@@ -37,7 +37,7 @@ pub struct NetworkPanel {
     plan: ServerSet,
     /// The slider that is being dragged, and its value.
     preview: Option<(Knob, u64)>,
-    /// Why the text last typed into a dial's field was rejected.
+    /// Error message for the text last typed into a dial's field, if it was rejected.
     input_error: Option<(Knob, AttrValue)>,
     chaos: Option<FaultInjector>,
     chaos_seed: u64,
@@ -79,14 +79,15 @@ impl NetworkView {
 }
 
 impl NetworkPanel {
-    /// Advances the run by a frame's time with random faults; `false` if chaos is off.
-    pub fn advance(&mut self, run: &mut RunState, passed: f64) -> bool {
+    /// Advances the run by `elapsed_ms` of real time while injecting random faults. Returns `false` if chaos
+    /// is off.
+    pub fn advance(&mut self, run: &mut RunState, elapsed_ms: f64) -> bool {
         let Some(chaos) = &mut self.chaos else { return false };
-        run.session.advance_with(chaos, passed, run.playback.speed.millionths());
+        run.session.advance_with(chaos, elapsed_ms, run.playback.speed.millionths());
         true
     }
 
-    /// Steps to the next event or random fault; `false` if chaos is off.
+    /// Steps to the next event or random fault. Returns `false` if chaos is off.
     pub fn step(&mut self, run: &mut RunState) -> bool {
         let Some(chaos) = &mut self.chaos else { return false };
         run.session.step_with(chaos);
@@ -95,33 +96,35 @@ impl NetworkPanel {
 
     pub fn react(&mut self, context: &mut PanelContext, msg: &NetworkMsg) {
         let (run, world) = (&*context.run, context.run.session.world());
-        let whole = Groups::whole(world.members());
+        let unpartitioned = Groups::whole(world.members());
         self.input_error = None;
         match *msg {
-            NetworkMsg::Mode(on) => (self.draw_mode, self.stroke) = (on, None),
+            NetworkMsg::PartitionMode(on) => (self.draw_mode, self.stroke) = (on, None),
             NetworkMsg::ToggleGroup(server) => {
                 if !self.plan.remove(server) {
                     self.plan.insert(server);
                 }
             }
             NetworkMsg::Split => {
-                partition(run, &whole.split(std::mem::replace(&mut self.plan, ServerSet::EMPTY)));
+                partition(run, &unpartitioned.split(std::mem::replace(&mut self.plan, ServerSet::EMPTY)));
             }
             NetworkMsg::IsolateLeader => {
                 if let Some((leader, _)) = views::leader(world) {
-                    partition(run, &whole.moved(leader, None));
+                    partition(run, &unpartitioned.moved(leader, None));
                 }
             }
-            NetworkMsg::CycleLink(from, to) => act(run, LinkState::of(world, from, to).next(from, to)),
+            NetworkMsg::CycleLink(from, to) => {
+                emit_actions(run, LinkState::of(world, from, to).next(from, to))
+            }
             NetworkMsg::PreviewDial(knob, value) => self.preview = Some((knob, value)),
             NetworkMsg::SetDial(knob, value) => self.set_dial(run, knob, value),
             NetworkMsg::TypeDial(knob, ref text) => match knob.typed(text, knob.most_beside(world.dials())) {
                 Ok(value) => self.set_dial(run, knob, value),
-                Err(why) => self.input_error = Some((knob, why.message(knob, text).into())),
+                Err(error) => self.input_error = Some((knob, error.message(knob, text).into())),
             },
             NetworkMsg::ResetDials => {
                 let dials = knobs::reset_dials(world.dials(), &world.setup().dials);
-                act(run, dials.into_iter().map(|dial| Action::Turn { dial }).collect());
+                emit_actions(run, dials.into_iter().map(|dial| Action::Turn { dial }).collect());
             }
             NetworkMsg::Chaos(level) => {
                 self.chaos = level.map(|level| FaultInjector::new(self.chaos_seed, level, world.now()));
@@ -132,7 +135,7 @@ impl NetworkPanel {
                 self.chaos =
                     self.chaos.as_ref().map(|chaos| FaultInjector::new(seed, chaos.dose(), world.now()));
             }
-            NetworkMsg::HealEverything => act(run, healing_actions(world)),
+            NetworkMsg::HealEverything => emit_actions(run, healing_actions(world)),
         }
     }
 
@@ -140,22 +143,22 @@ impl NetworkPanel {
         let dials = run.session.world().dials();
         self.preview = None;
         if value != knob.value(dials) {
-            act(run, vec![Action::Turn { dial: knob.turned(dials, value) }]);
+            emit_actions(run, vec![Action::Turn { dial: knob.turned(dials, value) }]);
         }
     }
 
-    /// Leaves draw mode and drops the planned partition; `false` if there was nothing to cancel.
-    pub fn leave_mode(&mut self) -> bool {
-        let was = self.draw_mode || self.stroke.is_some() || !self.plan.is_empty();
+    /// Leaves draw mode and discards the planned partition. Returns `false` if there was nothing to cancel.
+    pub fn cancel_drawing(&mut self) -> bool {
+        let was_active = self.draw_mode || self.stroke.is_some() || !self.plan.is_empty();
         (self.draw_mode, self.stroke, self.plan) = (false, None, ServerSet::EMPTY);
-        was
+        was_active
     }
 
     /// Handles a pointer gesture on the stage.
-    pub fn draw(&mut self, run: &RunState, gesture: &Gesture) {
+    pub fn handle_gesture(&mut self, run: &RunState, gesture: &Gesture) {
         match gesture {
             Gesture::Begin(ring, at, drags) => self.stroke = Some(Stroke::new(ring.clone(), *at, *drags)),
-            Gesture::Go(at) => {
+            Gesture::Move(at) => {
                 if let Some(stroke) = &mut self.stroke {
                     stroke.move_to(*at);
                 }
@@ -172,7 +175,7 @@ impl NetworkPanel {
         }
     }
 
-    /// The links and partitions that this panel draws on the stage.
+    /// Returns the links and partitions that this panel draws on the stage.
     pub fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
         let model = &self.model;
         let planned = match &self.stroke {
@@ -199,7 +202,7 @@ impl NetworkPanel {
                 draw_mode: self.draw_mode,
                 on: on.clone(),
             }),
-            drags: self.draw_mode,
+            draw_mode: self.draw_mode,
         }
     }
 }
@@ -214,7 +217,7 @@ impl PanelState for NetworkPanel {
             preview: None,
             input_error: None,
             chaos: None,
-            chaos_seed: random::seed().unwrap_or_default() % SEEDS,
+            chaos_seed: random::seed().unwrap_or_default() % CHAOS_SEED_LIMIT,
             last_time: world.now(),
         }
     }
@@ -247,16 +250,17 @@ impl PanelState for NetworkPanel {
     }
 }
 
-fn act(run: &RunState, actions: Vec<Action>) {
+/// Sends `actions` to the run, unless there are none.
+fn emit_actions(run: &RunState, actions: Vec<Action>) {
     if !actions.is_empty() {
         run.on.emit(Msg::ActAll(actions.into()));
     }
 }
 
-/// Partitions the network into these groups, unless it has them already.
+/// Partitions the network into `groups`, unless it is already partitioned that way.
 fn partition(run: &RunState, groups: &Groups) {
     let world = run.session.world();
     if Groups::of(world) != *groups {
-        act(run, groups.actions(world));
+        emit_actions(run, groups.actions(world));
     }
 }

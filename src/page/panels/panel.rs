@@ -1,31 +1,33 @@
-//! The trait of a panel's state. The panels' messages are in
+//! The [`PanelState`] trait and its context. The panels' messages are in
 //! [`message::panels`](crate::page::message::panels).
 
-use crate::page::context::RunState;
 use crate::page::message::Msg;
+use crate::page::run_state::RunState;
 use crate::page::safety_stop::SafetyStop;
 use crate::page::timeline::Timeline;
 use raftglass_sim::World;
 use yew::{Callback, Html};
 
+/// Mutable access to the open run, for panels and tools.
 pub struct PanelContext<'a, 'r> {
     pub run: &'a mut RunState<'r>,
     pub timeline: &'a mut Timeline,
     pub safety: &'a mut SafetyStop,
 }
 
+/// The state of a panel, with the hooks through which the toolbox updates and renders it.
 pub trait PanelState {
     fn new(world: &World) -> Self
     where
         Self: Sized;
-    /// Refreshes after the run may have changed. A hidden panel should do nothing.
-    fn refresh(&mut self, _: &mut PanelContext, _in_sight: bool) {}
+    /// Updates the state after the run may have changed. A hidden panel should do nothing.
+    fn refresh(&mut self, _: &mut PanelContext, _visible: bool) {}
     fn view(&self, on: &Callback<Msg>) -> Html;
-    /// The CSS class of its container.
+    /// Returns the CSS class of the panel's container.
     fn class(&self) -> &'static str {
         "tool"
     }
-    /// Animates it in a frame without a render.
+    /// Updates the DOM directly in an animation frame, without a yew render.
     fn paint(&mut self, _: &mut PanelContext) {}
     /// Drops cached sentences after the language has changed.
     fn retranslate(&mut self, _: &mut PanelContext) {}

@@ -1,4 +1,5 @@
-//! The script panel's state and view: a tab for the run's record, and one for the editor or the script that plays.
+//! The script panel's state and view: a tab for the run's record, and one for the editor or the playing
+//! script.
 
 mod draft;
 mod editor;
@@ -27,7 +28,7 @@ pub struct ScriptPanel {
     played: Option<PlayerView>,
     /// Whether the editor replaces the played script.
     editing: bool,
-    /// The line for the editor's cursor, from 1.
+    /// Line on which the editor places its cursor (1-based).
     line: Option<usize>,
     record: Option<(Rc<Setup>, Actions)>,
 }
@@ -37,8 +38,8 @@ impl ScriptPanel {
         self.active_tab = ScriptTab::Script;
     }
 
-    /// Updates the progress of the script that plays.
-    pub fn follow(&mut self, player: Option<&Player>, now: Micros) {
+    /// Updates the progress shown for the playing script.
+    pub fn update_progress(&mut self, player: Option<&Player>, now: Micros) {
         self.played = player.map(|player| player.view(now));
     }
 
@@ -60,8 +61,8 @@ impl ScriptPanel {
                 self.line = self.played.as_ref().map(|played| played.line + 1);
             }
             ScriptMsg::Run { script, mode } => {
-                let before = run.session.run().cloned();
-                let start = ScriptStart { mode: *mode, ..ScriptStart::watch(script.clone(), before) };
+                let previous_run = run.session.run().cloned();
+                let start = ScriptStart { mode: *mode, ..ScriptStart::new(script.clone(), previous_run) };
                 run.on.emit(start.order().into());
             }
         }
@@ -75,15 +76,15 @@ impl PanelState for ScriptPanel {
         ScriptPanel { active_tab: ScriptTab::Record, played: None, editing: false, line: None, record: None }
     }
 
-    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
-        if !in_sight {
+    fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
+        if !visible {
             return;
         }
         let world = context.run.session.world();
         let actions = world.record().actions();
         match &mut self.record {
-            Some((_, known)) if known.len() == actions.len() && known.last() == actions.last() => {}
-            Some((_, known)) => *known = actions.clone(),
+            Some((_, cached)) if cached.len() == actions.len() && cached.last() == actions.last() => {}
+            Some((_, cached)) => *cached = actions.clone(),
             None => self.record = Some((Rc::new(world.setup().clone()), actions.clone())),
         }
     }
@@ -130,23 +131,23 @@ fn record_view(panel: &ScriptPanel, on: &Callback<Msg>) -> Html {
 }
 
 fn player_view(played: &PlayerView, on: &Callback<Msg>) -> Html {
-    let PlayerView { lines, line, standing, met, .. } = played;
-    let (over, failed) = (played.is_over(), matches!(standing, PlayerState::Failed(_)));
-    let current = (*standing != PlayerState::Done).then_some(*line);
-    let done = if *standing == PlayerState::Done { lines.len() } else { *line };
+    let PlayerView { lines, line, state, expectations: met, .. } = played;
+    let (finished, failed) = (played.is_over(), matches!(state, PlayerState::Failed(_)));
+    let current = (*state != PlayerState::Done).then_some(*line);
+    let done = if *state == PlayerState::Done { lines.len() } else { *line };
     // A lesson's later lines would give away the answer.
-    let shown = if played.is_lesson && !over { lines.len().min(line + 1) } else { lines.len() };
+    let shown = if played.is_lesson && !finished { lines.len().min(line + 1) } else { lines.len() };
     html! {
         <>
             <div class="bar">
-                if over {
+                if finished {
                     { with_tooltip(words::EDIT, words::EDIT_EXPLAINED, ScriptMsg::Edit.into()).view(on) }
                 } else {
                     { Button::new(words::NEXT_LINE, TaskMsg::NextLine.into()).view(on) }
                     { with_tooltip(words::STOP, words::STOP_EXPLAINED, TaskMsg::Stop.into()).view(on) }
                 }
-                if played.before {
-                    { with_tooltip(words::RUN_BEFORE, words::RUN_BEFORE_EXPLAINED, TaskMsg::RunBefore.into()).view(on) }
+                if played.has_previous_run {
+                    { with_tooltip(words::RUN_BEFORE, words::RUN_BEFORE_EXPLAINED, TaskMsg::OpenPreviousRun.into()).view(on) }
                 }
             </div>
             <progress max={lines.len().to_string()} value={done.to_string()}
@@ -165,14 +166,14 @@ fn with_tooltip(label: Label, tooltip: Label, msg: Msg) -> Button {
     Button { tooltip: tooltip.say(), ..Button::new(label, msg) }
 }
 
-/// The script's result, unless the card above the cluster shows it.
+/// Renders the script's result, unless the card above the cluster shows it.
 fn result_card(played: &PlayerView) -> Html {
-    match played.standing {
-        PlayerState::Broken if !played.left => {
+    match played.state {
+        PlayerState::Broken if !played.stopped => {
             html! { <p class="card bad">{ words::SCRIPT_BROKEN }</p> }
         }
         PlayerState::Done => {
-            html! { <p class="card good">{ words::script_done(played.met, played.end) }</p> }
+            html! { <p class="card good">{ words::script_done(played.expectations, played.end) }</p> }
         }
         _ => Html::default(),
     }

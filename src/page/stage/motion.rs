@@ -10,7 +10,7 @@ use raftglass_view::kit::geometry::Ring;
 use raftglass_view::stage::moving::{WHOLE, timer};
 use web_sys::{Element, MediaQueryList, Window};
 
-/// Finds its elements by their `data-` attributes, once yew has rendered them.
+/// Animates the stage. It finds its elements by their `data-` attributes after yew has rendered them.
 pub struct Painter {
     root: Element,
     clock: Option<Element>,
@@ -21,22 +21,23 @@ pub struct Painter {
     clock_time: Option<u64>,
 }
 
-/// The attribute of a message that holds its number.
+/// Attribute of a message's element that holds the message id.
 pub const MESSAGE_ID: &str = "data-id";
 
+/// Input for painting one frame of the stage.
 pub struct Scene<'a> {
     pub world: &'a World,
     pub ring: &'a Ring,
-    /// The end of a message's `transform`, which scales it.
+    /// Suffix of a message's `transform` attribute that scales it.
     pub scale: &'a str,
     /// The message in the inspector.
     pub selected: Option<MessageId>,
     /// Whether to update the clock in this frame.
-    pub clock: bool,
+    pub update_clock: bool,
 }
 
 impl Painter {
-    /// `None` unless the stage below `root` is rendered.
+    /// Creates a painter, or returns `None` if the stage below `root` is not rendered yet.
     pub fn new(window: &Window, root: &Element, servers: impl Iterator<Item = ServerId>) -> Option<Painter> {
         Some(Painter {
             root: root.clone(),
@@ -54,7 +55,7 @@ impl Painter {
         if self.painted_time.replace(now) != Some(now) {
             self.root.set_attribute("data-time-us", &now.to_string()).ok();
         }
-        if scene.clock
+        if scene.update_clock
             && self.clock_time.replace(now) != Some(now)
             && let Some(clock) = &self.clock
         {
@@ -73,23 +74,23 @@ impl Painter {
 /// The countdown arc around a server.
 struct TimerArc {
     server: ServerId,
-    /// Looked up on first use: servers may be rendered later than their stage.
+    /// The arc's element. Looked up on first use, because servers may be rendered later than the stage.
     element: Option<Element>,
-    /// The remainder as drawn, in parts of [`WHOLE`].
+    /// Remaining time as last drawn, as a fraction of [`WHOLE`].
     drawn: Option<u64>,
 }
 
 impl TimerArc {
-    fn draw(&mut self, root: &Element, left: u64) {
-        if self.drawn == Some(left) {
+    fn draw(&mut self, root: &Element, remaining: u64) {
+        if self.drawn == Some(remaining) {
             return;
         }
         if self.element.as_ref().is_none_or(|element| !element.is_connected()) {
             self.element = find(root, &format!("[data-timer='{}']", self.server));
         }
         if let Some(element) = &self.element {
-            element.set_attribute("stroke-dashoffset", &(WHOLE - left).to_string()).ok();
-            self.drawn = Some(left);
+            element.set_attribute("stroke-dashoffset", &(WHOLE - remaining).to_string()).ok();
+            self.drawn = Some(remaining);
         }
     }
 }

@@ -1,21 +1,22 @@
-//! The narration: the sentence above the ring about the last event that matters, and the list of the last few.
+//! The narration: the sentence above the ring about the last notable event, and the list of recent events.
 
 use crate::page::message::Msg;
-use crate::page::widgets::cited::cited;
+use crate::page::widgets::citation::citation;
 use crate::page::widgets::part::{Part, on_click};
 use raftglass_text::{self as text, Sentence};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
-/// It is no live region: it changes about once a second, too fast for a screen reader. The tools announce their own sentences.
+/// The sentence about the last notable event. It is not an ARIA live region, because it changes about once a
+/// second, too fast for a screen reader. The tools make their own announcements.
 #[derive(PartialEq)]
 pub struct Narration {
-    /// `None` if no remembered event is worth a sentence.
+    /// The sentence; `None` if none of the retained events is notable.
     pub text: Option<Rc<Sentence>>,
     /// Whether there has been an election.
-    pub begun: bool,
-    /// Whether its reason is shown; `None` if it has none.
-    pub reason: Option<bool>,
+    pub had_election: bool,
+    /// Whether the explanation of the event is expanded; `None` if it has none.
+    pub reason_expanded: Option<bool>,
     pub on: Callback<Msg>,
 }
 
@@ -26,12 +27,12 @@ impl Part for Narration {
                 <div>
                     { match &self.text {
                         Some(text) => sentence(text),
-                        None if self.begun => text::NOTHING_LATELY.into(),
+                        None if self.had_election => text::NOTHING_LATELY.into(),
                         None => text::NOTHING_YET.into(),
                     } }
                 </div>
-                if let Some(shown) = self.reason {
-                    <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::Why)}>
+                if let Some(shown) = self.reason_expanded {
+                    <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::ToggleWhy)}>
                         { text::hints::ASK_WHY }
                     </button>
                 }
@@ -40,17 +41,18 @@ impl Part for Narration {
     }
 }
 
+/// An event in the [`Feed`].
 #[derive(Clone, PartialEq)]
-pub struct Item {
+pub struct FeedItem {
     pub number: u64,
     pub at: AttrValue,
     pub text: Rc<Sentence>,
 }
 
-/// What happened lately, the newest first.
+/// The list of recent events, newest first.
 #[derive(PartialEq)]
 pub struct Feed {
-    pub items: Rc<[Item]>,
+    pub items: Rc<[FeedItem]>,
 }
 
 impl Part for Feed {
@@ -73,7 +75,7 @@ fn sentence(text: &Sentence) -> Html {
         <>
             { text.sentence.clone() }
             if !text.section.is_empty() {
-                {" "}{ cited(text.section) }
+                {" "}{ citation(text.section) }
             }
         </>
     }

@@ -4,7 +4,7 @@ use super::motion::MESSAGE_ID;
 use super::server_node::ServerNode;
 use crate::page::message::timeline::Gesture;
 use crate::page::message::{Msg, Selection};
-use crate::page::widgets::part::{AnyPart, Part, draw, keyed_part, on_event};
+use crate::page::widgets::part::{AnyPart, Part, dyn_part, keyed_part, on_event};
 use crate::page::widgets::shapes::shapes;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
@@ -18,35 +18,38 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, NodeRef, PointerEvent, TargetCast as _, html};
 
-/// What the tools draw on the stage.
+/// The layers that the tools draw on the stage.
 #[derive(Clone)]
 pub struct Overlay {
     /// The links, behind the servers.
     pub links: Rc<dyn AnyPart>,
     /// The layer above everything else.
     pub cover: Rc<dyn AnyPart>,
-    /// Whether every press draws a line or drags a server, not only one with Shift held.
-    pub drags: bool,
+    /// Whether every press draws a line or drags a server. Otherwise Shift must be held.
+    pub draw_mode: bool,
 }
 
 impl PartialEq for Overlay {
     fn eq(&self, other: &Overlay) -> bool {
-        self.drags == other.drags && self.links.same(&*other.links) && self.cover.same(&*other.cover)
+        self.draw_mode == other.draw_mode
+            && self.links.dyn_eq(&*other.links)
+            && self.cover.dyn_eq(&*other.cover)
     }
 }
 
-/// The stage. Messages themselves are drawn by [`motion`](super::motion).
+/// The stage with its ring of servers. Messages are drawn by [`motion`](super::motion).
 #[derive(PartialEq)]
 pub struct Stage {
-    pub place: NodeRef,
+    pub node_ref: NodeRef,
     pub ring: Rc<Ring>,
     pub servers: Rc<[ServerView]>,
-    /// The one in the inspector.
+    /// The server in the inspector.
     pub selected: Option<ServerId>,
-    /// Which servers store the selected entry.
+    /// The servers that store the selected entry.
     pub quorum: Option<Rc<Quorum>>,
-    /// `None` until the tools are fetched.
+    /// The tools' layers; `None` until the tools are loaded.
     pub overlay: Option<Overlay>,
+    /// Additional content, shown in a corner of the stage.
     pub corner: Html,
     pub names: Names,
     pub on: Callback<Msg>,
@@ -54,12 +57,12 @@ pub struct Stage {
 
 impl Part for Stage {
     fn view(&self) -> Html {
-        let Stage { place, ring, servers, selected, quorum, overlay, corner, names, on } = self;
+        let Stage { node_ref, ring, servers, selected, quorum, overlay, corner, names, on } = self;
         let view_box = format!("0 0 {} {}", px(ring.width), px(ring.height));
-        let node = |((view, place), caption): ((&ServerView, &Point), &Caption)| {
+        let node = |((view, centre), caption): ((&ServerView, &Point), &Caption)| {
             let node = ServerNode {
                 view: *view,
-                centre: (px(place.x), px(place.y)),
+                centre: (px(centre.x), px(centre.y)),
                 radius: px(ring.radius),
                 caption: *caption,
                 selected: *selected == Some(view.id),
@@ -69,15 +72,15 @@ impl Part for Stage {
             keyed_part(u64::from(view.id.number()), node)
         };
         html! {
-            <section class="stage" aria-label={text::CLUSTER} ref={place}
-                onpointerdown={overlay.as_ref().map(|overlay| on_pointer_down(ring, overlay.drags, on))}
+            <section class="stage" aria-label={text::CLUSTER} ref={node_ref}
+                onpointerdown={overlay.as_ref().map(|overlay| on_pointer_down(ring, overlay.draw_mode, on))}
                 onpointermove={on_pointer_move(on)}
                 onpointerup={on_pointer_end(Gesture::End, on)}
                 onpointercancel={on_pointer_end(Gesture::Cancel, on)}>
                 <svg class="ring" viewBox={view_box.clone()} role="group" aria-label={text::CLUSTER}>
                     { gradients() }
                     <g class="links">
-                        { overlay.as_ref().map_or_else(|| shapes(&lines::links(ring, servers)), |overlay| draw(overlay.links.clone())) }
+                        { overlay.as_ref().map_or_else(|| shapes(&lines::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
                         <g class="following" aria-hidden="true">{ shapes(&lines::following(ring, servers)) }</g>
                     </g>
                     { for servers.iter().zip(&ring.servers).zip(&ring.captions).map(node) }
@@ -86,15 +89,15 @@ impl Part for Stage {
                 <svg class="flights" viewBox={view_box} onclick={on_message_click(on)}>
                     <g role="list" aria-label={text::MESSAGES} data-flights="" />
                 </svg>
-                // Always a child, so that the others stay the elements that they are.
-                { overlay.as_ref().map(|overlay| draw(overlay.cover.clone())).unwrap_or_default() }
+                // Always render a child here, so that yew keeps the sibling elements.
+                { overlay.as_ref().map(|overlay| dyn_part(overlay.cover.clone())).unwrap_or_default() }
                 { corner.clone() }
             </section>
         }
     }
 }
 
-/// The gradients of a disc's sheen and shadow.
+/// Renders the gradients of a disc's sheen and shadow.
 fn gradients() -> Html {
     html! {
         <defs>
@@ -111,28 +114,28 @@ fn gradients() -> Html {
     }
 }
 
-/// A disc of a smaller radius has no room for a mark, in CSS pixels.
-const SMALL: f64 = 36.0;
+/// Minimum disc radius for a full-size entry mark, in CSS pixels.
+const MIN_RADIUS_FOR_FULL_MARK: f64 = 36.0;
 
-/// A small log entry at each server that has one at the selected entry's index.
+/// Renders a small log entry on each server that has an entry at the selected index.
 fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
     let term = term_colour(quorum.entry.term);
-    let marks = quorum.holds.iter().zip(&ring.servers).filter_map(|((server, holds), place)| {
-        let state = match holds {
+    let marks = quorum.holds.iter().zip(&ring.servers).filter_map(|((server, presence), centre)| {
+        let state = match presence {
             EntryPresence::OnDisk if quorum.committed.contains(*server) => "committed",
             EntryPresence::OnDisk => "on-disk",
             EntryPresence::InMemory => "in-memory",
             EntryPresence::Another => "another",
             EntryPresence::Nothing => return None,
         };
-        // On a small disc a small one, on its rim: the term stays legible.
-        let (lower, scale) = if ring.radius < SMALL { (2, "0.8") } else { (-4, "1") };
-        let (x, y) = (px(place.x), px(place.y + ring.radius) + lower);
+        // On a small disc, shrink the mark and move it to the rim, so that the term stays legible.
+        let (offset_y, scale) = if ring.radius < MIN_RADIUS_FOR_FULL_MARK { (2, "0.8") } else { (-4, "1") };
+        let (x, y) = (px(centre.x), px(centre.y + ring.radius) + offset_y);
         Some(html! {
             <g class={format!("entry-mark entry term-{term} {state}")} transform={format!("translate({x} {y}) scale({scale})")}>
                 <rect class="behind" x="-14" y="-10" width="28" height="20" rx="6" />
                 <rect x="-11.5" y="-7.5" width="23" height="15" rx="3" />
-                if *holds == EntryPresence::Another {
+                if *presence == EntryPresence::Another {
                     <path class="crossed" d="M-4-4 4 4M-4 4 4-4" />
                 }
             </g>
@@ -141,7 +144,7 @@ fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
     html! { <g class="entry-marks" aria-hidden="true">{ for marks }</g> }
 }
 
-/// Selects the message that was clicked.
+/// Returns a handler that selects the clicked message.
 fn on_message_click(on: &Callback<Msg>) -> Callback<MouseEvent> {
     on_event(on, |event: MouseEvent| {
         // With Shift held, the click ends the drawing of a line.
@@ -151,29 +154,30 @@ fn on_message_click(on: &Callback<Msg>) -> Callback<MouseEvent> {
     })
 }
 
-/// Starts a drag: with `drags` on any press, which may also drag a server; without, only with Shift held. The handlers are on
-/// the whole stage, because a line may begin on a message in flight.
-fn on_pointer_down(ring: &Rc<Ring>, drags: bool, on: &Callback<Msg>) -> Callback<PointerEvent> {
+/// Returns a handler that starts a drag. With `draw_mode`, any press starts one and may also drag a server;
+/// otherwise Shift must be held. The handlers are on the whole stage, because a line may begin on a message
+/// in flight.
+fn on_pointer_down(ring: &Rc<Ring>, draw_mode: bool, on: &Callback<Msg>) -> Callback<PointerEvent> {
     let ring = ring.clone();
     on_event(on, move |event: PointerEvent| {
-        let starts = event.button() == 0 && (drags || event.shift_key()) && !on_button(&event);
+        let starts = event.button() == 0 && (draw_mode || event.shift_key()) && !targets_button(&event);
         let stage = stage_of(&event).filter(|_| starts)?;
         // The drag continues outside the stage, and after the pressed element is gone.
         stage.set_pointer_capture(event.pointer_id()).ok();
         event.prevent_default();
-        Some(Gesture::Begin(ring.clone(), position(&stage, &event), drags))
+        Some(Gesture::Begin(ring.clone(), position(&stage, &event), draw_mode))
     })
 }
 
 fn on_pointer_move(on: &Callback<Msg>) -> Callback<PointerEvent> {
-    on_event(on, |event: PointerEvent| Some(Gesture::Go(position(&capturing_stage(&event)?, &event))))
+    on_event(on, |event: PointerEvent| Some(Gesture::Move(position(&capturing_stage(&event)?, &event))))
 }
 
 fn on_pointer_end(msg: Gesture, on: &Callback<Msg>) -> Callback<PointerEvent> {
     on_event(on, move |event: PointerEvent| capturing_stage(&event).map(|_| msg.clone()))
 }
 
-fn on_button(event: &PointerEvent) -> bool {
+fn targets_button(event: &PointerEvent) -> bool {
     let target: Option<Element> = event.target_dyn_into();
     target.is_some_and(|target| matches!(target.closest("button"), Ok(Some(_))))
 }
@@ -182,7 +186,7 @@ fn stage_of(event: &PointerEvent) -> Option<Element> {
     event.target_dyn_into::<Element>()?.closest(".stage").ok()?
 }
 
-/// The stage, if a drag has started on it.
+/// Returns the stage element if it has captured the event's pointer, that is, during a drag.
 fn capturing_stage(event: &PointerEvent) -> Option<Element> {
     stage_of(event).filter(|stage| stage.has_pointer_capture(event.pointer_id()))
 }

@@ -13,11 +13,12 @@ use yew::{Callback, Html, html};
 #[derive(PartialEq)]
 pub struct ServerNode {
     pub view: ServerView,
-    /// Of its disc, in pixels, as is the radius.
+    /// Centre of the server's disc, in pixels.
     pub centre: (i32, i32),
+    /// Radius of the server's disc, in pixels.
     pub radius: i32,
     pub caption: Caption,
-    /// Whether it is the one in the inspector.
+    /// Whether the server is shown in the inspector.
     pub selected: bool,
     pub names: Names,
     pub on: Callback<Msg>,
@@ -51,7 +52,7 @@ impl Part for ServerNode {
                     <circle class="timer" r={shape.ring().to_string()} pathLength="1000" stroke-dasharray="1000"
                         transform="rotate(-90)" data-timer={view.id.to_string()} />
                 </g>
-                // The button's name says all of this.
+                // Hidden from screen readers: the button's accessible name has the same information.
                 <g class="server-words" aria-hidden="true">{ shapes(&shape.words()) }</g>
             </g>
         }

@@ -1,9 +1,9 @@
 //! Compares two branches side by side, at their first difference and a little later.
 
 use super::{Timeline, labels};
-use crate::page::context::RunState;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
+use crate::page::run_state::RunState;
 use crate::page::widgets::part::{on_click, on_event};
 use raftglass_run::travel::Difference;
 use raftglass_script::script::print_action;
@@ -20,34 +20,35 @@ pub struct BranchComparison {
     /// The search for their first difference, while it runs.
     pub(super) search: Option<Comparison>,
     compared: Option<Compared>,
-    pub(super) later: Micros,
+    /// Offset from the first difference at which the branches are shown.
+    pub(super) offset: Micros,
     differences: Option<Differences>,
 }
 
 struct Differences {
     sentences: Vec<String>,
-    /// The sentence about the first difference between their servers.
+    /// Description of the first difference between the servers of the two branches.
     first: String,
     at: [Micros; 2],
     rows: Vec<Row>,
 }
 
 /// The offsets from the first difference that can be chosen, in milliseconds.
-const LATER: [u64; 4] = [0, 20, 100, 500];
+const OFFSETS_MS: [u64; 4] = [0, 20, 100, 500];
 
-/// How many events are compared at once.
-const SLICE: u64 = 1_000;
+/// Number of events compared in one slice of background work.
+const EVENTS_PER_SLICE: u64 = 1_000;
 
 impl Timeline {
     /// Starts comparing the same branches as before, or else the viewed one and its parent.
     pub(super) fn begin_comparison(&mut self, run: &mut RunState) {
-        let Some(travel) = self.access.open_mut() else { return };
+        let Some(travel) = self.access.travel_mut() else { return };
         let (history, viewed) = (travel.history(), travel.viewed());
         let exists = |branch: &BranchId| history.branch(*branch).is_some();
         let parent = history.branch(viewed).and_then(|branch| Some(branch.parent()?.0)).filter(exists);
         let other = || history.branches().map(|branch| branch.id()).filter(|id| *id != viewed).last();
-        let kept = self.comparison.branches.filter(|branches| branches.iter().all(exists));
-        let branches = kept.or_else(|| Some([parent.or_else(other)?, viewed]));
+        let previous = self.comparison.branches.filter(|branches| branches.iter().all(exists));
+        let branches = previous.or_else(|| Some([parent.or_else(other)?, viewed]));
         self.comparison = BranchComparison { branches, ..BranchComparison::default() };
         if let Some([one, other]) = branches {
             self.comparison.search = travel.compare(run.session, one, other);
@@ -55,36 +56,36 @@ impl Timeline {
     }
 
     pub(super) fn set_compared_branch(&mut self, run: &mut RunState, side: usize, branch: BranchId) {
-        if let Some(place) = self.comparison.branches.as_mut().and_then(|branches| branches.get_mut(side)) {
-            *place = branch;
+        if let Some(slot) = self.comparison.branches.as_mut().and_then(|branches| branches.get_mut(side)) {
+            *slot = branch;
         }
         self.begin_comparison(run);
     }
 
     pub(super) fn advance_comparison(&mut self) {
         let Some(comparison) = &mut self.comparison.search else { return };
-        match comparison.advance(SLICE) {
+        match comparison.advance(EVENTS_PER_SLICE) {
             Ok(None) => {}
             Ok(Some(compared)) => {
                 self.comparison.search = None;
                 self.comparison.compared = Some(compared);
                 self.compare_after(Micros::ZERO);
             }
-            // Branches of a history can be replayed.
+            // Not expected: the branches of a history can always be replayed.
             Err(_) => self.comparison.search = None,
         }
     }
 
-    /// Compares both branches this long after their first difference.
-    pub(super) fn compare_after(&mut self, later: Micros) {
+    /// Compares both branches at `offset` after their first difference.
+    pub(super) fn compare_after(&mut self, offset: Micros) {
         let (Some(travel), Some(branches), Some(compared)) =
-            (self.access.open(), self.comparison.branches, &self.comparison.compared)
+            (self.access.travel(), self.comparison.branches, &self.comparison.compared)
         else {
             return;
         };
         let from = compared.worlds.each_ref().map(World::now);
-        let until = ReplayEnd::Time(from[0].min(from[1]).plus(later));
-        let world = |side: usize| match later {
+        let until = ReplayEnd::Time(from[0].min(from[1]).plus(offset));
+        let world = |side: usize| match offset {
             Micros::ZERO => compared.worlds.get(side).cloned(),
             _ => travel.world_at(*branches.get(side)?, until),
         };
@@ -94,7 +95,7 @@ impl Timeline {
         let sentences = match compared.done {
             None => vec![text::NO_DIFFERENCE.to_string()],
             Some(place) => {
-                let done = |side: usize| {
+                let diverging_action = |side: usize| {
                     let record = travel.history().branch(*branches.get(side)?)?.record();
                     let other = travel.history().branch(*branches.get(1 - side)?)?.record();
                     let number = record.actions().first_difference(other.actions())?;
@@ -103,13 +104,13 @@ impl Timeline {
                 };
                 vec![
                     text::same_until(place.at),
-                    text::then_in(&names[0], done(0)),
-                    text::then_in(&names[1], done(1)),
+                    text::then_in(&names[0], diverging_action(0)),
+                    text::then_in(&names[1], diverging_action(1)),
                 ]
             }
         };
         let first = labels::first_difference(&rows).unwrap_or_else(|| text::SERVERS_ALIKE.to_string());
-        self.comparison.later = later;
+        self.comparison.offset = offset;
         self.comparison.differences =
             Some(Differences { sentences, first, at: [one.now(), other.now()], rows });
     }
@@ -124,36 +125,36 @@ pub fn view(comparison: &BranchComparison, branches: Vec<(BranchId, AttrValue)>,
                 { branch_select(0, sides[0], text::ONE_SIDE, &branches, on) }
                 { branch_select(1, sides[1], text::OTHER_SIDE, &branches, on) }
             </div>
-            { comparison.differences.as_ref().map_or_else(|| html! { <p class="hint" role="status">{ text::COMPARING }</p> }, |differences| differences_view(differences, comparison.later, on)) }
+            { comparison.differences.as_ref().map_or_else(|| html! { <p class="hint" role="status">{ text::COMPARING }</p> }, |differences| differences_view(differences, comparison.offset, on)) }
         </section>
     }
 }
 
 fn branch_select(
     side: usize,
-    chosen: BranchId,
+    selected: BranchId,
     name: Label,
     branches: &[(BranchId, AttrValue)],
     on: &Callback<Msg>,
 ) -> Html {
-    let changed = on_event(on, move |event: Event| {
+    let on_change = on_event(on, move |event: Event| {
         let number = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
         Some(TimelineMsg::CompareBranch(side, BranchId(number)))
     });
     html! {
-        <select aria-label={name} onchange={changed}>
+        <select aria-label={name} onchange={on_change}>
             { for branches.iter().map(|(id, name)| html! {
-                <option value={id.0.to_string()} selected={*id == chosen}>{ name.clone() }</option>
+                <option value={id.0.to_string()} selected={*id == selected}>{ name.clone() }</option>
             }) }
         </select>
     }
 }
 
-fn differences_view(differences: &Differences, later: Micros, on: &Callback<Msg>) -> Html {
+fn differences_view(differences: &Differences, offset: Micros, on: &Callback<Msg>) -> Html {
     let step = |millis: u64| {
         let time = Micros::from_millis(millis);
         html! {
-            <button type="button" class="quiet" aria-pressed={if time == later { "true" } else { "false" }}
+            <button type="button" class="quiet" aria-pressed={if time == offset { "true" } else { "false" }}
                 onclick={on_click(on, TimelineMsg::CompareAfter(time).into())}>{ text::later_by(time) }</button>
         }
     };
@@ -161,7 +162,7 @@ fn differences_view(differences: &Differences, later: Micros, on: &Callback<Msg>
         <>
             <p>{ differences.sentences.join(" ") }</p>
             <p class="tl-first" role="status">{ &differences.first }</p>
-            <div class="tl-later" role="group" aria-label={text::LATER}>{ for LATER.into_iter().map(step) }</div>
+            <div class="tl-later" role="group" aria-label={text::LATER}>{ for OFFSETS_MS.into_iter().map(step) }</div>
             <table class="tl-compare">
                 <thead><tr>
                     <th scope="col">{ text::SERVER }</th>
@@ -185,11 +186,11 @@ fn row(row: &Row) -> Html {
 
 fn column(column: &Column, differs: &[Difference]) -> Html {
     let view = &column.view;
-    let highlight = |which: fn(&Difference) -> bool, inside: Html| {
-        if differs.iter().any(which) {
-            html! { <mark>{ inside }</mark> }
+    let highlight = |matches_field: fn(&Difference) -> bool, content: Html| {
+        if differs.iter().any(matches_field) {
+            html! { <mark>{ content }</mark> }
         } else {
-            inside
+            content
         }
     };
     let badge = format!("badge {} term-{}", view.class(), term_colour(view.term));

@@ -3,10 +3,10 @@
 use super::comparison::{self, BranchComparison};
 use super::strip::legend_icon;
 use super::{Timeline, labels};
-use crate::page::context::RunState;
 use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
+use crate::page::run_state::RunState;
 use crate::page::widgets::buttons::{Button, close_button};
 use crate::page::widgets::dialog;
 use crate::page::widgets::part::{on_click, on_event};
@@ -18,7 +18,8 @@ use yew::{AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, TargetC
 
 #[derive(Default)]
 pub struct BranchesDialog {
-    /// For each kind: how many there are, whether there is one before the playhead, and after it.
+    /// For each kind of mark: the count, whether there is one before the playhead, and whether there is one
+    /// after it.
     kinds: Vec<(Kind, usize, bool, bool)>,
     zoomed: bool,
     branches: Vec<BranchRow>,
@@ -32,9 +33,9 @@ struct BranchRow {
     id: BranchId,
     name: AttrValue,
     depth: usize,
-    /// Where it comes from, and how far it has come.
+    /// Text that names the branch's origin and its end time.
     description: String,
-    /// Whether it is active and saved, in words.
+    /// Label that states whether the branch is active and saved.
     status: Label,
     active: bool,
     viewed: bool,
@@ -52,7 +53,7 @@ impl Timeline {
     }
 
     pub(super) fn rename(&mut self, branch: BranchId, name: &str) {
-        if let Some(travel) = self.access.open_mut() {
+        if let Some(travel) = self.access.travel_mut() {
             travel.rename(branch, name.trim());
         }
         self.edit_dialog(|dialog| dialog.renaming = None);
@@ -65,7 +66,7 @@ impl Timeline {
     }
 
     pub(super) fn delete(&mut self, run: &mut RunState, branch: BranchId) {
-        if let Some(travel) = self.access.open_mut() {
+        if let Some(travel) = self.access.travel_mut() {
             travel.delete(run.session, branch);
         }
         self.edit_dialog(|dialog| dialog.deleting = None);
@@ -77,11 +78,11 @@ impl Timeline {
         if self.dialog.is_none() {
             return;
         }
-        let here = Place::of(run.session.world());
+        let position = Place::of(run.session.world());
         let kinds = Kind::ALL.into_iter().map(|kind| {
             let marks = self.marks(kind);
             let count = marks.iter().map(|mark| mark.count as usize).sum();
-            (kind, count, beside(marks, here, false).is_some(), beside(marks, here, true).is_some())
+            (kind, count, beside(marks, position, false).is_some(), beside(marks, position, true).is_some())
         });
         let kinds = kinds.filter(|(_, count, ..)| *count > 0).collect();
         let (branches, zoomed) = (self.branch_rows(run), self.zoom.is_some());
@@ -89,52 +90,52 @@ impl Timeline {
     }
 
     fn branch_rows(&self, run: &RunState) -> Vec<BranchRow> {
-        let Some(travel) = self.access.open() else { return Vec::new() };
+        let Some(travel) = self.access.travel() else { return Vec::new() };
         let history = travel.history();
-        let twig =
+        let to_node =
             |branch: &Branch| BranchNode { id: branch.id(), parent: branch.parent().map(|(id, _)| id) };
-        let twigs: Vec<BranchNode> = history.branches().map(twig).collect();
-        let line = |line: TreeLine| {
-            let branch = history.branch(line.id)?;
-            let end = travel.head(run.session, line.id).map_or(Micros::ZERO, |head| head.now());
-            let left = branch.parent().filter(|(parent, _)| history.branch(*parent).is_some());
-            let parent = left.map(|(parent, _)| labels::branch_name(travel, parent));
-            let active = line.id == travel.active();
+        let nodes: Vec<BranchNode> = history.branches().map(to_node).collect();
+        let to_row = |to_row: TreeLine| {
+            let branch = history.branch(to_row.id)?;
+            let end = travel.head(run.session, to_row.id).map_or(Micros::ZERO, |head| head.now());
+            let origin = branch.parent().filter(|(parent, _)| history.branch(*parent).is_some());
+            let parent = origin.map(|(parent, _)| labels::branch_name(travel, parent));
+            let active = to_row.id == travel.active();
             Some(BranchRow {
-                id: line.id,
-                name: labels::branch_name(travel, line.id).into(),
-                depth: line.depth,
+                id: to_row.id,
+                name: labels::branch_name(travel, to_row.id).into(),
+                depth: to_row.depth,
                 description: text::leaves(
                     parent.as_deref(),
-                    left.map_or(Micros::ZERO, |(_, place)| place.at),
+                    origin.map_or(Micros::ZERO, |(_, node_ref)| node_ref.at),
                     end,
                 ),
-                status: match (active, travel.is_saved(run.session, line.id)) {
+                status: match (active, travel.is_saved(run.session, to_row.id)) {
                     (true, true) => text::ACTIVE,
                     (true, false) => text::ACTIVE_UNSAVED,
                     (false, true) => text::SAVED_BRANCH,
                     (false, false) => text::IN_MEMORY_BRANCH,
                 },
                 active,
-                viewed: line.id == travel.viewed(),
+                viewed: to_row.id == travel.viewed(),
             })
         };
-        tree(&twigs).into_iter().filter_map(line).collect()
+        tree(&nodes).into_iter().filter_map(to_row).collect()
     }
 }
 
 pub fn view(
     dialog: &BranchesDialog,
     comparison: &BranchComparison,
-    place: NodeRef,
+    node_ref: NodeRef,
     on: &Callback<Msg>,
 ) -> Html {
     html! {
-        <dialog class="dialog tl-dialog" aria-labelledby="places-title" tabindex="-1" ref={place}
-            onclose={dialog::on_close(on, || TimelineMsg::Menu(false).into())}>
+        <dialog class="dialog tl-dialog" aria-labelledby="places-title" tabindex="-1" ref={node_ref}
+            onclose={dialog::on_close(on, || TimelineMsg::BranchesDialog(false).into())}>
             <header>
                 <h2 id="places-title">{ text::BRANCHES_TITLE }</h2>
-                { close_button(on, TimelineMsg::Menu(false).into()) }
+                { close_button(on, TimelineMsg::BranchesDialog(false).into()) }
             </header>
             <section aria-label={text::JUMP}>
                 <h3>{ text::JUMP }</h3>
@@ -148,7 +149,7 @@ pub fn view(
             <section aria-label={text::BRANCH_TREE}>
                 <h3>{ text::BRANCH_TREE }</h3>
                 <p class="hint">{ text::BRANCHES_ABOUT }</p>
-                <ul class="tl-tree">{ for dialog.branches.iter().map(|line| branch(line, dialog, on)) }</ul>
+                <ul class="tl-tree">{ for dialog.branches.iter().map(|line| branch_item(line, dialog, on)) }</ul>
             </section>
             if dialog.branches.len() > 1 {
                 { comparison::view(comparison, dialog.branches.iter().map(|line| (line.id, line.name.clone())).collect(), on) }
@@ -158,9 +159,9 @@ pub fn view(
 }
 
 fn jump_row((kind, count, before, after): &(Kind, usize, bool, bool), on: &Callback<Msg>) -> Html {
-    let button = |onward: bool, word: Label, enabled: bool| {
-        let msg = TimelineMsg::Jump { kind: Some(*kind), onward }.into();
-        Button { name: text::go_to(*kind, onward).into(), class: "bare", enabled, ..Button::new(word, msg) }
+    let button = |forward: bool, label: Label, enabled: bool| {
+        let msg = TimelineMsg::Jump { kind: Some(*kind), forward }.into();
+        Button { name: text::go_to(*kind, forward).into(), class: "bare", enabled, ..Button::new(label, msg) }
             .view(on)
     };
     html! {
@@ -174,9 +175,9 @@ fn jump_row((kind, count, before, after): &(Kind, usize, bool, bool), on: &Callb
     }
 }
 
-fn branch(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> Html {
+fn branch_item(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> Html {
     let class = if line.viewed { "tl-line-of viewed" } else { "tl-line-of" };
-    let inside = if dialog.renaming == Some(line.id) {
+    let actions = if dialog.renaming == Some(line.id) {
         name_field(line, dialog, on)
     } else if dialog.deleting == Some(line.id) {
         confirm_delete(line, on)
@@ -190,15 +191,15 @@ fn branch(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> Html
                 <span class="hint">{ &line.description }</span>
                 <span class="tl-standing">{ line.status }</span>
             </div>
-            { inside }
+            { actions }
         </li>
     }
 }
 
 fn buttons(line: &BranchRow, on: &Callback<Msg>) -> Html {
-    let button = |word: Label, enabled: bool, msg: TimelineMsg| {
-        let name = text::branch_button(word, &line.name).into();
-        Button { name, enabled, ..Button::new(word, msg.into()) }.view(on)
+    let button = |label: Label, enabled: bool, msg: TimelineMsg| {
+        let name = text::branch_button(label, &line.name).into();
+        Button { name, enabled, ..Button::new(label, msg.into()) }.view(on)
     };
     html! {
         <div key="buttons" class="tl-actions">
@@ -211,8 +212,8 @@ fn buttons(line: &BranchRow, on: &Callback<Msg>) -> Html {
 
 fn name_field(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> Html {
     let (id, field) = (line.id, dialog.field.clone());
-    let keyed = on_event(on, move |event: KeyboardEvent| {
-        match KeyPress::plain(&event).filter(|press| !press.repeat)?.key.as_str() {
+    let on_key = on_event(on, move |event: KeyboardEvent| {
+        match KeyPress::without_control(&event).filter(|press| !press.repeat)?.key.as_str() {
             "Enter" => Some(TimelineMsg::SaveName(id, event.target_dyn_into::<HtmlInputElement>()?.value())),
             "Escape" => {
                 // Cancels the renaming, and keeps the dialog open.
@@ -222,13 +223,13 @@ fn name_field(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> 
             _ => None,
         }
     });
-    let saved = on_event(on, move |_: MouseEvent| {
+    let on_save = on_event(on, move |_: MouseEvent| {
         Some(TimelineMsg::SaveName(id, field.cast::<HtmlInputElement>()?.value()))
     });
     html! {
         <div key="name" class="tl-actions">
-            <input type="text" maxlength="40" ref={dialog.field.clone()} ~defaultValue={line.name.to_string()} aria-label={text::BRANCH_NAME} onkeydown={keyed} />
-            <button type="button" class="main" onclick={saved}>{ text::SAVE_NAME }</button>
+            <input type="text" maxlength="40" ref={dialog.field.clone()} ~defaultValue={line.name.to_string()} aria-label={text::BRANCH_NAME} onkeydown={on_key} />
+            <button type="button" class="main" onclick={on_save}>{ text::SAVE_NAME }</button>
             <button type="button" onclick={on_click(on, TimelineMsg::Rename(None).into())}>{ words::CANCEL }</button>
         </div>
     }

@@ -1,8 +1,8 @@
-//! The strip's view model, and the background work that collects what it shows.
+//! The view model of the timeline's strip, and the background work that collects its marks.
 
-use super::{Timeline, labels, soon};
-use crate::page::context::RunState;
+use super::{Timeline, emit_deferred, labels};
 use crate::page::message::Msg;
+use crate::page::run_state::RunState;
 use raftglass_sim::Place;
 use raftglass_text::timeline as text;
 use raftglass_view::timeline::{
@@ -11,6 +11,7 @@ use raftglass_view::timeline::{
 use std::rc::Rc;
 use yew::AttrValue;
 
+/// View model of the timeline's strip.
 #[derive(Clone, PartialEq, Default)]
 pub struct Drawing {
     pub window: Window,
@@ -18,47 +19,48 @@ pub struct Drawing {
     pub width: i32,
     pub bands: Rc<[Band]>,
     pub glyphs: Rc<[Glyph]>,
-    /// One for each glyph.
+    /// One tooltip for each glyph.
     pub tooltips: Rc<[AttrValue]>,
-    /// Where something was committed, in pixels.
+    /// The x of each commit tick, in pixels.
     pub commits: Rc<[i32]>,
     pub lanes: Rc<[Lane]>,
-    /// Where other branches leave the viewed one.
+    /// Marks at which other branches fork from the viewed one.
     pub branches: Rc<[Mark]>,
     /// The axis ticks: x and label.
     pub scale: Rc<[(i32, AttrValue)]>,
 }
 
 /// The number of lanes for other branches.
-const ROWS: usize = 3;
+const BRANCH_LANES: usize = 3;
 
-/// The least distance of two commits, in CSS pixels.
-const COMMITS_APART: i32 = 3;
+/// Minimum distance between two commit ticks, in CSS pixels.
+const MIN_COMMIT_SPACING: i32 = 3;
 
 /// Journal steps replayed in one slice: a few milliseconds' worth.
-const SLICE: u64 = 1_500;
+const STEPS_PER_SLICE: u64 = 1_500;
 
 impl Timeline {
+    /// Adds new events to the journal and to the viewed branch's track.
     pub(super) fn update_tracks(&mut self, run: &RunState) {
-        self.keep_journal(run.session);
-        let Some(travel) = self.access.open() else { return };
+        self.update_journal(run.session);
+        let Some(travel) = self.access.travel() else { return };
         self.stale |= self.tracks.refresh(travel.viewed(), &self.journal, self.access.head(run.session));
         if !run.session.is_past() {
             self.stale |= self.zoom.is_none() && !self.drawing.window.shows(run.session.now());
         }
     }
 
-    /// Runs one slice of background work: opening the past, or replaying the journal for the track.
-    pub(super) fn work(&mut self, run: &mut RunState) {
-        let opened = self.access.open().is_some();
-        self.access.work(run.session);
-        if !opened && self.access.open().is_some() {
+    /// Runs one slice of background work: rebuilding the history, or replaying the journal for the track.
+    pub(super) fn run_work_slice(&mut self, run: &mut RunState) {
+        let was_ready = self.access.travel().is_some();
+        self.access.advance_rebuild(run.session);
+        if !was_ready && self.access.travel().is_some() {
             self.import_shared_branches(run);
             self.branches_changed(run, None);
         }
         self.update_tracks(run);
         if let Some(number) = self.tracks.missing(self.access.viewed()) {
-            self.with_journal(run.session, |journal, source| journal.read(source, number, SLICE));
+            self.with_journal(run.session, |journal, source| journal.read(source, number, STEPS_PER_SLICE));
             self.update_tracks(run);
         }
     }
@@ -66,54 +68,59 @@ impl Timeline {
     /// Schedules a slice of background work, if there is any.
     pub fn schedule_work(&mut self, run: &RunState) {
         // While the run plays, each frame runs a slice.
-        let wanted = std::mem::take(&mut self.reading) || self.is_at_work();
+        let wanted = std::mem::take(&mut self.work_requested) || self.has_pending_work();
         if wanted && !run.playback.playing && !self.work_scheduled {
             self.work_scheduled = true;
-            soon(run.on, Msg::Replay);
+            emit_deferred(run.on, Msg::Replay);
         }
     }
 
     /// Runs the slice that was scheduled.
     pub fn run_scheduled_work(&mut self, run: &mut RunState) {
         self.work_scheduled = false;
-        self.work(run);
+        self.run_work_slice(run);
         self.report_jumps(run);
     }
 
-    /// Whether background work remains.
-    pub fn is_at_work(&self) -> bool {
-        self.access.open().is_none()
+    /// Returns whether background work remains.
+    pub fn has_pending_work(&self) -> bool {
+        self.access.travel().is_none()
             || self.tracks.missing(self.access.viewed()).is_some()
             || self.comparison.search.is_some()
     }
 
-    pub(super) fn draw(&mut self, run: &RunState) {
+    /// Rebuilds the strip's view model.
+    pub(super) fn rebuild_drawing(&mut self, run: &RunState) {
         self.stale = false;
         let head = self.access.head(run.session);
         if let Some(window) = self.zoom.filter(|_| run.playback.playing) {
-            self.zoom = Some(window.following(run.session.now(), self.whole(run)));
+            self.zoom = Some(window.following(run.session.now(), self.full_range(run)));
         }
         let (window, width) = (self.window(run), self.width);
         let branches = self.branch_marks();
-        let none = Track::default();
-        let track = self.track().unwrap_or(&none);
-        let by_weight = Kind::ALL.into_iter().filter(|kind| *kind != Kind::Commit);
+        let empty_track = Track::default();
+        let track = self.track().unwrap_or(&empty_track);
+        let by_priority = Kind::ALL.into_iter().filter(|kind| *kind != Kind::Commit);
         let marks =
-            by_weight.map(|kind| if kind == Kind::Branch { &branches[..] } else { track.marks(kind) });
+            by_priority.map(|kind| if kind == Kind::Branch { &branches[..] } else { track.marks(kind) });
         let glyphs = glyphs(marks, window, width);
         let tooltips =
             glyphs.iter().map(|glyph| labels::mark(&glyph.mark, glyph.count, head.record()).into());
-        let line = |at| (window.x(at, width).round() as i32, AttrValue::from(text::scale(at)));
+        let tick = |at| (window.x(at, width).round() as i32, AttrValue::from(text::scale(at)));
         self.drawing = Drawing {
             window,
             width: width as i32,
             bands: bands(track.spans(), window.to, window, width).into(),
             tooltips: tooltips.collect(),
-            commits: ticks(track.marks(Kind::Commit), window, width, COMMITS_APART).into(),
-            lanes: lanes(self.others.iter().map(|(id, leaves, end)| (*id, leaves.at, *end)), ROWS).into(),
+            commits: ticks(track.marks(Kind::Commit), window, width, MIN_COMMIT_SPACING).into(),
+            lanes: lanes(
+                self.other_branches.iter().map(|(id, fork, end)| (*id, fork.at, *end)),
+                BRANCH_LANES,
+            )
+            .into(),
             branches: branches.into(),
-            scale: if self.others.is_empty() {
-                window.scale(width).into_iter().map(line).collect()
+            scale: if self.other_branches.is_empty() {
+                window.scale(width).into_iter().map(tick).collect()
             } else {
                 Rc::default()
             },
@@ -121,9 +128,9 @@ impl Timeline {
         };
     }
 
-    /// Where other branches leave the one that is looked at, in order.
+    /// Returns the marks at which other branches fork from the viewed one, in order.
     fn branch_marks(&self) -> Vec<Mark> {
-        let mut places: Vec<Place> = self.others.iter().map(|(_, leaves, _)| *leaves).collect();
+        let mut places: Vec<Place> = self.other_branches.iter().map(|(_, fork, _)| *fork).collect();
         places.sort_by_key(|place| (place.events, place.at));
         places.dedup();
         places.into_iter().map(|place| Mark::new(Kind::Branch, place, MarkTarget::Nothing)).collect()

@@ -13,9 +13,9 @@ pub fn branch_name(travel: &Travel, branch: BranchId) -> String {
     text::branch_name(name, branch.0)
 }
 
-/// The tooltip of a mark that stands for `count` events.
+/// Returns the tooltip of a mark that represents `count` events.
 pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
-    let what = match (mark.about, mark.kind) {
+    let description = match (mark.about, mark.kind) {
         (MarkTarget::Leader(leader, term), _) => text::elected(leader, term),
         (MarkTarget::Index(index), _) => text::committed_up_to(index),
         (MarkTarget::Action(number), _) => record
@@ -27,18 +27,19 @@ pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
         (MarkTarget::Server(server), _) => text::stopped(server),
         (MarkTarget::Nothing, _) => text::BRANCH_LEAVES.to_string(),
     };
-    text::mark(&what, mark.place.at, count)
+    text::mark(&description, mark.place.at, count)
 }
 
-/// The sentence that points out the first difference of two worlds; `None` if there is none between their servers.
+/// Returns a sentence that describes the first difference between the servers of two simulated clusters, or
+/// `None` if there is none.
 pub fn first_difference(rows: &[Row]) -> Option<String> {
     let (row, differs) = rows.iter().find_map(|row| Some((row, row.differs.first()?)))?;
     let more = rows.iter().filter(|row| !row.differs.is_empty()).count() - 1;
-    Some(text::differs(&difference(row.server, differs), more))
+    Some(text::differs(&describe_difference(row.server, differs), more))
 }
 
-fn difference(server: ServerId, differs: &Difference) -> String {
-    let between = |what: &str, one: String, other: String| text::value_differs(server, what, &one, &other);
+fn describe_difference(server: ServerId, differs: &Difference) -> String {
+    let between = |field: &str, one: String, other: String| text::value_differs(server, field, &one, &other);
     match differs {
         Difference::Runs(one, _) => text::runs_on_one_side(server, *one),
         Difference::Role(one, other) => text::role_differs(server, title(*one), title(*other)),

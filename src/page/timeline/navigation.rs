@@ -2,7 +2,7 @@
 
 use super::{PastAccess, Timeline, labels};
 use crate::page::browser::PageSession;
-use crate::page::context::RunState;
+use crate::page::run_state::RunState;
 use raftglass_run::travel::Stride;
 use raftglass_script::script::Stage;
 use raftglass_sim::{Happening, Micros, Place, ReplayEnd};
@@ -10,21 +10,22 @@ use raftglass_text::timeline as text;
 use raftglass_view::stage::narration::is_worth_telling;
 use raftglass_view::timeline::{Glyph, Kind, Mark, Window, beside};
 
-/// How near a press has to be to a mark to snap to it, in CSS pixels.
+/// Maximum distance from a mark at which a press snaps to it, in CSS pixels.
 const SNAP_DISTANCE: f64 = 6.0;
 
 impl Timeline {
-    /// Plays one frame. A `scripted` run stops replaying the past where the script has come to.
-    pub fn advance(&mut self, run: &mut RunState, passed: f64, scripted: bool) {
+    /// Plays one frame of `elapsed_ms` real time. If `scripted`, replaying the past stops at the position
+    /// that the script has reached.
+    pub fn advance(&mut self, run: &mut RunState, elapsed_ms: f64, scripted: bool) {
         let (speed, past) = (run.playback.speed.millionths(), run.session.is_past());
-        let switch = self.access.advance(run.session, passed, speed, scripted);
+        let switch = self.access.advance(run.session, elapsed_ms, speed, scripted);
         self.on_switch(run, switch);
         if past && !run.session.is_past() {
             self.announce(text::PAST_ENDS.to_string());
         }
         self.update_tracks(run);
-        if self.is_at_work() {
-            self.work(run);
+        if self.has_pending_work() {
+            self.run_work_slice(run);
         }
         self.report_jumps(run);
     }
@@ -35,11 +36,11 @@ impl Timeline {
         self.report_jumps(run);
     }
 
-    /// Advances to a moment before which no event is due.
-    pub fn pass_to(&mut self, run: &mut RunState, moment: Micros) {
+    /// Advances the clock to `moment`. No event may be due before it.
+    pub fn advance_to(&mut self, run: &mut RunState, moment: Micros) {
         if run.session.is_past() {
             let time = moment.since(run.session.now());
-            let switch = self.access.open_mut().and_then(|travel| travel.pass(run.session, time).turn);
+            let switch = self.access.travel_mut().and_then(|travel| travel.pass(run.session, time).turn);
             self.on_switch(run, switch);
             self.report_jumps(run);
         } else {
@@ -48,8 +49,8 @@ impl Timeline {
     }
 
     /// Advances by this much virtual time, as a frame does.
-    pub fn pass(&mut self, run: &mut RunState, time: Micros) {
-        let switch = match self.access.open_mut() {
+    pub fn advance_by(&mut self, run: &mut RunState, time: Micros) {
+        let switch = match self.access.travel_mut() {
             Some(travel) => travel.pass(run.session, time).turn,
             None => {
                 run.session.pass(time);
@@ -62,32 +63,33 @@ impl Timeline {
     }
 
     /// Steps to the next event without pausing.
-    pub fn pass_event(&mut self, run: &mut RunState) {
+    pub fn advance_one_event(&mut self, run: &mut RunState) {
         let switch = self.access.forward(run.session, Stride::Event);
         self.on_switch(run, switch);
         self.report_jumps(run);
     }
 
-    /// Sets `reach.jumped` if the shown world is no continuation of the previous one.
+    /// Sets `run.jumped` if the shown state is not a continuation of the previous one.
     pub(super) fn report_jumps(&mut self, run: &mut RunState) {
-        let Some(travel) = self.access.open() else { return };
+        let Some(travel) = self.access.travel() else { return };
         if travel.jumps() != self.jumps {
             self.jumps = travel.jumps();
             run.jumped = true;
         }
     }
 
-    /// Goes to a place of the viewed branch.
+    /// Seeks to a position on the viewed branch.
     pub(super) fn seek(&mut self, run: &mut RunState, until: ReplayEnd) {
-        self.go(run, |access, session| {
-            if let Some(travel) = access.open_mut() {
+        self.navigate(run, |access, session| {
+            if let Some(travel) = access.travel_mut() {
                 travel.seek(session, travel.viewed(), until);
             }
         });
     }
 
-    /// Travels; pauses in the past, announces entering and leaving it, and keeps the playhead in the zoomed window.
-    fn go(&mut self, run: &mut RunState, travel: impl FnOnce(&mut PastAccess, &mut PageSession)) {
+    /// Moves the playhead with `travel`. Pauses in the past, announces entering and leaving it, and keeps the
+    /// playhead in the zoomed window.
+    fn navigate(&mut self, run: &mut RunState, travel: impl FnOnce(&mut PastAccess, &mut PageSession)) {
         let (past, playing) = (run.session.is_past(), run.playback.playing);
         travel(&mut self.access, run.session);
         match (past, run.session.is_past()) {
@@ -101,7 +103,7 @@ impl Timeline {
             (false, false) => {}
         }
         if let Some(window) = self.zoom {
-            let followed = window.following(run.session.now(), self.whole(run));
+            let followed = window.following(run.session.now(), self.full_range(run));
             self.stale |= followed != window;
             self.zoom = Some(followed);
         }
@@ -111,11 +113,11 @@ impl Timeline {
         self.announcement = sentence.into();
     }
 
-    /// Returns to the head of the active branch, and plays if it did before.
+    /// Returns to the head of the active branch, and resumes playback if the run was playing before.
     pub(super) fn go_to_now(&mut self, run: &mut RunState) {
         let past = run.session.is_past();
-        self.go(run, |access, session| {
-            if let Some(travel) = access.open_mut() {
+        self.navigate(run, |access, session| {
+            if let Some(travel) = access.travel_mut() {
                 travel.to_head(session);
             }
         });
@@ -125,12 +127,13 @@ impl Timeline {
         self.branches_changed(run, None);
     }
 
-    pub(super) fn stride(&mut self, run: &mut RunState, onward: bool, stride: Stride) {
+    /// Steps forward or back by one event or action, and pauses.
+    pub(super) fn stride(&mut self, run: &mut RunState, forward: bool, stride: Stride) {
         let mut switch = None;
-        self.go(run, |access, session| {
-            if onward {
+        self.navigate(run, |access, session| {
+            if forward {
                 switch = access.forward(session, stride);
-            } else if let Some(travel) = access.open_mut() {
+            } else if let Some(travel) = access.travel_mut() {
                 travel.back(session, stride);
             }
         });
@@ -140,54 +143,57 @@ impl Timeline {
 
     /// Steps back to the previous notable event that the journal has in memory, or else by one event.
     pub(super) fn step_back(&mut self, run: &mut RunState) {
-        self.keep_journal(run.session);
+        self.update_journal(run.session);
         let world = run.session.world();
-        let (here, now) = (world.events(), world.happening_count() + 1);
-        let notable = |happening: &&Happening| happening.event < here && is_worth_telling(&happening.what);
+        let (position, now) = (world.events(), world.happening_count() + 1);
+        let notable =
+            |happening: &&Happening| happening.event < position && is_worth_telling(&happening.what);
         let previous = self.journal.before(now).find(notable).map(|happening| happening.event);
         let Some(events) = previous else { return self.stride(run, false, Stride::Event) };
         run.playback.playing = false;
         self.seek(run, ReplayEnd::Steps { events, actions: usize::MAX });
     }
 
-    /// The window on all of the run.
-    pub(super) fn whole(&self, run: &RunState) -> Window {
-        let longest = self.others.iter().map(|(_, _, end)| *end).max().unwrap_or_default();
+    /// Returns the time range that covers all branches of the run.
+    pub(super) fn full_range(&self, run: &RunState) -> Window {
+        let longest = self.other_branches.iter().map(|(_, _, end)| *end).max().unwrap_or_default();
         Window::whole(self.access.head(run.session).now().max(longest))
     }
 
+    /// Returns the time range that the strip shows.
     pub(super) fn window(&self, run: &RunState) -> Window {
-        self.zoom.unwrap_or_else(|| self.whole(run))
+        self.zoom.unwrap_or_else(|| self.full_range(run))
     }
 
-    /// Seeks to the pointer; a press snaps to a nearby mark.
-    pub(super) fn point(&mut self, run: &mut RunState, x: f64, pressed: bool) {
+    /// Seeks to the pointer's `x`. A press snaps to a nearby mark.
+    pub(super) fn seek_to_pointer(&mut self, run: &mut RunState, x: f64, pressed: bool) {
         match self.drawing.glyphs.iter().find(|glyph| pressed && (glyph.x - x).abs() <= SNAP_DISTANCE) {
             Some(&Glyph { mark, .. }) => self.go_to_mark(run, &mark),
             None => self.seek(run, ReplayEnd::Time(self.drawing.window.at(x, self.width))),
         }
     }
 
-    /// The wheel moves the playhead by a hundredth of the strip.
-    pub(super) fn wheel(&mut self, run: &mut RunState, notches: f64) {
+    /// Moves the playhead by a hundredth of the strip for each notch of the wheel.
+    pub(super) fn seek_by_wheel(&mut self, run: &mut RunState, notches: f64) {
         let x = self.drawing.window.x(run.session.now(), self.width);
         let at = self.drawing.window.at(x + notches * self.width / 100.0, self.width);
         self.seek(run, ReplayEnd::Time(at));
     }
 
     /// Seeks by a tenth of the strip.
-    pub(super) fn page(&mut self, run: &mut RunState, onward: bool) {
+    pub(super) fn seek_by_page(&mut self, run: &mut RunState, forward: bool) {
         let tenth = Micros(self.window(run).length().0 / 10);
         let now = run.session.now();
-        let at = if onward { now.plus(tenth) } else { now.since(tenth) };
+        let at = if forward { now.plus(tenth) } else { now.since(tenth) };
         self.seek(run, ReplayEnd::Time(at));
     }
 
+    /// Scales the visible range to `percent` of its length, around `x` or else the playhead.
     pub(super) fn zoom(&mut self, run: &mut RunState, percent: u64, x: Option<f64>) {
-        let (window, whole) = (self.window(run), self.whole(run));
-        let about = x.map_or(run.session.now(), |x| window.at(x, self.width));
-        let scaled = window.scaled(percent, about, whole);
-        self.zoom = (scaled != whole).then_some(scaled);
+        let (window, full_range) = (self.window(run), self.full_range(run));
+        let anchor = x.map_or(run.session.now(), |x| window.at(x, self.width));
+        let scaled = window.scaled(percent, anchor, full_range);
+        self.zoom = (scaled != full_range).then_some(scaled);
         self.stale = true;
     }
 
@@ -198,19 +204,19 @@ impl Timeline {
         }
     }
 
-    /// Seeks to the next or previous mark; without a kind, to any but a commit.
-    pub(super) fn jump(&mut self, run: &mut RunState, kind: Option<Kind>, onward: bool) {
-        let here = Place::of(run.session.world());
+    /// Seeks to the next or previous mark of `kind`, or of any kind except commits if `kind` is `None`.
+    pub(super) fn jump_to_mark(&mut self, run: &mut RunState, kind: Option<Kind>, forward: bool) {
+        let position = Place::of(run.session.world());
         let kinds: &[Kind] = match &kind {
             Some(kind) => std::slice::from_ref(kind),
             None => &Kind::ALL[..Kind::ALL.len() - 1],
         };
-        let found = kinds.iter().filter_map(|kind| beside(self.marks(*kind), here, onward));
+        let found = kinds.iter().filter_map(|kind| beside(self.marks(*kind), position, forward));
         let key = |mark: &&Mark| (mark.place.events, mark.place.at);
-        let nearest = if onward { found.min_by_key(key) } else { found.max_by_key(key) };
+        let nearest = if forward { found.min_by_key(key) } else { found.max_by_key(key) };
         match nearest.copied() {
             Some(mark) => self.go_to_mark(run, &mark),
-            None => self.announce(text::no_more(kind, onward)),
+            None => self.announce(text::no_more(kind, forward)),
         }
     }
 

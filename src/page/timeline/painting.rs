@@ -1,11 +1,12 @@
-//! Per-frame DOM updates outside yew: the playhead, the veil ahead of it, the slider's ARIA values, the dialog's focus.
+//! Per-frame DOM updates of the timeline that bypass yew: the playhead, the shading ahead of it, the slider's
+//! ARIA values, and the dialog's focus.
 
 use super::PastAccess;
 use super::drawing::Drawing;
-use crate::page::context::RunState;
 use crate::page::dom::measure::SizeObserver;
-use crate::page::dom::wheel::{self, WheelTurn};
+use crate::page::dom::wheel::{self, WheelInput};
 use crate::page::message::timeline::TimelineMsg;
+use crate::page::run_state::RunState;
 use gloo_events::EventListener;
 use raftglass_text::timeline as text;
 use raftglass_view::kit::views;
@@ -13,17 +14,19 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::NodeRef;
 
-/// The values of `data-tl`: the playhead, the veil ahead of it, and the cover of the band beyond the branch's end.
+/// Value of `data-tl` for the playhead.
 pub const PLAYHEAD: &str = "playhead";
+/// Value of `data-tl` for the shading between the playhead and the end of the branch.
 pub const AHEAD: &str = "ahead";
-pub const UNLIVED: &str = "unlived";
+/// Value of `data-tl` for the rectangle that covers the term band beyond the end of the branch.
+pub const BEYOND_END: &str = "unlived";
 
 #[derive(Default)]
 pub struct Painter {
     pub strip: NodeRef,
     pub dialog: NodeRef,
     elements: Option<StripElements>,
-    /// As last drawn: the x of the playhead and of the branch's end, and whether it is the past.
+    /// Last drawn x of the playhead and of the branch's end, and whether the past was shown.
     drawn: Option<(i64, i64, bool)>,
     /// `aria-valuenow` and `aria-valuemax` as last set, in milliseconds.
     pub aria_values: Option<(u64, u64)>,
@@ -33,14 +36,14 @@ struct StripElements {
     strip: Element,
     page: Option<Element>,
     moving: [Element; 3],
-    _measured: Option<SizeObserver>,
+    _size_observer: Option<SizeObserver>,
     _wheel: EventListener,
 }
 
 impl Painter {
     pub fn paint(&mut self, run: &RunState, access: &PastAccess, drawing: &Drawing) {
         self.show_dialog();
-        self.find(run);
+        self.attach(run);
         let Some(elements) = &self.elements else { return };
         let (now, end, past) = (run.session.now(), access.head(run.session).now(), run.session.is_past());
         // Whole pixels: a smaller step is invisible, but would repaint the strip.
@@ -58,7 +61,8 @@ impl Painter {
         }
     }
 
-    fn find(&mut self, run: &RunState) {
+    /// Looks up the strip's elements and attaches their listeners, if yew has replaced the strip.
+    fn attach(&mut self, run: &RunState) {
         let strip = self.strip.cast::<Element>();
         let same = |elements: &StripElements| strip.as_ref() == Some(&elements.strip);
         if self.elements.as_ref().is_some_and(same) {
@@ -67,7 +71,7 @@ impl Painter {
         (self.elements, self.drawn, self.aria_values) = (None, None, None);
         let Some(strip) = strip else { return };
         let find = |name: &str| strip.query_selector(&format!("[data-tl={name}]")).ok().flatten();
-        let (Some(playhead), Some(ahead), Some(unlived)) = (find(PLAYHEAD), find(AHEAD), find(UNLIVED))
+        let (Some(playhead), Some(ahead), Some(beyond_end)) = (find(PLAYHEAD), find(AHEAD), find(BEYOND_END))
         else {
             return;
         };
@@ -75,13 +79,14 @@ impl Painter {
         let on = run.on.clone();
         self.elements = Some(StripElements {
             page: strip.closest(".page").ok().flatten(),
-            moving: [playhead, ahead, unlived],
-            _measured: SizeObserver::new(&strip, on_resize),
-            _wheel: wheel::listen(&strip, move |turn| on.emit(wheel_msg(turn).into())),
+            moving: [playhead, ahead, beyond_end],
+            _size_observer: SizeObserver::new(&strip, on_resize),
+            _wheel: wheel::listen(&strip, move |wheel_turn| on.emit(wheel_msg(wheel_turn).into())),
             strip,
         });
     }
 
+    /// Opens the branches dialog once it is rendered, and keeps the focus inside it.
     fn show_dialog(&self) {
         let dialog = self.dialog.get().and_then(|node| node.dyn_into::<HtmlDialogElement>().ok());
         let Some(dialog) = dialog else { return };
@@ -106,32 +111,32 @@ impl Painter {
 
 impl StripElements {
     fn draw(&self, (now, end, past): (i64, i64, bool)) {
-        let [playhead, ahead, unlived] = &self.moving;
-        let veiled = if past { (end - now).max(0) } else { 0 };
+        let [playhead, ahead, beyond_end] = &self.moving;
+        let shaded_width = if past { (end - now).max(0) } else { 0 };
         playhead.set_attribute("transform", &format!("translate({now} 0)")).ok();
-        unlived.set_attribute("x", &end.to_string()).ok();
+        beyond_end.set_attribute("x", &end.to_string()).ok();
         ahead.set_attribute("x", &now.to_string()).ok();
-        ahead.set_attribute("width", &veiled.to_string()).ok();
+        ahead.set_attribute("width", &shaded_width.to_string()).ok();
         if let Some(page) = &self.page {
-            let done =
+            let result =
                 if past { page.set_attribute("data-past", "") } else { page.remove_attribute("data-past") };
-            done.ok();
+            result.ok();
         }
     }
 
-    fn set_aria_values(&self, (now, end): (u64, u64), words: &str) {
+    fn set_aria_values(&self, (now, end): (u64, u64), value_text: &str) {
         self.strip.set_attribute("aria-valuemax", &end.to_string()).ok();
         self.strip.set_attribute("aria-valuenow", &now.to_string()).ok();
-        self.strip.set_attribute("aria-valuetext", words).ok();
+        self.strip.set_attribute("aria-valuetext", value_text).ok();
     }
 }
 
-/// The wheel seeks; with Ctrl it zooms.
-fn wheel_msg(turn: &WheelTurn) -> TimelineMsg {
-    let turned = turn.across + turn.along;
-    if turn.ctrl {
-        TimelineMsg::Zoom { percent: if turned > 0.0 { 125 } else { 80 }, x: Some(turn.x) }
+/// Maps a wheel event to a seek, or to a zoom if Ctrl is held.
+fn wheel_msg(wheel_turn: &WheelInput) -> TimelineMsg {
+    let notches = wheel_turn.delta_x + wheel_turn.delta_y;
+    if wheel_turn.ctrl {
+        TimelineMsg::Zoom { percent: if notches > 0.0 { 125 } else { 80 }, x: Some(wheel_turn.x) }
     } else {
-        TimelineMsg::Wheel(turned)
+        TimelineMsg::Wheel(notches)
     }
 }

@@ -7,9 +7,9 @@ use raftglass_run::travel::{BranchSwitch, HistoryRebuild, Stride, Travel};
 use raftglass_sim::{Action, BranchId, Journal, Outcome, Source, World};
 
 /// Events and actions replayed in one slice for a panel: a few milliseconds' worth.
-const SLICE: u64 = 1_000;
+const JOURNAL_STEPS_PER_SLICE: u64 = 1_000;
 
-/// The viewed branch.
+/// Read-only view of the branch that the timeline shows.
 #[derive(Clone, Copy)]
 pub struct Past<'a> {
     pub journal: &'a Journal,
@@ -18,24 +18,24 @@ pub struct Past<'a> {
 }
 
 impl Timeline {
-    /// The viewed branch; before the past is open, the session's world.
+    /// Returns the viewed branch. Until the history is ready, its head is the session's current state.
     pub fn past<'a>(&'a self, session: &'a PageSession) -> Past<'a> {
         Past { journal: &self.journal, branch: self.access.viewed(), head: self.access.head(session) }
     }
 
-    /// Lends out the viewed branch's journal, with the source to replay it from.
+    /// Calls `read` with the viewed branch's journal and the source to replay it from.
     pub fn with_journal<T>(
         &mut self,
         session: &PageSession,
         read: impl FnOnce(&mut Journal, Source<'_>) -> T,
     ) -> T {
-        let history = self.access.open().map(Travel::history);
+        let history = self.access.travel().map(Travel::history);
         let source = Source { history, branch: self.access.viewed(), head: self.access.head(session) };
         read(&mut self.journal, source)
     }
 
     /// Adds the newest happenings to the journal, and in the past those around the playhead.
-    pub fn keep_journal(&mut self, session: &PageSession) {
+    pub fn update_journal(&mut self, session: &PageSession) {
         self.with_journal(session, |journal, source| {
             journal.follow(source);
             if session.is_past() {
@@ -44,90 +44,100 @@ impl Timeline {
         });
     }
 
-    /// Replays one slice, for a happening that is not in memory and those after it.
-    pub fn read(&mut self, session: &PageSession, number: u64) {
-        if self.access.open().is_some() {
-            self.with_journal(session, |journal, source| journal.read(source, number, SLICE));
-            self.reading = true;
+    /// Replays one slice into the journal, to load the happening `number` and those after it.
+    pub fn load_journal_slice(&mut self, session: &PageSession, number: u64) {
+        if self.access.travel().is_some() {
+            self.with_journal(session, |journal, source| {
+                journal.read(source, number, JOURNAL_STEPS_PER_SLICE)
+            });
+            self.work_requested = true;
         }
     }
 
     /// Requests another slice of background work.
     pub fn request_work(&mut self) {
-        self.reading = true;
+        self.work_requested = true;
     }
 }
 
-/// Time travel, which is ready (open) once the record is replayed. Until then the session runs without it.
+/// Access to time travel, which is ready once the record has been replayed. Until then the session runs
+/// without it.
 pub enum PastAccess {
-    Boarding(Box<HistoryRebuild>),
-    Open(Box<Travel>),
+    /// The history is being rebuilt from the record.
+    Rebuilding(Box<HistoryRebuild>),
+    /// The history is ready.
+    Ready(Box<Travel>),
 }
 
 impl PastAccess {
     /// Events replayed in one slice: a few milliseconds' worth.
-    const SLICE: u64 = 2_000;
+    const EVENTS_PER_SLICE: u64 = 2_000;
 
+    /// Starts rebuilding the history. If that is not possible, the history starts at the current state.
     pub fn begin(session: &PageSession) -> PastAccess {
         match HistoryRebuild::begin(session) {
-            Ok(boarding) => PastAccess::Boarding(Box::new(boarding)),
-            Err(_) => PastAccess::Open(Box::new(Travel::from_here(session))),
+            Ok(rebuild) => PastAccess::Rebuilding(Box::new(rebuild)),
+            Err(_) => PastAccess::Ready(Box::new(Travel::from_here(session))),
         }
     }
 
-    pub fn work(&mut self, session: &mut PageSession) {
-        let PastAccess::Boarding(boarding) = self else { return };
-        match boarding.advance(session, PastAccess::SLICE) {
+    /// Runs one slice of rebuilding the history, unless it is ready.
+    pub fn advance_rebuild(&mut self, session: &mut PageSession) {
+        let PastAccess::Rebuilding(rebuild) = self else { return };
+        match rebuild.advance(session, PastAccess::EVENTS_PER_SLICE) {
             Ok(None) => {}
-            Ok(Some(travel)) => *self = PastAccess::Open(Box::new(travel)),
-            // The record is of another engine, say: the past begins here.
-            Err(_) => *self = PastAccess::Open(Box::new(Travel::from_here(session))),
+            Ok(Some(travel)) => *self = PastAccess::Ready(Box::new(travel)),
+            // The record cannot be replayed, for example because it is from another engine version: start the
+            // history here.
+            Err(_) => *self = PastAccess::Ready(Box::new(Travel::from_here(session))),
         }
     }
 
-    pub fn open(&self) -> Option<&Travel> {
-        if let PastAccess::Open(travel) = self { Some(travel) } else { None }
+    /// Returns the time travel state, or `None` while the history is being rebuilt.
+    pub fn travel(&self) -> Option<&Travel> {
+        if let PastAccess::Ready(travel) = self { Some(travel) } else { None }
     }
 
-    pub fn open_mut(&mut self) -> Option<&mut Travel> {
-        if let PastAccess::Open(travel) = self { Some(travel) } else { None }
+    pub fn travel_mut(&mut self) -> Option<&mut Travel> {
+        if let PastAccess::Ready(travel) = self { Some(travel) } else { None }
     }
 
     pub fn viewed(&self) -> BranchId {
-        self.open().map_or(BranchId(1), Travel::viewed)
+        self.travel().map_or(BranchId(1), Travel::viewed)
     }
 
-    /// The world at the end of the viewed branch.
+    /// Returns the simulated cluster at the end of the viewed branch.
     pub fn head<'a>(&'a self, session: &'a PageSession) -> &'a World {
-        let head = self.open().and_then(|travel| travel.head(session, travel.viewed()));
+        let head = self.travel().and_then(|travel| travel.head(session, travel.viewed()));
         head.unwrap_or_else(|| session.world())
     }
 
-    /// A `scripted` run stops replaying the past where the script has come to.
+    /// Plays one frame of `elapsed_ms` real time and returns the resulting branch switch, if any. If
+    /// `scripted`, replaying the past stops at the position that the script has reached.
     pub fn advance(
         &mut self,
         session: &mut PageSession,
-        passed: f64,
+        elapsed_ms: f64,
         speed: u32,
         scripted: bool,
     ) -> Option<BranchSwitch> {
         match self {
-            PastAccess::Boarding(_) => {
-                session.advance(passed, speed);
+            PastAccess::Rebuilding(_) => {
+                session.advance(elapsed_ms, speed);
                 None
             }
-            PastAccess::Open(travel) if scripted => travel.advance_to_head(session, passed, speed).turn,
-            PastAccess::Open(travel) => travel.advance(session, passed, speed).turn,
+            PastAccess::Ready(travel) if scripted => travel.advance_to_head(session, elapsed_ms, speed).turn,
+            PastAccess::Ready(travel) => travel.advance(session, elapsed_ms, speed).turn,
         }
     }
 
     pub fn forward(&mut self, session: &mut PageSession, stride: Stride) -> Option<BranchSwitch> {
         match self {
-            PastAccess::Boarding(_) => {
+            PastAccess::Rebuilding(_) => {
                 session.step();
                 None
             }
-            PastAccess::Open(travel) => travel.forward(session, stride).turn,
+            PastAccess::Ready(travel) => travel.forward(session, stride).turn,
         }
     }
 
@@ -137,8 +147,8 @@ impl PastAccess {
         action: Action,
     ) -> Result<(Outcome, Option<BranchSwitch>), Refused> {
         match self {
-            PastAccess::Boarding(_) => session.act(action).map(|outcome| (outcome, None)),
-            PastAccess::Open(travel) => travel.act(session, action),
+            PastAccess::Rebuilding(_) => session.act(action).map(|outcome| (outcome, None)),
+            PastAccess::Ready(travel) => travel.act(session, action),
         }
     }
 }

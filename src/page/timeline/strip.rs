@@ -1,8 +1,8 @@
-//! The strip, a slider in SVG, and its pointer and keyboard input. It shows terms as a band, marks above it, and commits and
-//! other branches below.
+//! The timeline's strip, an SVG slider, and its pointer and keyboard input. It shows terms as a band, marks
+//! above it, and commits and other branches below.
 
 use super::drawing::Drawing;
-use super::painting::{AHEAD, PLAYHEAD, UNLIVED};
+use super::painting::{AHEAD, BEYOND_END, PLAYHEAD};
 use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
@@ -23,13 +23,13 @@ pub struct Strip {
     pub on: Callback<Msg>,
 }
 
-/// The top of the band, in CSS pixels.
-const TOP: i32 = 14;
-const HEIGHT: i32 = 14;
+/// Top of the term band, in CSS pixels.
+const BAND_TOP: i32 = 14;
+const BAND_HEIGHT: i32 = 14;
 const MIN_WIDTH_FOR_NUMBER: f64 = 22.0;
 const MIN_WIDTH_FOR_LABEL: f64 = 64.0;
 /// Axis labels nearer to an edge than this would be cut off.
-const EDGE: i32 = 20;
+const LABEL_EDGE_MARGIN: i32 = 20;
 const LANES_TOP: i32 = 35;
 const LANE_GAP: i32 = 4;
 
@@ -45,9 +45,9 @@ impl Part for Strip {
                 <svg width={width.clone()} height="44" aria-hidden="true">
                     <g>{ for drawing.scale.iter().map(|mark| axis_tick(mark, drawing.width)) }</g>
                     <g>{ for drawing.bands.iter().map(band) }</g>
-                    <rect class="tl-unlived" data-tl={UNLIVED} y={(TOP - 1).to_string()} height={(HEIGHT + 2).to_string()} width={width.clone()} />
-                    <path class="tl-commits" d={commits(&drawing.commits)} />
-                    <g>{ for drawing.lanes.iter().map(|lane| branch(lane, drawing)) }</g>
+                    <rect class="tl-unlived" data-tl={BEYOND_END} y={(BAND_TOP - 1).to_string()} height={(BAND_HEIGHT + 2).to_string()} width={width.clone()} />
+                    <path class="tl-commits" d={commit_ticks_path(&drawing.commits)} />
+                    <g>{ for drawing.lanes.iter().map(|lane| branch_lane(lane, drawing)) }</g>
                     <g>{ for drawing.glyphs.iter().zip(drawing.tooltips.iter()).map(|(glyph, title)| marker(glyph, title)) }</g>
                     <rect class="tl-ahead" data-tl={AHEAD} height="44" width={width} />
                     <g class="tl-playhead" data-tl={PLAYHEAD}>
@@ -62,8 +62,8 @@ impl Part for Strip {
 
 fn axis_tick((x, label): &(i32, AttrValue), width: i32) -> Html {
     let (anchor, at) = match *x {
-        x if x < EDGE => ("start", "0"),
-        x if x > width - EDGE => ("end", "0"),
+        x if x < LABEL_EDGE_MARGIN => ("start", "0"),
+        x if x > width - LABEL_EDGE_MARGIN => ("end", "0"),
         _ => ("middle", "1"),
     };
     html! {
@@ -84,30 +84,36 @@ fn band(band: &Band) -> Html {
     };
     html! {
         <g {class}>
-            <rect x={number(band.x)} y={TOP.to_string()} width={number(band.width)} height={HEIGHT.to_string()} />
+            <rect x={coordinate(band.x)} y={BAND_TOP.to_string()} width={coordinate(band.width)} height={BAND_HEIGHT.to_string()} />
             if !label.is_empty() {
-                <text x={number(band.x + 5.0)} y={(TOP + 11).to_string()}>{ label }</text>
+                <text x={coordinate(band.x + 5.0)} y={(BAND_TOP + 11).to_string()}>{ label }</text>
             }
         </g>
     }
 }
 
-fn number(number: f64) -> String {
-    format!("{number:.1}")
+fn coordinate(coordinate: f64) -> String {
+    format!("{coordinate:.1}")
 }
 
-fn commits(places: &[i32]) -> String {
-    let bottom = TOP + HEIGHT + 1;
-    places.iter().map(|x| format!("M{x}.5 {bottom}v4")).collect()
+fn commit_ticks_path(xs: &[i32]) -> String {
+    let bottom = BAND_TOP + BAND_HEIGHT + 1;
+    xs.iter().map(|x| format!("M{x}.5 {bottom}v4")).collect()
 }
 
-/// Another branch: from where it leaves the band to where it ends.
-fn branch(lane: &Lane, drawing: &Drawing) -> Html {
+/// Renders another branch as a line from its fork to its end.
+fn branch_lane(lane: &Lane, drawing: &Drawing) -> Html {
     let x = |at| drawing.window.x(at, f64::from(drawing.width)).clamp(-10.0, f64::from(drawing.width) + 10.0);
     let (from, to) = (x(lane.from), x(lane.to));
-    // Rows are few.
+    // The cast cannot overflow: there are only a few rows.
     let y = LANES_TOP + LANE_GAP * lane.row as i32;
-    let d = format!("M{} {} V{} H{}", number(from), TOP + HEIGHT, y, number(to.max(from + 6.0)));
+    let d = format!(
+        "M{} {} V{} H{}",
+        coordinate(from),
+        BAND_TOP + BAND_HEIGHT,
+        y,
+        coordinate(to.max(from + 6.0))
+    );
     html! { <path class="tl-branch" {d} /> }
 }
 
@@ -117,7 +123,7 @@ fn marker(glyph: &Glyph, title: &AttrValue) -> Html {
         Sign::Kind(_) => String::new(),
     };
     html! {
-        <g class={format!("tl-sign {} {term}", class(glyph.mark.kind))} transform={format!("translate({} 7)", number(glyph.x))}>
+        <g class={format!("tl-sign {} {term}", class(glyph.mark.kind))} transform={format!("translate({} 7)", coordinate(glyph.x))}>
             <rect class="tl-touch" x="-6" y="-7" width="12" height="14" />
             <path d={shape(glyph.mark.kind)} />
             <title>{ title }</title>
@@ -137,7 +143,7 @@ fn class(kind: Kind) -> &'static str {
     }
 }
 
-/// The path of a kind's icon, centred on the origin: kinds differ in shape, not only in colour.
+/// Returns the SVG path of a kind's icon, centred on the origin. Kinds differ in shape, not only in colour.
 fn shape(kind: Kind) -> &'static str {
     match kind {
         Kind::Violation => "M0-6 6 0 0 6-6 0ZM0-3V1M0 2.6V3.4",
@@ -175,7 +181,8 @@ fn on_pointer_move(on: &Callback<Msg>) -> Callback<PointerEvent> {
     })
 }
 
-/// Found from the event's target, because yew listens at the root of the page.
+/// Returns the strip element. It is found from the event's target, because yew listens at the root of the
+/// page.
 fn strip_of(event: &PointerEvent) -> Option<HtmlElement> {
     event.target_dyn_into::<Element>()?.closest("[role=slider]").ok()??.dyn_into().ok()
 }
@@ -186,15 +193,15 @@ fn offset_x(strip: &Element, client_x: i32) -> f64 {
 
 fn on_key_down(on: &Callback<Msg>) -> Callback<KeyboardEvent> {
     on_event(on, |event: KeyboardEvent| {
-        let press = KeyPress::plain(&event)?;
+        let press = KeyPress::without_control(&event)?;
         let stride = if press.shift { Stride::Action } else { Stride::Event };
-        let step = |onward: bool| TimelineMsg::Step { onward, stride };
+        let step = |forward: bool| TimelineMsg::Step { forward, stride };
         let msg = match press.key.as_str() {
             "ArrowRight" | "ArrowUp" => step(true),
             "ArrowLeft" | "ArrowDown" => step(false),
-            "PageUp" => TimelineMsg::Page { onward: true },
-            "PageDown" => TimelineMsg::Page { onward: false },
-            "Home" => TimelineMsg::Place(ReplayEnd::Steps { events: 0, actions: 0 }),
+            "PageUp" => TimelineMsg::Page { forward: true },
+            "PageDown" => TimelineMsg::Page { forward: false },
+            "Home" => TimelineMsg::SeekPlace(ReplayEnd::Steps { events: 0, actions: 0 }),
             "End" => TimelineMsg::Now,
             _ => return None,
         };

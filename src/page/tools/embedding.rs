@@ -3,9 +3,9 @@
 mod fields;
 mod preview;
 
-use crate::page::context::RunState;
 use crate::page::message::Msg;
 use crate::page::message::tools::EmbedMsg;
+use crate::page::run_state::RunState;
 use crate::page::widgets::copy_field::CopyField;
 use crate::page::widgets::dialog::dialog_header;
 use fields::Fields;
@@ -18,47 +18,47 @@ use yew::{Callback, Html, html};
 
 #[derive(Default)]
 pub struct EmbeddingTool {
-    /// `None` while the dialog is closed.
-    chosen: Option<Rc<Embedding>>,
+    /// The current options; `None` while the dialog is closed.
+    settings: Option<Rc<Embedding>>,
 }
 
-/// Some hosts cut URLs with more characters.
-const LONG_URL: usize = 8_000;
+/// URL length in characters above which some hosts truncate URLs.
+const LONG_URL_CHARS: usize = 8_000;
 
 impl EmbeddingTool {
-    /// Opens or closes the dialog. `script` is the one that made the run, if any.
+    /// Opens or closes the dialog. `script` is the script that produced the run, if any.
     pub fn open(&mut self, run: &RunState, script: Option<ScriptSource>, open: bool) {
-        self.chosen = open.then(|| Rc::new(suggested(run, script)));
+        self.settings = open.then(|| Rc::new(initial_settings(run, script)));
     }
 
-    pub fn react(&mut self, EmbedMsg(chosen): &EmbedMsg) {
-        if let Some(before) = &mut self.chosen {
-            *before = chosen.clone();
+    pub fn react(&mut self, EmbedMsg(settings): &EmbedMsg) {
+        if let Some(current) = &mut self.settings {
+            *current = settings.clone();
         }
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
-        let Some(chosen) = &self.chosen else { return Html::default() };
-        let fields = Fields { chosen, on };
-        let address = format!("{}?{}", site().page, chosen.preview());
+        let Some(settings) = &self.settings else { return Html::default() };
+        let fields = Fields { settings, on };
+        let address = format!("{}?{}", site().page, settings.preview());
         html! {
             <section class="embedding" aria-labelledby="dialog-title">
                 { dialog_header(words::EMBED, on) }
                 <p class="hint">{ words::ABOUT }</p>
                 <div class="embedding-choices">{ fields.view() }</div>
-                <Preview {address} width={chosen.width} height={chosen.height} language={raftglass_text::language()} />
+                <Preview {address} width={settings.width} height={settings.height} language={raftglass_text::language()} />
                 { code_view(&fields) }
             </section>
         }
     }
 }
 
-/// The HTML or link to copy.
+/// Renders the HTML or link to copy.
 fn code_view(fields: &Fields) -> Html {
-    let form = fields.chosen.form;
-    let code = fields.chosen.code(&site());
+    let form = fields.settings.form;
+    let code = fields.settings.code(&site());
     let length = code.chars().count();
-    let long = length > LONG_URL && form != Form::Element;
+    let long = length > LONG_URL_CHARS && form != Form::Element;
     let hint = match form {
         Form::Frame => words::FRAME_ABOUT,
         Form::Element => words::ELEMENT_ABOUT,
@@ -67,7 +67,7 @@ fn code_view(fields: &Fields) -> Html {
     let forms = [(Form::Frame, words::FRAME), (Form::Element, words::ELEMENT), (Form::Link, words::LINK)];
     html! {
         <section class="embedding-code" aria-label={words::COPY_AS}>
-            { fields.radio_group("embed-form", words::COPY_AS, &forms, form, |it, form| it.form = form) }
+            { fields.radio_group("embed-form", words::COPY_AS, &forms, form, |embedding, form| embedding.form = form) }
             <p class="hint">{ hint }</p>
             <CopyField label={words::COPY_AS} text={code} rows=4 copy={words::COPY} class="main" copied={words::COPIED}>
                 <p class={if long { "hint long" } else { "hint" }}>{ words::length(length, long) }</p>
@@ -76,8 +76,8 @@ fn code_view(fields: &Fields) -> Html {
     }
 }
 
-/// The options that the dialog opens with: the run's current speed, pause and layout.
-fn suggested(run: &RunState, script: Option<ScriptSource>) -> Embedding {
+/// Returns the options that the dialog opens with: the run's current speed, pause state and layout.
+fn initial_settings(run: &RunState, script: Option<ScriptSource>) -> Embedding {
     let options = Options {
         speed: Some(run.playback.speed).filter(|speed| *speed != Speed::START),
         paused: !run.playback.playing,
@@ -87,6 +87,7 @@ fn suggested(run: &RunState, script: Option<ScriptSource>) -> Embedding {
     Embedding::new(Source::of(run.session.world()).made_by(script), options)
 }
 
+/// Returns the URLs of this page and of `embed.js`.
 fn site() -> Site {
     let location = web_sys::window().map(|window| window.location());
     let origin = location.as_ref().and_then(|location| location.origin().ok()).unwrap_or_default();

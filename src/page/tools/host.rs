@@ -1,7 +1,8 @@
-//! The host page, when this one is embedded in its iframe: it gets events, and calls the methods of
-//! [`embed::Method`](raftglass_embed::Method).
+//! The embedding API: sends events to the host page that embeds this page in an iframe, and handles its calls
+//! of [`embed::Method`](raftglass_embed::Method).
 //!
-//! `channel` receives its messages, and [`embed`](raftglass_embed) validates them. Calls that take several frames wait in `pending_calls`.
+//! `channel` receives the host's messages, and [`embed`](raftglass_embed) validates them. Calls that take
+//! several frames wait in `pending_calls`.
 
 mod channel;
 mod closed;
@@ -11,17 +12,17 @@ mod height;
 mod hidden_page;
 mod pending_calls;
 
-use crate::page::context::RunState;
-use crate::page::dom::address;
+use crate::page::dom::url;
 use crate::page::learn::learning::Learning;
 use crate::page::message::Msg;
 use crate::page::message::tools::HostMsg;
-use crate::page::timeline::{Timeline, soon};
+use crate::page::run_state::RunState;
+use crate::page::timeline::{Timeline, emit_deferred};
 pub use channel::{Channel, Failure};
 pub use closed::closed;
 pub use events::{MomentEvent, ReadyEvent, State};
-use expectations::Expectations;
-use height::Height;
+use expectations::ExpectationReporter;
+use height::AutoHeight;
 pub use height::send_height;
 use hidden_page::HiddenPageCheck;
 use pending_calls::PendingCalls;
@@ -31,23 +32,24 @@ use raftglass_view::shell::event_follower::EventFollower;
 use std::rc::Rc;
 use yew::Callback;
 
-/// Does nothing outside of a frame, or without `embed` in the address.
+/// The open run's connection to the host page. Inactive outside an iframe, or without `embed` in the URL.
 pub struct Host {
     channel: Option<Rc<Channel>>,
     follower: EventFollower,
-    /// Of the run's script, and of the lines that the host page sends.
-    expectations: [Expectations; 2],
+    /// Expectation reporters for the run's own script and for the lines that the host page sends, in this
+    /// order.
+    expectations: [ExpectationReporter; 2],
     /// The result code that was sent last.
-    reached: Option<String>,
+    last_result_code: Option<String>,
     pub pending_calls: PendingCalls,
     pub hidden_page: HiddenPageCheck,
-    height: Height,
+    height: AutoHeight,
 }
 
-/// Reports an error in the address to the host page, once the run is open.
-pub fn complain(on: &Callback<Msg>, sentence: &str) {
+/// Queues an error in the URL, to be sent to the host page once the run is open.
+pub fn report_url_error(on: &Callback<Msg>, message: &str) {
     if let Some(channel) = channel::to_host(on) {
-        channel.unsent_errors.borrow_mut().push(Failure::plain(sentence));
+        channel.unsent_errors.borrow_mut().push(Failure::new(message));
         on.emit(HostMsg::Called.into());
     }
 }
@@ -56,24 +58,24 @@ impl Host {
     pub fn new(run: &mut RunState) -> Host {
         let channel = channel::to_host(run.on);
         let world = run.session.world();
-        let new = matches!(run.session.open_result(), OpenResult::New);
+        let is_new = matches!(run.session.open_result(), OpenResult::New);
         let host = Host {
-            follower: if new {
+            follower: if is_new {
                 EventFollower::from_the_beginning()
             } else {
                 EventFollower::from_now_on(world)
             },
             expectations: Default::default(),
-            reached: None,
+            last_result_code: None,
             pending_calls: PendingCalls::default(),
             hidden_page: HiddenPageCheck::default(),
-            height: Height::default(),
+            height: AutoHeight::default(),
             channel,
         };
         if let Some(channel) = &host.channel {
-            channel.closed.take();
+            channel.open_error.take();
             channel.emit("ready", &ReadyEvent::of(run.session.world()));
-            // What was called while no run was open.
+            // Handle the calls that were queued while no run was open.
             run.on.emit(HostMsg::Called.into());
         }
         host
@@ -83,14 +85,14 @@ impl Host {
         self.channel.clone()
     }
 
-    /// Advances the run by the host's script lines; `false` if there are none.
-    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
-        self.hidden_page.frame();
-        self.pending_calls.advance(run, timeline, passed)
+    /// Advances the run by one frame of the host's script lines. Returns `false` if none are running.
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, elapsed_ms: f64) -> bool {
+        self.hidden_page.record_frame();
+        self.pending_calls.advance(run, timeline, elapsed_ms)
     }
 
     /// Sends new events, then the results of finished calls. Cheap if there are none.
-    pub fn listen(&mut self, run: &RunState, timeline: &mut Timeline, learning: &mut Learning) {
+    pub fn send_updates(&mut self, run: &RunState, timeline: &mut Timeline, learning: &mut Learning) {
         let Some(channel) = &self.channel else { return };
         channel.unsent_errors.take().iter().for_each(|failure| channel.emit("error", failure));
         if !run.session.is_past() {
@@ -98,39 +100,45 @@ impl Host {
                 self.follower.listen(journal, source, &mut |event| events::emit(channel, event));
             });
         }
-        let [of_the_script, of_the_host] = &mut self.expectations;
+        let [script_reporter, host_reporter] = &mut self.expectations;
         if let Some(player) = &mut learning.player {
-            of_the_script.see(&player.performance, channel);
-            player.conversation.answer.take().iter().for_each(|answer| channel.emit("answer", answer));
+            script_reporter.report(&player.performance, channel);
+            player
+                .lesson_state
+                .unreported_answer
+                .take()
+                .iter()
+                .for_each(|answer| channel.emit("answer", answer));
         }
-        if let Some((kind, name, marks)) = learning.reached()
-            && self.reached.as_deref() != Some(marks.code())
+        if let Some((kind, name, marks)) = learning.result()
+            && self.last_result_code.as_deref() != Some(marks.code())
         {
-            self.reached = Some(marks.code().to_owned());
+            self.last_result_code = Some(marks.code().to_owned());
             channel.emit("result", &events::ProgressEvent { kind, name, marks });
         }
-        self.pending_calls.performances(|performance| of_the_host.see(performance, channel));
-        self.report();
-        if self.pending_calls.wants_time() {
-            soon(run.on, HostMsg::Work);
+        self.pending_calls.for_each_script(|performance| host_reporter.report(performance, channel));
+        self.send_results();
+        if self.pending_calls.needs_seek_slice() {
+            emit_deferred(run.on, HostMsg::ContinueCall);
         }
         if self.pending_calls.has_lines() && run.playback.playing {
-            self.hidden_page.watch(run.on);
+            self.hidden_page.schedule(run.on);
         }
     }
 
-    fn report(&mut self) {
+    /// Sends the results of finished calls.
+    fn send_results(&mut self) {
         let Some(channel) = &self.channel else { return };
-        for (number, result) in self.pending_calls.done() {
+        for (call_id, result) in self.pending_calls.take_results() {
             match result {
-                Ok(there) => channel.answer(number, &there),
-                Err(failure) => channel.refuse(number, &failure),
+                Ok(moment) => channel.send_result(call_id, &moment),
+                Err(failure) => channel.send_error(call_id, &failure),
             }
         }
     }
 
-    /// Starts the automatic height, once the stage is rendered.
-    pub fn measure(&mut self) {
+    /// Starts automatic resizing of the frame, once the stage is rendered.
+    pub fn watch_height(&mut self) {
         if let Some(channel) = &self.channel {
             self.height.watch(channel);
         }
@@ -140,11 +148,11 @@ impl Host {
 impl Drop for Host {
     fn drop(&mut self) {
         self.pending_calls.fail_all("the run was closed");
-        self.report();
+        self.send_results();
     }
 }
 
-/// Whether the address asks for a pause at the beginning; a run that is begun again has it, too.
-pub fn began_paused() -> bool {
-    address::options().paused
+/// Returns whether the URL asks for the run to start paused. This also applies after a reset.
+pub fn starts_paused() -> bool {
+    url::options().paused
 }

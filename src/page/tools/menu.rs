@@ -4,9 +4,9 @@ mod listeners;
 mod subject;
 mod view;
 
-use crate::page::context::RunState;
 use crate::page::message::Msg;
 use crate::page::message::tools::{MenuAnchor, MenuMsg};
+use crate::page::run_state::RunState;
 use crate::page::widgets::buttons::Button;
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -25,7 +25,7 @@ pub struct Group {
 }
 
 impl Menu {
-    /// `None` if its subject is gone, or has no enabled button.
+    /// Builds the menu for `anchor`. Returns `None` if its subject no longer exists or has no enabled button.
     fn new(anchor: &MenuAnchor, run: &RunState) -> Option<Rc<Menu>> {
         let (title, mut groups) = subject::title_and_buttons(anchor.subject, run.session.world())?;
         groups.iter_mut().for_each(|group| group.buttons.retain(|button| button.enabled));
@@ -75,9 +75,9 @@ impl Menus {
     /// Rebuilds the open menu if its labels have changed.
     pub fn refresh(&mut self, run: &RunState) {
         let Some(open) = &self.open else { return };
-        let now = Menu::new(&open.anchor, run);
-        if now.as_ref().is_none_or(|now| !now.labels().eq(open.labels())) {
-            self.open = now;
+        let updated = Menu::new(&open.anchor, run);
+        if updated.as_ref().is_none_or(|updated| !updated.labels().eq(open.labels())) {
+            self.open = updated;
         }
     }
 

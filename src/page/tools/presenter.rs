@@ -1,13 +1,11 @@
-//! Presenter mode: large type, few controls, and steps at the speaker's pace.
-//!
-//! An attribute of the root element says whether it is on, for the style sheets and for the next run.
+//! An attribute of the root element stores whether the mode is on, for the style sheets and for the next run.
 
-use crate::page::context::RunState;
-use crate::page::dom::address;
-use crate::page::dom::key_press::{KeyPress, is_field, is_in, is_worked_by_keys, target};
+use crate::page::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
+use crate::page::dom::url;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::message::tools::PresenterMsg;
+use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
 use crate::page::widgets::buttons::Button;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
@@ -23,7 +21,8 @@ use web_sys::{Document, Element, Event};
 use yew::{Callback, Html, html};
 
 pub struct Presenter {
-    on: bool,
+    enabled: bool,
+    /// Whether the screen is blanked.
     blank: bool,
     /// Set while time passes up to the next notable event.
     seeking: Option<Seeking>,
@@ -37,10 +36,10 @@ struct Seeking {
     end: Micros,
 }
 
-/// A seek gives up after this much of the run without a notable event.
+/// Maximum virtual time for which a seek looks for a notable event.
 const SEEK_LIMIT: Micros = Micros::from_millis(1_500);
 
-const PRESENTING: &str = "data-presenting";
+const PRESENTING_ATTRIBUTE: &str = "data-presenting";
 
 thread_local! {
     /// The URL's `present` counts only for the first run that the page opens.
@@ -49,11 +48,11 @@ thread_local! {
 
 impl Presenter {
     pub fn new(run: &RunState) -> Presenter {
-        if !URL_OPTION_APPLIED.replace(true) && address::options().present {
+        if !URL_OPTION_APPLIED.replace(true) && url::options().present {
             set_presenting(true);
         }
         Presenter {
-            on: is_presenting(),
+            enabled: is_presenting(),
             blank: false,
             seeking: None,
             seed: run.session.world().setup().seed,
@@ -64,9 +63,9 @@ impl Presenter {
     /// If a script is running (`scripted`), *Next* plays up to its next note.
     pub fn react(&mut self, run: &mut RunState, timeline: &mut Timeline, scripted: bool, msg: PresenterMsg) {
         match msg {
-            PresenterMsg::Toggle => self.set(!self.on),
-            PresenterMsg::Press(Press::Leave) => self.set(false),
-            // Any press brings the picture back.
+            PresenterMsg::Toggle => self.set_enabled(!self.enabled),
+            PresenterMsg::Press(Press::Leave) => self.set_enabled(false),
+            // Any press ends the blank screen.
             PresenterMsg::Press(_) if self.blank => self.blank = false,
             PresenterMsg::Press(Press::Blank) => self.blank = true,
             PresenterMsg::Press(Press::FullScreen) => toggle_full_screen(),
@@ -75,15 +74,15 @@ impl Presenter {
             PresenterMsg::Press(Press::Next) => self.seek(run),
             PresenterMsg::Press(Press::Back) => {
                 self.stop(run);
-                timeline.react(run, &TimelineMsg::Jump { kind: None, onward: false });
+                timeline.react(run, &TimelineMsg::Jump { kind: None, forward: false });
             }
         }
     }
 
-    fn set(&mut self, on: bool) {
-        (self.on, self.blank, self.seeking) = (on, false, None);
-        set_presenting(on);
-        if !on {
+    fn set_enabled(&mut self, enabled: bool) {
+        (self.enabled, self.blank, self.seeking) = (enabled, false, None);
+        set_presenting(enabled);
+        if !enabled {
             exit_full_screen();
         }
     }
@@ -94,6 +93,7 @@ impl Presenter {
         }
     }
 
+    /// Starts playing up to the next notable event.
     fn seek(&mut self, run: &mut RunState) {
         let last_happening = run.session.world().happening_count();
         run.session.ignore_past_violations();
@@ -102,13 +102,13 @@ impl Presenter {
         run.playback.playing = true;
     }
 
-    /// Advances by a frame, but not past the next notable event; `false` if it is not seeking one.
-    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
+    /// Advances by one frame, but not past the next notable event. Returns `false` if no seek is in progress.
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, elapsed_ms: f64) -> bool {
         let Some(seeking) = &mut self.seeking else { return false };
-        let time = seeking.pace.pass(passed, run.playback.speed.millionths());
+        let time = seeking.pace.pass(elapsed_ms, run.playback.speed.millionths());
         let moment = run.session.now().plus(time);
         while run.session.world().next_event_at().is_some_and(|at| at <= moment) {
-            timeline.pass_event(run);
+            timeline.advance_one_event(run);
             let world = run.session.world();
             let notable =
                 world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
@@ -118,7 +118,7 @@ impl Presenter {
                 return true;
             }
         }
-        timeline.pass_to(run, moment);
+        timeline.advance_to(run, moment);
         if moment >= seeking.end {
             self.stop(run);
             run.notice(text::NOTHING_TO_TELL.to_string());
@@ -127,25 +127,25 @@ impl Presenter {
     }
 
     pub fn is_on(&self) -> bool {
-        self.on
+        self.enabled
     }
 
-    /// Leaves presenter mode; `false` if it was not on.
+    /// Leaves presenter mode. Returns `false` if it was not on.
     pub fn leave(&mut self) -> bool {
-        let was = self.on;
-        if was {
-            self.set(false);
+        let was_on = self.enabled;
+        if was_on {
+            self.set_enabled(false);
         }
-        was
+        was_on
     }
 
-    /// The toolbar, and the cover of the blank screen.
+    /// Renders the toolbar, and the cover of the blank screen.
     pub fn view(&self, on: &Callback<Msg>) -> Html {
-        if !self.on {
+        if !self.enabled {
             return Html::default();
         }
-        let button = |word, key, command| {
-            Button { tooltip: key, ..Button::new(word, PresenterMsg::Press(command).into()) }.view(on)
+        let button = |label, key, command| {
+            Button { tooltip: key, ..Button::new(label, PresenterMsg::Press(command).into()) }.view(on)
         };
         let next = if self.seeking.is_some() { text::PRESENT_STOP } else { text::PRESENT_NEXT };
         html! {
@@ -175,12 +175,12 @@ fn root() -> Option<Element> {
 }
 
 fn is_presenting() -> bool {
-    root().is_some_and(|root| root.has_attribute(PRESENTING))
+    root().is_some_and(|root| root.has_attribute(PRESENTING_ATTRIBUTE))
 }
 
-fn set_presenting(on: bool) {
+fn set_presenting(enabled: bool) {
     if let Some(root) = root() {
-        root.toggle_attribute_with_force(PRESENTING, on).ok();
+        root.toggle_attribute_with_force(PRESENTING_ATTRIBUTE, enabled).ok();
     }
 }
 
@@ -190,7 +190,7 @@ fn toggle_full_screen() {
     }
 }
 
-/// Where the browser lacks or forbids it, the page stays as large as it is.
+/// Requests full screen. Has no effect if the browser does not support or allow it.
 fn request_full_screen() -> Option<()> {
     let root = root()?;
     let request = js_sys::Reflect::get(&root, &"requestFullscreen".into()).ok()?;
@@ -200,19 +200,19 @@ fn request_full_screen() -> Option<()> {
     Some(())
 }
 
-/// `false` if the page was not in full screen.
+/// Exits full screen. Returns `false` if the page was not in full screen.
 fn exit_full_screen() -> bool {
     let document = document().filter(|document| document.fullscreen_element().is_some());
     document.inspect(Document::exit_fullscreen).is_some()
 }
 
-/// Listens in the capture phase, before the page's other shortcuts.
+/// Listens for presenter keys in the capture phase, before the page's other shortcuts.
 fn listen(on: &Callback<Msg>) -> Option<EventListener> {
     let (window, on) = (web_sys::window()?, on.clone());
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
-        let Some(pressed) = KeyPress::plain(event) else { return };
-        if let Some(command) = press_of(event, &pressed) {
+        let Some(pressed) = KeyPress::without_control(event) else { return };
+        if let Some(command) = command_for_key(event, &pressed) {
             event.prevent_default();
             event.stop_propagation();
             if !pressed.repeat {
@@ -222,17 +222,18 @@ fn listen(on: &Callback<Msg>) -> Option<EventListener> {
     }))
 }
 
-/// What a key does in presenter mode, unless the focused control needs it.
-fn press_of(event: &Event, pressed: &KeyPress) -> Option<Press> {
+/// Returns the presenter command for a key press, or `None` if presenter mode is off or the focused control
+/// needs the key.
+fn command_for_key(event: &Event, pressed: &KeyPress) -> Option<Press> {
     let command = press(&pressed.key).filter(|_| is_presenting())?;
     let target = target(event);
     let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
-    // Enter presses a button, arrows turn the dial and move along the timeline.
-    let taken = match pressed.key.as_str() {
-        "Enter" => within("button, a, [role=button]") && target.as_ref().is_some_and(is_worked_by_keys),
+    // Enter activates a button, and arrow keys move sliders and the timeline.
+    let used_by_control = match pressed.key.as_str() {
+        "Enter" => within("button, a, [role=button]") && target.as_ref().is_some_and(has_keyboard_focus),
         key if key.starts_with("Arrow") => within("input, [role=slider]"),
         _ => false,
     };
     let field = target.as_ref().is_some_and(is_field);
-    (!taken && !field && !within("dialog[open], .menu")).then_some(command)
+    (!used_by_control && !field && !within("dialog[open], .menu")).then_some(command)
 }

@@ -2,15 +2,15 @@
 
 mod dialog;
 
-use crate::page::arrivals;
-use crate::page::browser::{PageSession, RunSlot, pause};
-use crate::page::context::RunState;
-use crate::page::dom::address;
+use crate::page::browser::{PageSession, RunSlot, yield_now};
 use crate::page::dom::clipboard::{self, CopyResult};
 use crate::page::dom::file::{Content, File};
+use crate::page::dom::url;
+use crate::page::imports;
 use crate::page::message::take_once::TakeOnce;
 use crate::page::message::tools::ShareMsg;
 use crate::page::message::{Msg, Selection};
+use crate::page::run_state::RunState;
 use crate::page::widgets::download;
 use raftglass_embed::{Layout, Panel, Speed};
 use raftglass_run::share::{Export, Selected, SharedRun, View, to_file, to_fragment_with, with_script};
@@ -25,11 +25,11 @@ use yew::{AttrValue, Callback, Html, NodeRef};
 #[derive(Default)]
 pub struct Share {
     state: State,
-    /// The script that has made the run, for its notes and questions.
+    /// The script that produced the run, shared for its notes and questions.
     script: Option<Script>,
     field: NodeRef,
     copied: Option<CopyResult>,
-    /// Shown until the run is kept.
+    /// The banner of a shared run, shown until the run is saved.
     banner: Option<BannerText>,
     _link_in_url: Option<LinkInUrl>,
 }
@@ -37,8 +37,8 @@ pub struct Share {
 #[derive(Default)]
 enum State {
     #[default]
-    Nothing,
-    Gathering(Box<Export>),
+    Idle,
+    Exporting(Box<Export>),
     Ready(Box<Ready>),
 }
 
@@ -54,35 +54,37 @@ struct Ready {
 /// The banner of a run from a link or file.
 struct BannerText {
     sentence: AttrValue,
-    /// Whether its replay matched the original.
+    /// Text that states whether the replay matched the original.
     replay: AttrValue,
 }
 
-/// The link in the page's URL that opened the run. Dropping it takes it out of the URL, so that a reload opens the run that is
-/// open then.
+/// Guard for the link in the page's URL that opened the run. Dropping it removes the link from the URL, so
+/// that a reload opens the run that is current by then.
 struct LinkInUrl(String);
 
 impl Drop for LinkInUrl {
     fn drop(&mut self) {
-        let Some(window) = window().filter(|_| arrivals::link().as_ref() == Some(&self.0)) else { return };
+        let Some(window) = window().filter(|_| imports::run_fragment().as_ref() == Some(&self.0)) else {
+            return;
+        };
         let location = window.location();
         if let (Ok(path), Ok(query), Ok(history)) = (location.pathname(), location.search(), window.history())
         {
             let url = format!("{path}{query}");
-            // Where that is not allowed, the link stays in the URL.
+            // If the browser forbids this, the link stays in the URL.
             history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url)).ok();
         }
     }
 }
 
-/// Events that are replayed before the browser gets a turn: some ten milliseconds' worth.
-const SLICE: u64 = 10_000;
+/// Number of events replayed before yielding to the browser: about ten milliseconds of work.
+const EVENTS_PER_SLICE: u64 = 10_000;
 
 impl Share {
     pub fn new(run: &RunState) -> Share {
         let banner = banner_text(run.session);
         Share {
-            _link_in_url: banner.as_ref().and_then(|_| arrivals::link()).map(LinkInUrl),
+            _link_in_url: banner.as_ref().and_then(|_| imports::run_fragment()).map(LinkInUrl),
             banner,
             ..Share::default()
         }
@@ -94,53 +96,56 @@ impl Share {
         }
     }
 
-    /// Starts to prepare the link and the file for these branches. The first is the one that is viewed.
+    /// Starts preparing the link and the file for `branches`, of which the first is the viewed one.
     pub fn begin(&mut self, run: &RunState, branches: &[(&str, &World)], script: Option<Script>) {
         self.copied = None;
         self.script = script;
-        match gathering(run, branches) {
-            Some(Ok(gathering)) => self.gather(gathering, run.on),
+        match start_export(run, branches) {
+            Some(Ok(export)) => self.advance_export(export, run.on),
             Some(Err(error)) => run.notice(error.to_string()),
             None => {}
         }
     }
 
-    fn gather(&mut self, mut gathering: Export, on: &Callback<Msg>) {
-        self.state = match gathering.advance(SLICE) {
+    /// Runs one slice of the export, then schedules the next or builds the link and the file.
+    fn advance_export(&mut self, mut export: Export, on: &Callback<Msg>) {
+        self.state = match export.advance(EVENTS_PER_SLICE) {
             Ok(false) => {
                 let on = on.clone();
                 spawn_local(async move {
-                    pause().await;
+                    yield_now().await;
                     on.emit(ShareMsg::GatherMore.into());
                 });
-                State::Gathering(Box::new(gathering))
+                State::Exporting(Box::new(export))
             }
             Ok(true) => {
-                let run = gathering.into_run();
+                let run = export.into_run();
                 let link =
-                    format!("{}#{}", address::page(), to_fragment_with(&run, self.script.as_ref())).into();
+                    format!("{}#{}", url::page_url(), to_fragment_with(&run, self.script.as_ref())).into();
                 let file = with_script(to_file(&run), self.script.as_ref());
                 let too_large = run.is_too_large(&file);
                 State::Ready(Box::new(Ready { run, link, file: file.into(), too_large }))
             }
             Err(error) => {
                 on.emit(Msg::Notice(error.to_string()));
-                State::Nothing
+                State::Idle
             }
         };
     }
 
     pub fn react(&mut self, run: &mut RunState, msg: &ShareMsg) {
         match (msg, &self.state) {
-            // A dialog that was opened twice gets more of these than it needs.
-            (ShareMsg::GatherMore, State::Gathering(_)) => {
-                if let State::Gathering(gathering) = std::mem::take(&mut self.state) {
-                    self.gather(*gathering, run.on);
+            // A dialog that was opened twice receives surplus messages of this kind.
+            (ShareMsg::GatherMore, State::Exporting(_)) => {
+                if let State::Exporting(export) = std::mem::take(&mut self.state) {
+                    self.advance_export(*export, run.on);
                 }
             }
             (ShareMsg::Copy, State::Ready(ready)) => {
                 let on = run.on.clone();
-                clipboard::copy(&ready.link, &self.field, move |how| on.emit(ShareMsg::Copied(how).into()));
+                clipboard::copy(&ready.link, &self.field, move |result| {
+                    on.emit(ShareMsg::Copied(result).into())
+                });
             }
             (ShareMsg::Save, State::Ready(ready)) => {
                 let name = text::file_name(ready.run.setup.seed);
@@ -151,13 +156,13 @@ impl Share {
             (ShareMsg::Keep, _) => {
                 let on = run.on.clone();
                 spawn_local(async move {
-                    let shelf = RunSlot::new().await;
-                    on.emit(ShareMsg::RunSlot(TakeOnce::new(shelf)).into());
+                    let slot = RunSlot::new().await;
+                    on.emit(ShareMsg::RunSlot(TakeOnce::new(slot)).into());
                 });
             }
-            (ShareMsg::RunSlot(shelf), _) => {
-                let Some(shelf) = shelf.take() else { return };
-                match shelf.map_or_else(Some, |shelf| shelf.keep(run.session)) {
+            (ShareMsg::RunSlot(slot), _) => {
+                let Some(slot) = slot.take() else { return };
+                match slot.map_or_else(Some, |slot| slot.keep(run.session)) {
                     Some(error) => run.notice(text::not_kept(&error)),
                     None => self._link_in_url = None,
                 }
@@ -176,24 +181,25 @@ impl Share {
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         match &self.state {
-            State::Nothing => Html::default(),
-            State::Gathering(gathering) => dialog::gathering(gathering.progress(), on),
+            State::Idle => Html::default(),
+            State::Exporting(export) => dialog::progress_view(export.progress(), on),
             State::Ready(ready) => dialog::ready(ready, &self.field, self.copied, on),
         }
     }
 }
 
-fn gathering(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Export, ReplayError>> {
+fn start_export(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Export, ReplayError>> {
     let shown = run.session.is_past().then(|| Place::of(run.session.world()));
     let (active, others) = branches.split_first()?;
     Some(Export::new(*active, others.iter().copied(), shown, current_view(run)))
 }
 
-/// The fragment of a link to these branches, made in one go. The first is the one that is viewed.
-pub fn link(run: &RunState, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
-    let mut gathering = gathering(run, branches)?.ok()?;
-    while !gathering.advance(u64::MAX).ok()? {}
-    Some(to_fragment_with(&gathering.into_run(), script))
+/// Returns the URL fragment of a link to `branches`, computed without yielding. The first branch is the
+/// viewed one.
+pub fn link_fragment(run: &RunState, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
+    let mut export = start_export(run, branches)?.ok()?;
+    while !export.advance(u64::MAX).ok()? {}
+    Some(to_fragment_with(&export.into_run(), script))
 }
 
 fn banner_text(session: &PageSession) -> Option<BannerText> {
@@ -222,7 +228,8 @@ fn current_view(run: &RunState) -> View {
     }
 }
 
-/// Restores the sender's selection, speed and layout. A run that was shared in its past stays paused until that is shown.
+/// Restores the sender's selection, speed and layout. A run that was shared at a past moment stays paused
+/// until that moment is shown.
 pub fn restore_shared_view(ImportMetadata { view, shown, .. }: &ImportMetadata, run: &mut RunState) {
     *run.selection = match view.selected {
         None => Selection::Nothing,

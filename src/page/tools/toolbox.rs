@@ -1,19 +1,18 @@
 //! The toolbox: owns all panels and tools of a run, and dispatches events and messages to them.
 
-mod calls;
+mod host_calls;
 
+use super::details_scroller::DetailsScroller;
 use super::embedding::EmbeddingTool;
-use super::first_things::FirstThings;
 use super::host::Host;
-use super::in_sight::DetailsScroller;
+use super::live_region::LiveRegion;
 use super::menu::Menus;
+use super::onboarding::Onboarding;
 use super::palette::PaletteTool;
-use super::picture::PictureTool;
 use super::presenter::Presenter;
 use super::share::{self, Share};
-use super::spoken::LiveRegion;
+use super::svg_export::PictureTool;
 use super::{RunEvent, Slot, Tools};
-use crate::page::context::RunState;
 use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::learning::Learning;
 use crate::page::message::panels::DiagramMsg;
@@ -23,10 +22,11 @@ use crate::page::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::panels::all::Panels;
 use crate::page::panels::invariants;
 use crate::page::panels::panel::PanelContext;
+use crate::page::run_state::RunState;
 use crate::page::stage::ring::Overlay;
 use crate::page::widgets::download::DownloadFallback;
 use crate::page::widgets::why;
-use crate::page::{browser, runs};
+use crate::page::{browser, saved_runs};
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
 use raftglass_view::kit::geometry::Ring;
@@ -43,23 +43,24 @@ pub struct Toolbox {
     picture: PictureTool,
     palette: PaletteTool,
     menus: Menus,
-    first_things: FirstThings,
+    onboarding: Onboarding,
     learn_dialog: LearnDialog,
     presenter: Presenter,
     host: Host,
-    spoken: LiveRegion,
-    in_sight: DetailsScroller,
+    live_region: LiveRegion,
+    details_scroller: DetailsScroller,
 }
 
-/// The tools of a run that is open: perhaps `ordered` with a script, or made by one before it was shared.
-pub fn tools(
+/// Creates the tools of an open run. `script_start` is a script to play in it, and `source_script` the script
+/// that produced a shared run.
+pub fn create_tools(
     context: &mut PanelContext,
-    made_by: Option<Script>,
-    ordered: Option<Rc<ScriptStart>>,
+    source_script: Option<Script>,
+    script_start: Option<Rc<ScriptStart>>,
 ) -> Box<dyn Tools> {
     let run = &mut *context.run;
-    run.session.run().into_iter().for_each(runs::delete_leftovers);
-    let learning = Learning::new(run, made_by, ordered);
+    run.session.run().into_iter().for_each(saved_runs::delete_disposable);
+    let learning = Learning::new(run, source_script, script_start);
     let mut panels = Panels::new(run.session.world());
     if learning.player.is_some() {
         panels.script.show_script();
@@ -73,12 +74,12 @@ pub fn tools(
         picture: PictureTool::default(),
         palette: PaletteTool::default(),
         menus: Menus::new(run.on),
-        first_things: FirstThings::new(run.session.world()),
+        onboarding: Onboarding::new(run.session.world()),
         learn_dialog: LearnDialog::new(run),
         presenter: Presenter::new(run),
-        spoken: LiveRegion::default(),
-        in_sight: DetailsScroller::default(),
-        // After the script, which may have begun to play.
+        live_region: LiveRegion::default(),
+        details_scroller: DetailsScroller::default(),
+        // Must be created after `Learning`, whose script may have started playing.
         host: Host::new(run),
     };
     Box::new(toolbox)
@@ -87,15 +88,15 @@ pub fn tools(
 impl Toolbox {
     /// Sends the host page its events. Call it before a message can replace the run.
     fn notify_host(&mut self, context: &mut PanelContext) {
-        self.host.listen(context.run, context.timeline, &mut self.learning);
+        self.host.send_updates(context.run, context.timeline, &mut self.learning);
     }
 
     /// Opens the counterexample that the Rules panel has found, if the user wants to watch it.
-    fn watch_breach(&mut self, run: &RunState) {
+    fn watch_counterexample(&mut self, run: &RunState) {
         if let Some((script, breach)) = self.panels.rules.take_script() {
-            // What else it breaks on the way does not stop it.
-            let beginning = ScriptStart::watch(Rc::new(script), run.session.run().cloned());
-            run.on.emit(ScriptStart { breach, ..beginning }.order().into());
+            // Violations of other properties on the way do not stop the run.
+            let start = ScriptStart::new(Rc::new(script), run.session.run().cloned());
+            run.on.emit(ScriptStart { expected_violation: breach, ..start }.order().into());
         }
     }
 }
@@ -104,34 +105,38 @@ impl Tools for Toolbox {
     fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
         let PanelContext { run, timeline, safety } = context;
         match event {
-            RunEvent::BeforeFrame(passed) => {
-                let driven = self.drive(context, passed);
-                self.begin_lines(context);
+            RunEvent::BeforeFrame(elapsed_ms) => {
+                let driven = self.drive(context, elapsed_ms);
+                self.release_held_lines(context);
                 return driven;
             }
-            RunEvent::AfterFrame(passed) => {
-                timeline.keep_journal(run.session);
+            RunEvent::AfterFrame(elapsed_ms) => {
+                timeline.update_journal(run.session);
                 self.notify_host(context);
-                self.spoken.pass(passed);
+                self.live_region.advance(elapsed_ms);
             }
             RunEvent::BeforeStep => {
                 return !run.session.is_past() && (self.learning.step(run) || self.panels.network.step(run));
             }
-            RunEvent::AfterStep => return self.learning.waits(run.session),
+            RunEvent::AfterStep => return self.learning.awaits_reader(run.session),
             RunEvent::Typed(typed) => {
-                let found = self.palette.find(run, timeline, typed);
+                let found = self.palette.run_or_search(run, timeline, typed);
                 safety.after_change(run);
                 return found;
             }
-            RunEvent::Key(command) => return self.key(context, command),
-            RunEvent::Escape => return self.panels.network.leave_mode() || self.presenter.leave(),
+            RunEvent::Key(command) => return self.handle_key(context, command),
+            RunEvent::Escape => return self.panels.network.cancel_drawing() || self.presenter.leave(),
             RunEvent::Message(msg) => return self.react(context, msg),
             RunEvent::Changed => self.refresh(context),
             RunEvent::Paint => self.paint(context),
             RunEvent::LanguageChanged => self.retranslate(context),
             RunEvent::Dialog(dialog) => self.prepare_dialog(context, dialog),
             RunEvent::Reload => {
-                let link = share::link(run, &timeline.all(run.session), self.learning.script().as_ref());
+                let link = share::link_fragment(
+                    run,
+                    &timeline.branch_heads(run.session),
+                    self.learning.script().as_ref(),
+                );
                 browser::reload(link.as_deref());
                 return true;
             }
@@ -158,11 +163,11 @@ impl Tools for Toolbox {
                 </>
             },
             Slot::Reason(decision) => why::reason_of(decision),
-            // One invitation at a time.
-            Slot::Invitation if self.presenter.is_on() || self.learning.has_card() => Html::default(),
-            Slot::Invitation => self.first_things.view(on),
-            Slot::Layer => {
-                html! { <>{ self.presenter.view(on) }{ self.menus.view(on) }{ self.spoken.view() }</> }
+            // Hide the checklist while the presenter or a lesson card is shown.
+            Slot::Onboarding if self.presenter.is_on() || self.learning.has_card() => Html::default(),
+            Slot::Onboarding => self.onboarding.view(on),
+            Slot::TopLayer => {
+                html! { <>{ self.presenter.view(on) }{ self.menus.view(on) }{ self.live_region.view() }</> }
             }
         }
     }
@@ -173,45 +178,47 @@ impl Tools for Toolbox {
 }
 
 impl Toolbox {
-    /// Lets the first tool that drives the run advance it; `false` if none does.
-    fn drive(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext, passed: f64) -> bool {
-        // The past goes on as it went.
-        let moved = self.presenter.advance(run, timeline, passed)
-            || self.palette.advance(run, timeline, passed)
-            || self.host.advance(run, timeline, passed)
+    /// Lets the first tool that drives the run advance it by one frame. Returns `false` if none does.
+    fn drive(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext, elapsed_ms: f64) -> bool {
+        // Lessons and chaos drive only the head. The past is replayed as recorded.
+        let moved = self.presenter.advance(run, timeline, elapsed_ms)
+            || self.palette.advance(run, timeline, elapsed_ms)
+            || self.host.advance(run, timeline, elapsed_ms)
             || self.learning.history_forward(run, timeline)
             || !run.session.is_past()
-                && (self.learning.advance(run, passed) || self.panels.network.advance(run, passed));
-        let (scripted, tries) = (self.learning.running_player().is_some(), self.learning.tries());
-        if !moved && (scripted || tries) {
+                && (self.learning.advance(run, elapsed_ms) || self.panels.network.advance(run, elapsed_ms));
+        let (scripted, in_challenge) =
+            (self.learning.running_player().is_some(), self.learning.has_challenge());
+        if !moved && (scripted || in_challenge) {
             let past = run.session.is_past();
-            timeline.advance(run, passed, scripted);
-            // A script that waits for its reader still does.
-            run.playback.playing &= !(past && !run.session.is_past() && self.learning.waits(run.session));
+            timeline.advance(run, elapsed_ms, scripted);
+            // Pause on returning to the head if a script is waiting for the user there.
+            run.playback.playing &=
+                !(past && !run.session.is_past() && self.learning.awaits_reader(run.session));
         }
-        if tries {
+        if in_challenge {
             // A challenge may violate safety properties on the way.
             run.session.ignore_past_violations();
         }
-        moved || scripted || tries
+        moved || scripted || in_challenge
     }
 
-    fn key(&mut self, context: &mut PanelContext, command: Command) -> bool {
-        if let Some(msg) = self.learning.key(command) {
+    fn handle_key(&mut self, context: &mut PanelContext, command: Command) -> bool {
+        if let Some(msg) = self.learning.handle_key(command) {
             return self.react(context, &ToolMsg::Task(msg));
         }
         if command == Command::Present {
             return self.react(context, &ToolMsg::Presenter(PresenterMsg::Toggle));
         }
-        if let Some(there) = self.panels.events.key(context.run, command, context.timeline) {
-            return self.react(context, &ToolMsg::Timeline(there));
+        if let Some(seek) = self.panels.events.handle_key(context.run, command, context.timeline) {
+            return self.react(context, &ToolMsg::Timeline(seek));
         }
         self.notify_host(context);
         false
     }
 
     fn react(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
-        if let ToolMsg::Diagram(DiagramMsg::Point(point)) = msg {
+        if let ToolMsg::Diagram(DiagramMsg::Hover(point)) = msg {
             self.panels.diagram.point(context.run, context.timeline, *point);
             return false;
         }
@@ -222,19 +229,19 @@ impl Toolbox {
             ToolMsg::Invariants(msg) => {
                 self.panels.safety.react(context, msg);
                 if self.learning.running_player().is_some() {
-                    context.run.on.emit(Msg::Show(Panel::Script));
+                    context.run.on.emit(Msg::ShowPanel(Panel::Script));
                 }
             }
             ToolMsg::Network(msg) => self.panels.network.react(context, msg),
             ToolMsg::Rules(msg) => {
                 self.panels.rules.react(context, msg);
-                self.watch_breach(context.run);
+                self.watch_counterexample(context.run);
             }
             ToolMsg::Script(msg) => self.panels.script.react(context, msg),
             ToolMsg::Host(msg) => self.react_to_host(context, *msg),
             ToolMsg::Timeline(msg) => context.timeline.react(context.run, msg),
-            ToolMsg::Gesture(gesture) => self.panels.network.draw(context.run, gesture),
-            // A run is kept as far as it has come, wherever it is looked at.
+            ToolMsg::Gesture(gesture) => self.panels.network.handle_gesture(context.run, gesture),
+            // Save the run up to its head, whichever moment is shown.
             ToolMsg::Share(msg @ ShareMsg::RunSlot(_)) => {
                 context.timeline.at_head(context.run, |run| self.share.react(run, msg));
             }
@@ -242,7 +249,7 @@ impl Toolbox {
             ToolMsg::File(msg) => self.files.set_file(msg),
             ToolMsg::Picture(msg) => self.picture.react(context.run, context.timeline, msg),
             ToolMsg::Embedding(msg) => self.embedding.react(msg),
-            ToolMsg::FirstThings(msg) => self.first_things.react(context.run, *msg),
+            ToolMsg::FirstThings(msg) => self.onboarding.react(context.run, *msg),
             ToolMsg::Learn(msg) => self.learn_dialog.react(context.run, msg),
             ToolMsg::Task(msg) => {
                 self.learning.react(context.run, context.timeline, msg);
@@ -262,27 +269,27 @@ impl Toolbox {
     }
 
     fn refresh(&mut self, context: &mut PanelContext) {
-        self.begin_lines(context);
+        self.release_held_lines(context);
         self.notify_host(context);
-        // What is out of sight costs nothing.
+        // Hidden panels skip their work.
         let layout = *context.run.layout;
         context.timeline.update_view_models(context.run);
         self.learning.refresh(context.run, context.timeline);
-        self.panels.script.follow(self.learning.player.as_ref(), context.run.session.now());
+        self.panels.script.update_progress(self.learning.player.as_ref(), context.run.session.now());
         self.panels.each(|panel, state| state.refresh(context, layout.in_sight(panel)));
         let PanelContext { run, timeline, .. } = context;
         self.share.refresh(run);
         self.palette.refresh(run);
         self.menus.refresh(run);
-        self.first_things.refresh(run);
-        self.in_sight.refresh(run);
-        self.spoken.refresh(run, timeline.past(run.session).journal);
+        self.onboarding.refresh(run);
+        self.details_scroller.refresh(run);
+        self.live_region.refresh(run, timeline.past(run.session).journal);
     }
 
     fn paint(&mut self, context: &mut PanelContext) {
-        self.host.measure();
+        self.host.watch_height();
         context.timeline.paint(context.run);
-        self.learning.paint();
+        self.learning.apply_focus();
         self.panels.each(|_, state| state.paint(context));
     }
 
@@ -299,12 +306,12 @@ impl Toolbox {
         dialog: Option<Dialog>,
     ) {
         if dialog == Some(Dialog::Share) {
-            self.share.begin(run, &timeline.all(run.session), self.learning.script());
+            self.share.begin(run, &timeline.branch_heads(run.session), self.learning.script());
         }
-        self.embedding.open(run, self.learning.source(), dialog == Some(Dialog::Embed));
+        self.embedding.open(run, self.learning.script_source(), dialog == Some(Dialog::Embed));
         self.picture.open(run, timeline, dialog == Some(Dialog::Picture));
         self.palette.open(run, dialog == Some(Dialog::Palette));
-        self.learn_dialog.open(dialog == Some(Dialog::Learn));
+        self.learn_dialog.set_open(dialog == Some(Dialog::Learn));
     }
 
     fn dialog(&self, dialog: Dialog, on: &Callback<Msg>) -> Html {

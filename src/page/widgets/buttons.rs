@@ -1,4 +1,4 @@
-//! Buttons with their tooltips, all made in one place: each has a name that says what it does.
+//! Text and icon buttons, each with an accessible name and an optional tooltip.
 
 use super::icons::{self, icon};
 use super::part::on_click;
@@ -11,24 +11,24 @@ use yew::{AttrValue, Callback, Html, html};
 
 /// A text button. `name` is its accessible name, for screen readers.
 pub struct Button {
-    pub word: AttrValue,
+    pub label: AttrValue,
     pub name: AttrValue,
     pub tooltip: &'static str,
     pub class: &'static str,
     pub enabled: bool,
-    /// Its keyboard shortcut, or empty.
+    /// The keyboard shortcut; empty if there is none.
     pub key: &'static str,
     pub msg: Msg,
 }
 
 impl Button {
-    /// A button whose word is its name.
-    pub fn new(word: impl Into<AttrValue>, msg: Msg) -> Button {
-        let word = word.into();
-        Button { name: word.clone(), word, tooltip: "", class: "", enabled: true, key: "", msg }
+    /// Creates an enabled button whose label is also its accessible name.
+    pub fn new(label: impl Into<AttrValue>, msg: Msg) -> Button {
+        let label = label.into();
+        Button { name: label.clone(), label, tooltip: "", class: "", enabled: true, key: "", msg }
     }
 
-    /// The button of an action, with this accessible name.
+    /// Creates the button for an action, with `name` as its accessible name.
     pub fn of_action((action, row): &ActionButton, name: String) -> Button {
         Button {
             name: name.into(),
@@ -39,16 +39,16 @@ impl Button {
         }
     }
 
-    /// Styles it as the primary button.
-    pub fn main(self) -> Button {
+    /// Styles the button as the primary one.
+    pub fn primary(self) -> Button {
         Button { class: "main", ..self }
     }
 
     pub fn view(self, on: &Callback<Msg>) -> Html {
-        let Button { word, name, tooltip, class, enabled, msg, .. } = self;
+        let Button { label, name, tooltip, class, enabled, msg, .. } = self;
         html! {
             <button type="button" {class} aria-label={name} title={tooltip} disabled={!enabled} onclick={on_click(on, msg)}>
-                { word }
+                { label }
             </button>
         }
     }
@@ -58,30 +58,30 @@ pub fn button_row(class: &'static str, buttons: Vec<Button>, on: &Callback<Msg>)
     html! { <div {class}>{ for buttons.into_iter().map(|button| button.view(on)) }</div> }
 }
 
-/// An icon button, with an optional word beside the icon.
-pub fn picture_button(
+/// Renders an icon button, with an optional label beside the icon.
+pub fn icon_button(
     class: &'static str,
     name: Label,
-    picture: &'static str,
-    word: Option<Label>,
+    icon_path: &'static str,
+    label: Option<Label>,
     on: &Callback<Msg>,
     msg: Msg,
 ) -> Html {
     html! {
         <button type="button" {class} aria-label={name} title={name} onclick={on_click(on, msg)}>
-            { icon(picture) }
-            if let Some(word) = word {
-                <span>{ word }</span>
+            { icon(icon_path) }
+            if let Some(label) = label {
+                <span>{ label }</span>
             }
         </button>
     }
 }
 
 pub fn close_button(on: &Callback<Msg>, msg: Msg) -> Html {
-    picture_button("quiet bare", text::CLOSE, icons::CLOSE, None, on, msg)
+    icon_button("quiet bare", text::CLOSE, icons::CLOSE, None, on, msg)
 }
 
-/// A server's name, which selects it.
+/// Renders a server's name as a button that selects the server.
 pub fn server_button(server: ServerId, on: &Callback<Msg>) -> Html {
     let select = on_click(on, Msg::Select(Selection::Server(server)));
     html! { <button type="button" class="quiet" onclick={select}>{ server.to_string() }</button> }

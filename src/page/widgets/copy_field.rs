@@ -48,13 +48,14 @@ impl Component for CopyField {
 
     fn view(&self, ctx: &Context<CopyField>) -> Html {
         let Props { label, text, rows, copy, copied, class, children, .. } = ctx.props();
-        let (link, field, copies) = (ctx.link().clone(), self.field.clone(), text.clone());
-        let press = move |_: MouseEvent| {
+        let (link, field, text_to_copy) = (ctx.link().clone(), self.field.clone(), text.clone());
+        let on_copy = move |_: MouseEvent| {
             let link = link.clone();
-            clipboard::copy(&copies, &field, move |how| link.send_message(how));
+            clipboard::copy(&text_to_copy, &field, move |result| link.send_message(result));
         };
-        let status =
-            self.copied.map(|how| if how == CopyResult::Yes { *copied } else { words::COPY_BY_HAND });
+        let status = self
+            .copied
+            .map(|result| if result == CopyResult::Copied { *copied } else { words::COPY_BY_HAND });
         html! {
             <div class="copy-field">
                 <textarea ref={self.field.clone()} readonly=true spellcheck="false" rows={rows.to_string()} value={text}
@@ -62,7 +63,7 @@ impl Component for CopyField {
                 <footer>
                     { children.clone() }
                     <p class="hint said" role="status">{ status }</p>
-                    <button type="button" class={*class} onclick={press}>{ *copy }</button>
+                    <button type="button" class={*class} onclick={on_copy}>{ *copy }</button>
                 </footer>
             </div>
         }

@@ -1,7 +1,7 @@
 //! Downloads: files that the page offers to save.
 //!
-//! The page around a frame may forbid that, and the browser tells the frame nothing of it: then a dialog has what is in the
-//! file, to be taken from there.
+//! A host page may forbid downloads from its iframe, and the browser does not report that to the frame. In
+//! that case a dialog shows the file's content for the user to copy.
 
 use crate::page::dom::file::{Content, File};
 use crate::page::message::tools::FileMsg;
@@ -16,16 +16,18 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url, Window, window};
 use yew::{Callback, Html, html};
 
-/// How long a browser may take until it begins to read a file that it saves, in milliseconds. Safari asks first.
-const KEPT: u32 = 60_000;
+/// Time for which a download's object URL stays valid, in milliseconds. Safari asks the user before it reads
+/// the file.
+const OBJECT_URL_LIFETIME_MS: u32 = 60_000;
 
-/// Starts a download, and opens the fallback dialog where it may be blocked. `None` if the browser cannot make the file.
+/// Starts a download, and opens the fallback dialog if the download may be blocked. Returns `None` if the
+/// browser cannot create the file.
 pub fn save(file: File, on: &Callback<Msg>) -> Option<()> {
     let window = window()?;
     let blob = match &file.content {
-        Content::Text(text, kind) => {
+        Content::Text(text, mime_type) => {
             let options = BlobPropertyBag::new();
-            options.set_type(kind);
+            options.set_type(mime_type);
             Blob::new_with_str_sequence_and_options(&Array::of1(&JsValue::from_str(text)), &options).ok()?
         }
         Content::Picture(blob, _) => blob.clone(),
@@ -35,17 +37,17 @@ pub fn save(file: File, on: &Callback<Msg>) -> Option<()> {
     link.set_href(&url);
     link.set_download(&file.name);
     link.click();
-    Timeout::new(KEPT, move || drop(Url::revoke_object_url(&url))).forget();
-    if !may_save(window) {
+    Timeout::new(OBJECT_URL_LIFETIME_MS, move || drop(Url::revoke_object_url(&url))).forget();
+    if !downloads_allowed(window) {
         on.emit(FileMsg(Rc::new(file)).into());
         on.emit(Msg::Dialog(Some(Dialog::File)));
     }
     Some(())
 }
 
-/// Whether the page may save files for certain. A frame may not if it, or one around it, has a sandbox without
-/// `allow-downloads`; of pages of other origins it cannot know.
-fn may_save(mut window: Window) -> bool {
+/// Returns whether downloads are certainly allowed. They are blocked if this frame or an ancestor has a
+/// sandbox without `allow-downloads`, which cannot be checked across origins.
+fn downloads_allowed(mut window: Window) -> bool {
     loop {
         match window.parent() {
             Ok(Some(parent)) if parent != window => {
@@ -78,17 +80,17 @@ impl DownloadFallback {
             <div class="share doubted">
                 { dialog_header(text::SAVE_FILE, on) }
                 { match &file.content {
-                    Content::Text(words, _) => html! {
+                    Content::Text(content, _) => html! {
                         <>
                             <p>{ text::text_not_saved(&file.name) }</p>
-                            <CopyField label={file.name.clone()} text={words} rows=8 copy={text::COPY_FILE} class="main"
+                            <CopyField label={file.name.clone()} text={content} rows=8 copy={text::COPY_FILE} class="main"
                                 copied={text::FILE_IS_COPIED} />
                         </>
                     },
-                    Content::Picture(_, address) => html! {
+                    Content::Picture(_, data_url) => html! {
                         <>
                             <p>{ text::picture_not_saved(&file.name) }</p>
-                            <img src={address} alt={file.name.clone()} />
+                            <img src={data_url} alt={file.name.clone()} />
                         </>
                     },
                 } }

@@ -1,8 +1,9 @@
-//! Icons: the few pictures of the buttons, as paths of 20 by 20.
+//! The icons of buttons, as SVG paths in a 20 × 20 box.
 
 use yew::{Html, html};
 
-/// A picture that says nothing by itself: the control around it has a name.
+/// Renders a decorative icon. It is hidden from screen readers, so the surrounding control needs an
+/// accessible name.
 pub fn icon(path: &'static str) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true" focusable="false">

@@ -9,37 +9,42 @@ use yew::{Html, html};
 
 pub struct Mark {
     class: &'static str,
-    /// Its shape in a box of 28 × 24.
+    /// SVG path in a box of 28 × 24.
     d: &'static str,
-    /// As Figure 2 calls it.
+    /// The variable's name in Figure 2.
     pub name: Label,
-    pub about: Label,
+    /// Explanation of the variable, for tooltips and the legend.
+    pub description: Label,
 }
 
-/// Behind the last entry that is known to be committed.
+/// The commitIndex mark, after the last entry that is known to be committed.
 pub const COMMIT: Mark =
-    Mark { class: "commit-mark", d: "M14 4V20", name: text::LEGEND_COMMIT, about: text::ABOUT_COMMIT };
-/// Below the last entry that was applied.
-pub const APPLIED: Mark =
-    Mark { class: "applied-mark", d: "M7 13H21", name: text::LEGEND_APPLIED, about: text::ABOUT_APPLIED };
-/// Below the last entry that a follower has, as the leader knows.
+    Mark { class: "commit-mark", d: "M14 4V20", name: text::LEGEND_COMMIT, description: text::ABOUT_COMMIT };
+/// The lastApplied mark, below the last applied entry.
+pub const APPLIED: Mark = Mark {
+    class: "applied-mark",
+    d: "M7 13H21",
+    name: text::LEGEND_APPLIED,
+    description: text::ABOUT_APPLIED,
+};
+/// The matchIndex mark, below the last entry that the leader has confirmed on a follower.
 pub const MATCH: Mark = Mark {
     class: "match-mark",
     d: "M11 12A3 3 0 1 1 17 12A3 3 0 1 1 11 12Z",
     name: text::LEGEND_MATCH,
-    about: text::ABOUT_MATCH,
+    description: text::ABOUT_MATCH,
 };
-/// Below the entry that the leader sends next.
+/// The nextIndex mark, below the entry that the leader sends next.
 pub const NEXT: Mark = Mark {
     class: "next-mark",
     d: "M11 8.5 17 12 11 15.5Z",
     name: text::LEGEND_NEXT,
-    about: text::ABOUT_NEXT,
+    description: text::ABOUT_NEXT,
 };
 
 impl Mark {
-    /// Its icon in the legend.
-    pub fn sign(&self) -> Html {
+    /// Renders the mark's icon for the legend.
+    pub fn icon(&self) -> Html {
         html! {
             <svg class="sign" width="28" height="24" viewBox="0 0 28 24" aria-hidden="true">
                 <path class={self.class} d={self.d} />
@@ -47,14 +52,14 @@ impl Mark {
         }
     }
 
-    /// Its tooltip.
+    /// Renders the mark's tooltip as an SVG `title`.
     pub fn title(&self, index: Index) -> Html {
-        html! { <title>{ text::mark_at(self.name, index, self.about) }</title> }
+        html! { <title>{ text::mark_at(self.name, index, self.description) }</title> }
     }
 }
 
-/// The legend. While an entry is hovered, it has the numbers of that row.
-pub fn key(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html {
+/// Renders the legend of the marks. While an entry is hovered, it includes the values for that entry's row.
+pub fn legend(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html {
     let row = quorum.and_then(|quorum| logs.iter().find(|view| view.id == quorum.server));
     let follower = row.and_then(|view| view.marks);
     let marks = [
@@ -65,8 +70,8 @@ pub fn key(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html {
     ];
     let mark = |(mark, index): (Mark, Option<Index>)| {
         html! {
-            <li title={mark.about.say()}>
-                { mark.sign() }{ mark.name }
+            <li title={mark.description.say()}>
+                { mark.icon() }{ mark.name }
                 <b>{ index.map(|index| index.to_string()) }</b>
             </li>
         }

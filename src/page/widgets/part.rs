@@ -1,15 +1,17 @@
-//! Memoized components as plain values: a [`Part`] is rendered again only when it has changed. Also: event handlers.
+//! Memoized components as plain values, and helpers for event handlers. A [`Part`] is re-rendered only when
+//! it has changed.
 //!
-//! One component draws them all. yew compiles a component's whole life once for each component type, some five
-//! kilobytes each, and all that most parts need of it is the comparison.
+//! A single yew component renders all parts. yew compiles the whole lifecycle once for each component type,
+//! about five kilobytes each, and most parts need only the comparison.
 
-use crate::page::dom::key_press::{self, KeyPress, is_in, is_worked_by_keys};
+use crate::page::dom::key_press::{self, KeyPress, has_keyboard_focus, is_in};
 use crate::page::message::Msg;
 use raftglass_text::{self as text, Language};
 use std::any::Any;
 use std::rc::Rc;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, Properties, html};
 
+/// A view that is re-rendered only when its value or the language changes.
 pub trait Part: PartialEq + 'static {
     fn view(&self) -> Html;
 }
@@ -17,8 +19,8 @@ pub trait Part: PartialEq + 'static {
 /// [`Part`] as a trait object.
 pub trait AnyPart: Any {
     fn view(&self) -> Html;
-    /// Whether `other` has the same type and is equal.
-    fn same(&self, other: &dyn AnyPart) -> bool;
+    /// Returns whether `other` has the same type and is equal.
+    fn dyn_eq(&self, other: &dyn AnyPart) -> bool;
 }
 
 impl<P: Part> AnyPart for P {
@@ -26,7 +28,7 @@ impl<P: Part> AnyPart for P {
         Part::view(self)
     }
 
-    fn same(&self, other: &dyn AnyPart) -> bool {
+    fn dyn_eq(&self, other: &dyn AnyPart) -> bool {
         (other as &dyn Any).downcast_ref::<P>().is_some_and(|other| self == other)
     }
 }
@@ -34,13 +36,13 @@ impl<P: Part> AnyPart for P {
 #[derive(Clone, Properties)]
 struct Props {
     part: Rc<dyn AnyPart>,
-    /// Another language renders it again.
+    /// The page's language. A change re-renders the part.
     language: Language,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        self.language == other.language && self.part.same(&*other.part)
+        self.language == other.language && self.part.dyn_eq(&*other.part)
     }
 }
 
@@ -59,37 +61,41 @@ impl Component for PartComponent {
     }
 }
 
+/// Renders a memoized part.
 pub fn part(part: impl Part) -> Html {
-    draw(Rc::new(part))
+    dyn_part(Rc::new(part))
 }
 
+/// Renders a memoized part with a key, for use in lists.
 pub fn keyed_part(key: u64, part: impl Part) -> Html {
     let part: Rc<dyn AnyPart> = Rc::new(part);
     html! { <PartComponent {key} {part} language={text::language()} /> }
 }
 
-pub fn draw(part: Rc<dyn AnyPart>) -> Html {
+/// Renders a memoized part that is given as a trait object.
+pub fn dyn_part(part: Rc<dyn AnyPart>) -> Html {
     html! { <PartComponent {part} language={text::language()} /> }
 }
 
-/// What Enter in a field does. It takes no form for that: a frame sandboxed without `allow-forms` submits none.
-pub fn on_enter(act: &Callback<()>) -> Callback<KeyboardEvent> {
-    let act = act.clone();
+/// Returns a key handler that calls `action` on Enter. It replaces a form, because an iframe sandboxed
+/// without `allow-forms` cannot submit one.
+pub fn on_enter(action: &Callback<()>) -> Callback<KeyboardEvent> {
+    let action = action.clone();
     Callback::from(move |event: KeyboardEvent| {
-        if KeyPress::of(&event).is_some_and(|press| press.key == "Enter" && !press.repeat) {
-            act.emit(());
+        if KeyPress::from_event(&event).is_some_and(|press| press.key == "Enter" && !press.repeat) {
+            action.emit(());
         }
     })
 }
 
-/// Enter and the space bar press what is drawn as a button.
+/// Returns a key handler that sends `msg` on Enter or the space bar, for elements with the role of a button.
 pub fn on_press(on: &Callback<Msg>, msg: Msg) -> Callback<KeyboardEvent> {
     let on = on.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let Some(press) = KeyPress::plain(&event) else { return };
-        // The space bar on what is chosen already plays or pauses.
+        let Some(press) = KeyPress::without_control(&event) else { return };
+        // On an element that is already selected, leave the space bar to play and pause.
         let space = || {
-            let target = key_press::target(&event).filter(is_worked_by_keys);
+            let target = key_press::target(&event).filter(has_keyboard_focus);
             target.is_some_and(|target| !is_in(&target, "[aria-pressed=true]"))
         };
         if press.key == "Enter" && !press.repeat || press.key == " " && space() {
@@ -103,7 +109,7 @@ pub fn on_click(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     on.reform(move |_| msg.clone())
 }
 
-/// An event handler that sends a message, if `msg` returns one.
+/// Returns an event handler that sends the message that `msg` returns, if any.
 pub fn on_event<E, M: Into<Msg>>(on: &Callback<Msg>, msg: impl Fn(E) -> Option<M> + 'static) -> Callback<E> {
     let on = on.clone();
     Callback::from(move |event| {

@@ -30,8 +30,8 @@ fn element(shape: &Shape) -> Html {
                 <circle r={to.to_string()} fill={format!("url(#{id})")} />
             </g>
         },
-        Shape::Group { class, transform, shapes: inside } => {
-            html! { <g class={*class} transform={transform.clone()}>{ shapes(inside) }</g> }
+        Shape::Group { class, transform, shapes: children } => {
+            html! { <g class={*class} transform={transform.clone()}>{ shapes(children) }</g> }
         }
     }
 }

@@ -15,7 +15,8 @@ impl Row {
     }
 }
 
-/// The caption is for screen readers. An empty `head` leaves the header row out; `None` is a column without a heading.
+/// Renders a table. `caption` is for screen readers only. An empty `head` omits the header row, and `None` is
+/// a column without a heading.
 pub fn table(class: &'static str, caption: Label, head: &[Option<Label>], rows: Vec<Row>) -> Html {
     html! {
         <table {class}>

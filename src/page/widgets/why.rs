@@ -1,23 +1,23 @@
 //! The *Why?* card: the rule behind a decision, and the numbers that were compared.
 
-use super::cited::cited;
+use super::citation::citation;
 use raftglass_sim::HappeningKind;
 use raftglass_text::events as text;
 use raftglass_view::kit::why::{Card, Compared};
 use yew::{Html, classes, html};
 
-/// The rule behind a decision, beside the sentence that says what was decided; nothing for other events.
+/// Renders the card that explains the rule behind a decision, or nothing if `event` is not a decision.
 pub fn reason_of(event: &HappeningKind) -> Html {
     Card::of(event).map_or_else(Html::default, |card| html! { <div class="why-card">{ reason(&card) }</div> })
 }
 
-/// The rule, and what was compared by it.
+/// Renders a card's rule and the values that it compared.
 pub fn reason(card: &Card) -> Html {
     html! {
         <>
             <p class="why-rule"><b>{ card.server.to_string() }</b><strong>{ card.rule.name }</strong></p>
             if !card.rule.section.is_empty() {
-                <p class="why-section">{ cited(card.rule.section) }</p>
+                <p class="why-section">{ citation(card.rule.section) }</p>
             }
             <p class="why-says">{ card.rule.says }</p>
             if !card.compared.is_empty() {
@@ -27,7 +27,7 @@ pub fn reason(card: &Card) -> Html {
     }
 }
 
-/// Numbers side by side.
+/// Renders the compared values of two sides as a table.
 pub fn comparison((one, other): &(String, String), lines: &[Compared]) -> Html {
     html! {
         <table class="why-compared">
@@ -40,8 +40,8 @@ pub fn comparison((one, other): &(String, String), lines: &[Compared]) -> Html {
 
 fn line(line: &Compared) -> Html {
     let Compared { name, one, sign, other, decides } = line;
-    // What has no other side may take its room.
-    let alone = sign.is_empty() && other.is_empty();
+    // A value without a counterpart spans the whole row.
+    let single_value = sign.is_empty() && other.is_empty();
     html! {
         <tr class={classes!(decides.then_some("decides"))}>
             <th scope="row">
@@ -50,7 +50,7 @@ fn line(line: &Compared) -> Html {
                     <span class="unseen">{" "}{ text::DECIDED }</span>
                 }
             </th>
-            if alone {
+            if single_value {
                 <td colspan="3" class="alone">{ one }</td>
             } else {
                 <><td>{ one }</td><td class="sign-of">{ *sign }</td><td>{ other }</td></>

@@ -7,11 +7,12 @@ use web_sys::{Response, window};
 use yew::{Callback, Html, InputEvent, NodeRef, html};
 
 const SCRIPT: &str = "write/editor.js";
-/// Tab indents in the editor, so Escape moves the focus out of it, to this selector.
-const LEADS_TO: &str = ".writing .main";
+/// The selector of the element that gets the focus on Escape. Tab cannot leave the editor, because it
+/// indents.
+const ESCAPE_TARGET: &str = ".writing .main";
 
 /// Loads the editor's script, once.
-pub fn fetch() {
+pub fn load_script() {
     let Some(document) = window().and_then(|window| window.document()) else { return };
     if matches!(document.query_selector(&format!("script[src=\"{SCRIPT}\"]")), Ok(Some(_))) {
         return;
@@ -26,7 +27,7 @@ pub fn fetch() {
 }
 
 /// Fetches the starter program in the page's language.
-pub async fn template() -> Option<String> {
+pub async fn fetch_template() -> Option<String> {
     let folder = if text::language() == Language::English { "" } else { "zh/" };
     let fetched =
         JsFuture::from(window()?.fetch_with_str(&format!("write/{folder}my_raft.js"))).await.ok()?;
@@ -35,13 +36,18 @@ pub async fn template() -> Option<String> {
     JsFuture::from(text).await.ok()?.as_string()
 }
 
-/// `error` is a line number to mark, with its message.
-pub fn view(program: &str, field: &NodeRef, error: Option<(u32, &str)>, typed: Callback<InputEvent>) -> Html {
+/// Renders the editor. `error` is a line number to mark, with its message.
+pub fn view(
+    program: &str,
+    field: &NodeRef,
+    error: Option<(u32, &str)>,
+    on_input: Callback<InputEvent>,
+) -> Html {
     let line = error.map(|(line, message)| format!("{line} {message}"));
     html! {
-        <code-editor {line} words={words::editor_words()} leads-to={LEADS_TO}>
+        <code-editor {line} words={words::editor_words()} leads-to={ESCAPE_TARGET}>
             <textarea ref={field.clone()} aria-label={words::PROGRAM} spellcheck="false" autocapitalize="off"
-                value={program.to_owned()} oninput={typed} />
+                value={program.to_owned()} oninput={on_input} />
         </code-editor>
     }
 }

@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The programs of one cluster, with a memory of their own (`www/write/programs.js`).
+    /// The program instances of one cluster, which have their own memory (`www/write/programs.js`).
     type Cluster;
 
     #[wasm_bindgen(js_name = raftglassPrograms, catch)]
@@ -42,55 +42,63 @@ extern "C" {
     fn line(this: &Exception) -> Option<u32>;
 }
 
-/// Whether this is the worker that tests a student's program.
-pub fn is_tested_here() -> bool {
+/// Returns whether this code is running in the worker that tests a student's program.
+pub fn is_test_worker() -> bool {
     Reflect::has(&global(), &"raftglassPrograms".into()).unwrap_or_default()
 }
 
-/// Why a program has stopped, and in which line.
+/// The error that stopped a student's program, with its line number if known.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Stopped {
+pub struct ProgramError {
     pub line: Option<u32>,
-    pub why: String,
+    pub message: String,
 }
 
-/// A copy of the program for each server.
-pub struct Interpreted {
+/// A student's program in the JavaScript interpreter, with one instance for each server.
+pub struct InterpretedProgram {
     program: String,
     cluster: Cluster,
-    stopped: Rc<RefCell<Option<Stopped>>>,
+    error: Rc<RefCell<Option<ProgramError>>>,
 }
 
-impl Interpreted {
-    /// `stopped` receives the error that stops a server. Fails if the interpreter cannot be loaded.
-    pub async fn new(program: &str, stopped: &Rc<RefCell<Option<Stopped>>>) -> Result<Interpreted, JsValue> {
+impl InterpretedProgram {
+    /// Creates an interpreter for a program. `error` receives the error that stops a server. Fails if the
+    /// interpreter cannot be loaded.
+    pub async fn new(
+        program: &str,
+        error: &Rc<RefCell<Option<ProgramError>>>,
+    ) -> Result<InterpretedProgram, JsValue> {
         let cluster = new_cluster().await?.unchecked_into();
-        Ok(Interpreted { program: program.to_owned(), cluster, stopped: stopped.clone() })
+        Ok(InterpretedProgram { program: program.to_owned(), cluster, error: error.clone() })
     }
 
-    fn silence(&self, exception: JsValue) -> NoAnswer {
+    /// Stores a JavaScript exception as the program's error, and converts it to the lab's error type.
+    fn record_exception(&self, exception: JsValue) -> NoAnswer {
         let exception: Exception = exception.unchecked_into();
-        let why = match &*exception.kind() {
+        let message = match &*exception.kind() {
             "loop" => words::ENDLESS.to_string(),
             "memory" => words::MEMORY_FULL.to_string(),
             _ => exception.message(),
         };
-        self.stopped.replace(Some(Stopped { line: exception.line(), why: why.clone() }));
-        NoAnswer::Ended(why)
+        self.error.replace(Some(ProgramError { line: exception.line(), message: message.clone() }));
+        NoAnswer::Ended(message)
     }
 }
 
-impl Lines for Interpreted {
+impl Lines for InterpretedProgram {
     fn start(&mut self, server: ServerId) -> Result<(), NoAnswer> {
-        self.cluster.start(server.number(), &self.program).map_err(|exception| self.silence(exception))
+        self.cluster
+            .start(server.number(), &self.program)
+            .map_err(|exception| self.record_exception(exception))
     }
 
     fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
-        let printed = self.cluster.ask(server.number(), line).map_err(|exception| self.silence(exception))?;
+        let printed =
+            self.cluster.ask(server.number(), line).map_err(|exception| self.record_exception(exception))?;
         match printed.trim_end().split_once('\n') {
             Some((_, more)) => Err(NoAnswer::Unasked(more.to_owned())),
             None if printed.is_empty() => {
-                self.stopped.replace(Some(Stopped { line: None, why: words::NO_ANSWER.to_string() }));
+                self.error.replace(Some(ProgramError { line: None, message: words::NO_ANSWER.to_string() }));
                 Err(NoAnswer::Slow(0))
             }
             None => Ok(printed),

@@ -1,6 +1,6 @@
 //! The test results of *Write Raft*: the list of tests, and the details of a failure.
 
-use super::testing::{Failed, TestProgress, capitalized};
+use super::testing::{TestFailure, TestProgress, capitalized};
 use super::write_dialog::{WriteDialog, WriteMsg};
 use js_sys::Array;
 use raftglass_lab::{ALL, Part};
@@ -10,30 +10,37 @@ use yew::html::Scope;
 use yew::{Html, html};
 
 #[derive(Clone, PartialEq, Default)]
-enum State {
+enum TestState {
     #[default]
     NotRun,
     Running,
     Passed,
-    Failed(Box<Failed>),
+    Failed(Box<TestFailure>),
 }
 
+/// The state of each lab test in the *Write Raft* dialog.
 pub struct Results {
-    /// In the order of [`ALL`].
-    tests: Vec<State>,
-    /// The test that is run alone.
+    /// The state of each test, in the order of [`PROGRESS_MAX`].
+    tests: Vec<TestState>,
+    /// The index of the test that is run alone, if any.
     only: Option<usize>,
-    /// How often all tests have passed: each time, the next run gets another random seed.
+    /// The number of times that all tests have passed. After each, the next run uses a new seed.
     rounds: u64,
     /// Whether the workers are still loading.
     loading: bool,
-    /// Why the tests cannot run.
+    /// The reason why the tests cannot run.
     error: Option<Label>,
 }
 
 impl Default for Results {
     fn default() -> Results {
-        Results { tests: vec![State::NotRun; ALL.len()], only: None, rounds: 0, loading: false, error: None }
+        Results {
+            tests: vec![TestState::NotRun; ALL.len()],
+            only: None,
+            rounds: 0,
+            loading: false,
+            error: None,
+        }
     }
 }
 
@@ -45,16 +52,20 @@ impl Results {
     /// Resets all tests, or one, for a new run.
     pub fn begin(&mut self, only: Option<usize>) {
         match only {
-            Some(test) => self.tests[test] = State::NotRun,
-            None => self.tests.fill(State::NotRun),
+            Some(test) => self.tests[test] = TestState::NotRun,
+            None => self.tests.fill(TestState::NotRun),
         }
         (self.only, self.loading, self.error) = (only, true, None);
     }
 
+    /// Ends a test run: resets unfinished tests, and advances the seed if all tests have passed.
     pub fn end(&mut self) {
         self.loading = false;
-        self.tests.iter_mut().filter(|test| **test == State::Running).for_each(|test| *test = State::NotRun);
-        if self.passed().0 == ALL.len() {
+        self.tests
+            .iter_mut()
+            .filter(|test| **test == TestState::Running)
+            .for_each(|test| *test = TestState::NotRun);
+        if self.pass_count().0 == ALL.len() {
             self.rounds += 1;
         }
     }
@@ -62,56 +73,58 @@ impl Results {
     pub fn update(&mut self, progress: TestProgress) {
         self.loading = false;
         match progress {
-            TestProgress::Begun(test) => self.tests[test] = State::Running,
-            TestProgress::Passed(test) => self.tests[test] = State::Passed,
-            TestProgress::Failed(test, failed) => self.tests[test] = State::Failed(failed),
+            TestProgress::Begun(test) => self.tests[test] = TestState::Running,
+            TestProgress::Passed(test) => self.tests[test] = TestState::Passed,
+            TestProgress::Failed(test, failed) => self.tests[test] = TestState::Failed(failed),
             TestProgress::Done | TestProgress::Stopped => {}
             TestProgress::NotLoaded => self.error = Some(words::NOT_RUN),
             TestProgress::NoWorker => self.error = Some(words::NO_WORKER),
         }
     }
 
-    /// How many tests of this run have passed, and how many it has.
-    fn passed(&self) -> (usize, usize) {
+    /// Returns the number of passed tests and the total number of tests in this run.
+    fn pass_count(&self) -> (usize, usize) {
         let run =
-            || self.tests.iter().enumerate().filter(|(place, _)| self.only.is_none_or(|only| only == *place));
-        (run().filter(|(_, test)| **test == State::Passed).count(), run().count())
+            || self.tests.iter().enumerate().filter(|(index, _)| self.only.is_none_or(|only| only == *index));
+        (run().filter(|(_, test)| **test == TestState::Passed).count(), run().count())
     }
 
-    /// The failure to show: that of the test that was run alone, or the first.
-    fn failed(&self) -> Option<(usize, &Failed)> {
+    /// Returns the failure to show: that of the test that was run alone, or else the first.
+    fn shown_failure(&self) -> Option<(usize, &TestFailure)> {
         let mut tests = self.tests.iter().enumerate();
-        tests.find_map(|(place, test)| match test {
-            State::Failed(failed) if self.only.is_none_or(|only| only == place) => Some((place, &**failed)),
+        tests.find_map(|(index, test)| match test {
+            TestState::Failed(failed) if self.only.is_none_or(|only| only == index) => {
+                Some((index, &**failed))
+            }
             _ => None,
         })
     }
 
-    /// The line at which the program has stopped, and the error message.
-    pub fn line(&self) -> Option<(u32, &str)> {
-        let (_, failed) = self.failed()?;
+    /// Returns the line at which the program failed, and the error message.
+    pub fn error_line(&self) -> Option<(u32, &str)> {
+        let (_, failed) = self.shown_failure()?;
         Some((failed.line?, &failed.message))
     }
 
-    /// Unmarks that line after an edit. Returns whether one was marked.
-    pub fn forget_line(&mut self) -> bool {
+    /// Clears the marked error line after an edit. Returns whether a line was marked.
+    pub fn clear_error_line(&mut self) -> bool {
         let lines = self.tests.iter_mut().filter_map(|test| match test {
-            State::Failed(failed) => failed.line.take(),
+            TestState::Failed(failed) => failed.line.take(),
             _ => None,
         });
         lines.count() > 0
     }
 
-    /// The trace of a failed test, as a file.
+    /// Returns the trace of a failed test as a file.
     pub fn trace(&self, test: usize) -> Option<File> {
-        let State::Failed(failed) = self.tests.get(test)? else { return None };
+        let TestState::Failed(failed) = self.tests.get(test)? else { return None };
         let name = format!("{}.trace", ALL[test].name);
         File::new_with_str_sequence(&Array::of1(&failed.trace.as_str().into()), &name).ok()
     }
 
     pub fn view(&self, link: &Scope<WriteDialog>) -> Html {
-        let (passed, run) = self.passed();
-        let is_new = self.tests.iter().all(|test| *test == State::NotRun);
+        let (passed, run) = self.pass_count();
+        let is_new = self.tests.iter().all(|test| *test == TestState::NotRun);
         html! {
             <div class="writing-results">
                 if let Some(error) = self.error {
@@ -128,31 +141,31 @@ impl Results {
                         <p class="hint">{ words::AGAIN }</p>
                     }
                 }
-                if let Some((test, failed)) = self.failed() {
-                    { failure(test, failed, link) }
+                if let Some((test, failed)) = self.shown_failure() {
+                    { view_failure(test, failed, link) }
                 }
-                { for Part::ALL.map(|part| self.part(part, link)) }
+                { for Part::ALL.map(|part| self.view_part(part, link)) }
             </div>
         }
     }
 
-    fn part(&self, part: Part, link: &Scope<WriteDialog>) -> Html {
+    fn view_part(&self, part: Part, link: &Scope<WriteDialog>) -> Html {
         let tests = ALL.iter().zip(&self.tests).enumerate().filter(|(_, (test, _))| test.part == part);
         html! {
             <>
                 <h3>{ part_title(part) }</h3>
                 <ul class="writing-tests">
-                    { for tests.map(|(place, (test, state))| {
+                    { for tests.map(|(index, (test, state))| {
                         let (class, status) = match state {
-                            State::NotRun => ("", words::NOT_RUN_YET),
-                            State::Running => ("running", words::RUNNING),
-                            State::Passed => ("passed", words::PASSED),
-                            State::Failed(_) => ("failed", words::FAILED),
+                            TestState::NotRun => ("", words::NOT_RUN_YET),
+                            TestState::Running => ("running", words::RUNNING),
+                            TestState::Passed => ("passed", words::PASSED),
+                            TestState::Failed(_) => ("failed", words::FAILED),
                         };
                         html! {
-                            <li key={place}>
-                                <button type="button" {class} title={lab::about(test.name)} aria-pressed={(self.failed().is_some_and(|(shown, _)| shown == place)).to_string()}
-                                    onclick={link.callback(move |_| WriteMsg::Run(Some(place)))}>
+                            <li key={index}>
+                                <button type="button" {class} title={lab::about(test.name)} aria-pressed={(self.shown_failure().is_some_and(|(shown, _)| shown == index)).to_string()}
+                                    onclick={link.callback(move |_| WriteMsg::Run(Some(index)))}>
                                     { test.name }<span class="unseen">{ format!(": {status}") }</span>
                                 </button>
                             </li>
@@ -164,7 +177,7 @@ impl Results {
     }
 }
 
-fn failure(test: usize, failed: &Failed, link: &Scope<WriteDialog>) -> Html {
+fn view_failure(test: usize, failed: &TestFailure, link: &Scope<WriteDialog>) -> Html {
     html! {
         <div class="writing-wrong" role="alert">
             <h3>{ ALL[test].name }</h3>
@@ -180,7 +193,7 @@ fn failure(test: usize, failed: &Failed, link: &Scope<WriteDialog>) -> Html {
                 <pre>{ capitalized(&lab::answer(answer)) }</pre>
             }
             if !failed.trace.is_empty() {
-                <button type="button" onclick={link.callback(move |_| WriteMsg::Show(test))}>{ words::SHOW }</button>
+                <button type="button" onclick={link.callback(move |_| WriteMsg::ShowTrace(test))}>{ words::SHOW }</button>
             }
             if !failed.printed.is_empty() {
                 <details>

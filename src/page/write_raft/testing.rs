@@ -1,6 +1,6 @@
 //! Runs the lab's tests on a student's program in web workers: both the page's side and the worker's.
 
-use super::program::{Interpreted, Stopped};
+use super::program::{InterpretedProgram, ProgramError};
 use crate::page::browser::worker::{self, Worker};
 use crate::page::languages;
 use raftglass_lab::{ALL, Failure, ProgramFault, Programs};
@@ -11,75 +11,79 @@ use std::fmt;
 use std::rc::Rc;
 
 /// The workers' script.
-const SCRIPT: &str = "write/worker.js";
-/// How many workers share all tests. One test takes almost as long as the others together.
-const WORKERS: usize = 2;
+const WORKER_SCRIPT: &str = "write/worker.js";
+/// Number of workers among which the tests are divided. One test takes almost as long as all others together.
+const WORKER_COUNT: usize = 2;
 
-/// A worker's job.
+/// The tests that one worker runs, with the program to test.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TestJob {
     /// The language of the failure messages.
     pub language: Language,
     pub seed: u64,
-    /// Indexes into [`ALL`].
+    /// The tests to run, as indexes into [`PROGRESS_MAX`].
     pub tests: Vec<usize>,
     pub program: String,
 }
 
-/// A worker's message to the page. The numbers are indexes into [`ALL`].
+/// A worker's message to the page. The numbers are indexes into [`PROGRESS_MAX`].
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum TestProgress {
     Begun(usize),
     Passed(usize),
-    Failed(usize, Box<Failed>),
+    Failed(usize, Box<TestFailure>),
     /// The worker has run all of its tests.
     Done,
     /// The program has crashed or hangs, so the other tests are skipped.
     Stopped,
     /// The worker or the interpreter could not be loaded.
     NotLoaded,
-    /// The browser has no workers for this page.
+    /// The browser does not allow this page to create workers.
     NoWorker,
 }
 
+/// The details of a failed test.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Failed {
+pub struct TestFailure {
     pub message: String,
-    /// The first answer that Figure 2 would not have given.
+    /// The description of the first reply that violates Figure 2.
     pub wrong: Option<String>,
-    /// The line of the program in which it has stopped.
+    /// The line at which the program failed.
     pub line: Option<u32>,
     /// The time and the input at which the program stopped.
     pub given: Option<(String, String)>,
-    /// The program's output for it, if that is invalid.
+    /// The program's output for that input, if the output is invalid.
     pub answer: Option<String>,
-    /// The program's last prints.
+    /// The program's most recent log output.
     pub printed: String,
     /// The messages between the servers, as a trace.
     pub trace: String,
 }
 
-/// Running tests. Dropping this terminates their workers.
-pub struct Testing {
+/// A test run in progress. Dropping it terminates its workers.
+pub struct TestRun {
     _workers: Vec<Worker>,
-    /// How many of them are not done.
+    /// The number of workers that have not finished.
     busy: usize,
 }
 
-impl Testing {
-    /// `None` where the browser has no workers for this page.
-    pub fn begin(job: &TestJob, on_progress: impl Fn(TestProgress) + Clone + 'static) -> Option<Testing> {
-        let begin = |share: usize| {
-            let tests = job.tests.iter().copied().skip(share).step_by(WORKERS).collect();
+impl TestRun {
+    /// Starts the workers for a job. Returns `None` if the browser does not allow workers.
+    pub fn begin(job: &TestJob, on_progress: impl Fn(TestProgress) + Clone + 'static) -> Option<TestRun> {
+        let begin = |worker_index: usize| {
+            let tests = job.tests.iter().copied().skip(worker_index).step_by(WORKER_COUNT).collect();
             let job = TestJob { tests, ..job.clone() };
             let (notify, failed) = (on_progress.clone(), on_progress.clone());
             let on_message = move |message| {
                 notify(serde_wasm_bindgen::from_value(message).unwrap_or(TestProgress::NotLoaded))
             };
-            Worker::start(SCRIPT, &job.to_string(), on_message, move || failed(TestProgress::NotLoaded))
+            Worker::start(WORKER_SCRIPT, &job.to_string(), on_message, move || {
+                failed(TestProgress::NotLoaded)
+            })
         };
-        let workers: Vec<Worker> = (0..WORKERS.min(job.tests.len())).map(begin).collect::<Option<_>>()?;
-        Some(Testing { busy: workers.len(), _workers: workers })
+        let workers: Vec<Worker> =
+            (0..WORKER_COUNT.min(job.tests.len())).map(begin).collect::<Option<_>>()?;
+        Some(TestRun { busy: workers.len(), _workers: workers })
     }
 
     /// Counts the workers that are done. Returns whether the tests continue after this message.
@@ -111,7 +115,7 @@ impl fmt::Display for TestJob {
 }
 
 impl TestJob {
-    /// The inverse of [`Display`](fmt::Display).
+    /// Parses a job from the format that [`Display`](fmt::Display) writes.
     pub fn parse(text: &str) -> Option<TestJob> {
         let (head, program) = text.split_once('\n')?;
         let [language, seed, tests] = head.split(' ').collect::<Vec<_>>().try_into().ok()?;
@@ -119,34 +123,34 @@ impl TestJob {
         Some(TestJob {
             language: Language::of_tag(language)?,
             seed: seed.parse().ok()?,
-            tests: tests.split(',').map(|place| place.parse().ok()).collect::<Option<_>>()?,
+            tests: tests.split(',').map(|index| index.parse().ok()).collect::<Option<_>>()?,
             program,
         })
     }
 }
 
-/// The worker's entry point: runs the tests and reports each to the page.
+/// Runs the worker's tests and reports each result to the page. This is the worker's entry point.
 pub async fn run() {
-    let Some(job) = worker::order().and_then(|job| TestJob::parse(&job)) else {
+    let Some(job) = worker::job().and_then(|job| TestJob::parse(&job)) else {
         return TestProgress::NotLoaded.post();
     };
     // Falls back to English if the language cannot be loaded.
-    languages::say(languages::fetch(job.language).await.flatten());
-    for place in job.tests {
-        let Some(test) = ALL.get(place) else { continue };
-        TestProgress::Begun(place).post();
-        let stopped = Rc::default();
-        let Ok(lines) = Interpreted::new(&job.program, &stopped).await else {
+    languages::activate(languages::fetch(job.language).await.flatten());
+    for index in job.tests {
+        let Some(test) = ALL.get(index) else { continue };
+        TestProgress::Begun(index).post();
+        let error = Rc::default();
+        let Ok(lines) = InterpretedProgram::new(&job.program, &error).await else {
             return TestProgress::NotLoaded.post();
         };
         let servers = Programs::new(lines, job.seed, test.servers);
         let (report, trace) = test.run_with_trace(job.seed, Box::new(servers), false);
         let Err(failure) = report.verdict else {
-            TestProgress::Passed(place).post();
+            TestProgress::Passed(index).post();
             continue;
         };
-        let failed = Failed::new(&failure, stopped.take(), trace.unwrap_or_default());
-        TestProgress::Failed(place, Box::new(failed)).post();
+        let failed = TestFailure::new(&failure, error.take(), trace.unwrap_or_default());
+        TestProgress::Failed(index, Box::new(failed)).post();
         if let Failure::Program(_) = failure {
             return TestProgress::Stopped.post();
         }
@@ -154,14 +158,14 @@ pub async fn run() {
     TestProgress::Done.post();
 }
 
-impl Failed {
-    fn new(failure: &Failure, stopped: Option<Stopped>, trace: String) -> Failed {
-        let (line, message) = match stopped {
-            Some(Stopped { line: Some(line), why }) => (Some(line), words::in_line(line, &why)),
-            Some(Stopped { line: None, why }) => (None, why),
+impl TestFailure {
+    fn new(failure: &Failure, error: Option<ProgramError>, trace: String) -> TestFailure {
+        let (line, message) = match error {
+            Some(ProgramError { line: Some(line), message }) => (Some(line), words::in_line(line, &message)),
+            Some(ProgramError { line: None, message }) => (None, message),
             None => (None, capitalized(&lab::failure(failure))),
         };
-        let mut failed = Failed { message, line, ..Failed::default() };
+        let mut failed = TestFailure { message, line, ..TestFailure::default() };
         if trace.contains("\"rpc\":") {
             (failed.wrong, failed.trace) = (first_fault(&trace), trace);
         } else if line.is_none() {
@@ -179,7 +183,7 @@ impl Failed {
     }
 }
 
-/// The first step that breaks Figure 2, if the judge of traces finds one.
+/// Checks a trace and returns the description of the first step that violates Figure 2, if any.
 fn first_fault(text: &str) -> Option<String> {
     let trace = Trace::read(text.as_bytes()).ok()?;
     let judgement = trace.tests.first()?.judge();
@@ -187,7 +191,7 @@ fn first_fault(text: &str) -> Option<String> {
     Some(format!("{sentence} ({section})"))
 }
 
-/// The command line's messages begin in lower case.
+/// Capitalizes the first letter of a sentence. The CLI's messages begin in lower case.
 pub fn capitalized(sentence: &str) -> String {
     let mut letters = sentence.chars();
     letters.next().map(|first| first.to_uppercase().chain(letters).collect()).unwrap_or_default()

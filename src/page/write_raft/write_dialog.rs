@@ -1,12 +1,12 @@
 //! The dialog of *Write Raft*: editor, buttons and test results.
 
 use super::results::Results;
-use super::testing::{TestJob, TestProgress, Testing};
+use super::testing::{TestJob, TestProgress, TestRun};
 use super::{Props, editor};
 use crate::page::browser;
 use crate::page::dom::file::{Content, File};
 use crate::page::message::Msg;
-use crate::page::message::arrivals::ArrivalMsg;
+use crate::page::message::imports::ImportMsg;
 use crate::page::widgets::buttons::close_button;
 use crate::page::widgets::download;
 use raftglass_lab::ALL;
@@ -17,13 +17,14 @@ use yew::{Callback, Component, Context, Event, Html, InputEvent, NodeRef, Target
 
 /// The storage key of the program.
 const STORAGE_KEY: &str = "my-raft";
-const FILE: &str = "my_raft.js";
+const FILE_NAME: &str = "my_raft.js";
 
+/// A message for the *Write Raft* dialog.
 pub enum WriteMsg {
     Typed(String),
     /// Replaces the program, with a file's text or the template.
     Replace(String),
-    /// Fetches the template.
+    /// Fetches the template, to replace the program with it.
     StartOver,
     /// The template has arrived; `before` is the program at the time of the request.
     Template {
@@ -36,14 +37,14 @@ pub enum WriteMsg {
     Stop,
     Progress(TestProgress),
     /// Opens the trace of a failed test.
-    Show(usize),
+    ShowTrace(usize),
 }
 
 pub struct WriteDialog {
     program: String,
     field: NodeRef,
     results: Results,
-    testing: Option<Testing>,
+    test_run: Option<TestRun>,
 }
 
 impl Component for WriteDialog {
@@ -51,16 +52,16 @@ impl Component for WriteDialog {
     type Properties = Props;
 
     fn create(ctx: &Context<WriteDialog>) -> WriteDialog {
-        editor::fetch();
-        let kept = browser::preference(STORAGE_KEY).filter(|kept| !kept.trim().is_empty());
-        if kept.is_none() {
+        editor::load_script();
+        let stored = browser::preference(STORAGE_KEY).filter(|stored| !stored.trim().is_empty());
+        if stored.is_none() {
             ctx.link().send_message(WriteMsg::StartOver);
         }
         WriteDialog {
-            program: kept.map(|kept| kept.to_string()).unwrap_or_default(),
+            program: stored.map(|stored| stored.to_string()).unwrap_or_default(),
             field: NodeRef::default(),
             results: Results::default(),
-            testing: None,
+            test_run: None,
         }
     }
 
@@ -70,13 +71,13 @@ impl Component for WriteDialog {
             WriteMsg::Typed(program) => {
                 browser::set_preference(STORAGE_KEY, &program);
                 self.program = program;
-                // The line that was wrong is marked until something changes.
-                return self.results.forget_line();
+                // The error line stays marked until the program is edited.
+                return self.results.clear_error_line();
             }
             WriteMsg::Replace(program) => {
                 if let Some(field) = self.field.cast::<HtmlTextAreaElement>() {
                     field.set_value(&program);
-                    // The editor takes it from there, so that it can be undone.
+                    // The editor reads the text from the field, so that the change can be undone.
                     Event::new("change").and_then(|event| field.dispatch_event(&event)).ok();
                 }
                 return self.update(ctx, WriteMsg::Typed(program));
@@ -84,7 +85,7 @@ impl Component for WriteDialog {
             WriteMsg::StartOver => {
                 let (link, before) = (ctx.link().clone(), self.program.clone());
                 spawn_local(async move {
-                    if let Some(program) = editor::template().await {
+                    if let Some(program) = editor::fetch_template().await {
                         link.send_message(WriteMsg::Template { before, program });
                     }
                 });
@@ -97,38 +98,38 @@ impl Component for WriteDialog {
             WriteMsg::Template { .. } => return false,
             WriteMsg::Save => {
                 let content = Content::Text(self.program.clone().into(), "text/javascript");
-                download::save(File { name: FILE.to_owned(), content }, on);
+                download::save(File { name: FILE_NAME.to_owned(), content }, on);
                 return false;
             }
             WriteMsg::Run(only) => {
                 let link = ctx.link().clone();
-                self.testing = None;
+                self.test_run = None;
                 self.results.begin(only);
                 let (language, seed, program) =
                     (ctx.props().language, self.results.seed(), self.program.clone());
                 let tests = only.map_or_else(|| (0..ALL.len()).collect(), |only| vec![only]);
                 let job = TestJob { language, seed, tests, program };
-                self.testing =
-                    Testing::begin(&job, move |progress| link.send_message(WriteMsg::Progress(progress)));
-                if self.testing.is_none() {
+                self.test_run =
+                    TestRun::begin(&job, move |progress| link.send_message(WriteMsg::Progress(progress)));
+                if self.test_run.is_none() {
                     self.results.update(TestProgress::NoWorker);
                 }
             }
             WriteMsg::Stop => {
-                self.testing = None;
+                self.test_run = None;
                 self.results.end();
             }
             WriteMsg::Progress(progress) => {
-                let continues = self.testing.as_mut().is_some_and(|testing| testing.continues(&progress));
+                let continues = self.test_run.as_mut().is_some_and(|test_run| test_run.continues(&progress));
                 self.results.update(progress);
                 if !continues {
                     return self.update(ctx, WriteMsg::Stop);
                 }
             }
-            WriteMsg::Show(test) => {
+            WriteMsg::ShowTrace(test) => {
                 if let Some(trace) = self.results.trace(test) {
                     // The trace viewer covers this dialog until it is closed.
-                    on.emit(ArrivalMsg::File(trace).into());
+                    on.emit(ImportMsg::File(trace).into());
                 }
                 return false;
             }
@@ -138,11 +139,11 @@ impl Component for WriteDialog {
 
     fn view(&self, ctx: &Context<WriteDialog>) -> Html {
         let (on, link) = (&ctx.props().on, ctx.link());
-        let typed = link.batch_callback(|event: InputEvent| {
+        let on_input = link.batch_callback(|event: InputEvent| {
             let field = event.target_dyn_into::<HtmlTextAreaElement>()?;
             Some(WriteMsg::Typed(field.value()))
         });
-        let (word, msg): (_, fn() -> WriteMsg) = match self.testing {
+        let (label, msg): (_, fn() -> WriteMsg) = match self.test_run {
             Some(_) => (words::STOP, || WriteMsg::Stop),
             None => (words::RUN, || WriteMsg::Run(None)),
         };
@@ -151,9 +152,9 @@ impl Component for WriteDialog {
                 <header>
                     <h2 id="dialog-title">{ words::WRITE_RAFT }</h2>
                     <div class="share-file">
-                        <button type="button" class="main" onclick={link.callback(move |_| msg())}>{ word }</button>
+                        <button type="button" class="main" onclick={link.callback(move |_| msg())}>{ label }</button>
                         <label class="button">
-                            { words::OPEN }<input type="file" accept=".js,.mjs,.txt,text/javascript" onchange={open(link)} />
+                            { words::OPEN }<input type="file" accept=".js,.mjs,.txt,text/javascript" onchange={open_file_callback(link)} />
                         </label>
                         <button type="button" onclick={link.callback(|_| WriteMsg::Save)}>{ words::SAVE }</button>
                         <button type="button" title={words::START_OVER_ABOUT} onclick={link.callback(|_| WriteMsg::StartOver)}>
@@ -162,20 +163,20 @@ impl Component for WriteDialog {
                     </div>
                     { close_button(on, Msg::Dialog(None)) }
                 </header>
-                { editor::view(&self.program, &self.field, self.results.line(), typed) }
+                { editor::view(&self.program, &self.field, self.results.error_line(), on_input) }
                 { self.results.view(link) }
             </section>
         }
     }
 }
 
-/// The file input's handler: replaces the program with the file's text.
-fn open(link: &yew::html::Scope<WriteDialog>) -> Callback<Event> {
+/// Returns the file input's handler, which replaces the program with the file's text.
+fn open_file_callback(link: &yew::html::Scope<WriteDialog>) -> Callback<Event> {
     let link = link.clone();
     Callback::from(move |event: Event| {
         let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
         let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-        // The same file may be chosen again once it has changed.
+        // Reset the input, so that the same file can be chosen again after it has changed.
         field.set_value("");
         let link = link.clone();
         spawn_local(async move {

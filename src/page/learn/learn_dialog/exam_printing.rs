@@ -13,14 +13,14 @@ use raftglass_text::practising as words;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
-/// Sheet and answer key share one random seed.
+/// The form for downloading a printable exam. The exam sheet and its answer key share one random seed.
 pub struct PrintableExam {
     exam: Exam,
 }
 
 impl Default for PrintableExam {
     fn default() -> PrintableExam {
-        let seed = browser::random::seed().and_then(|number| Seed::new(number % Seed::LIMIT));
+        let seed = browser::random::seed().and_then(|number_field| Seed::new(number_field % Seed::LIMIT));
         PrintableExam { exam: Exam::new(seed.unwrap_or_default()) }
     }
 }
@@ -36,23 +36,23 @@ impl PrintableExam {
         match msg {
             PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MAX_QUESTIONS),
             PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MAX_VERSIONS),
-            PrintMsg::Sheet if self.exam.versions == 1 => save("exam.html", sheet(&self.exam)),
-            PrintMsg::Sheet => {
+            PrintMsg::SaveSheet if self.exam.versions == 1 => save("exam.html", sheet(&self.exam)),
+            PrintMsg::SaveSheet => {
                 sheets(&self.exam).for_each(|(letter, sheet)| save(&format!("exam-{letter}.html"), sheet));
             }
-            PrintMsg::Key => save("exam-key.html", key(&self.exam)),
+            PrintMsg::SaveKey => save("exam-key.html", key(&self.exam)),
         }
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
-        let number = |word, value: usize, most: usize, msg: fn(usize) -> PrintMsg| {
-            let types = on_event(on, move |event: InputEvent| {
+        let number_field = |label, value: usize, max: usize, msg: fn(usize) -> PrintMsg| {
+            let on_input = on_event(on, move |event: InputEvent| {
                 let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
                 Some(LearnMsg::Print(msg(typed)))
             });
             html! {
-                <label>{ word }{" "}
-                    <input type="number" min="1" max={most.to_string()} value={value.to_string()} oninput={types} />
+                <label>{ label }{" "}
+                    <input type="number" min="1" max={max.to_string()} value={value.to_string()} oninput={on_input} />
                 </label>
             }
         };
@@ -61,10 +61,10 @@ impl PrintableExam {
                 <summary>{ words::PRINT }</summary>
                 <p>{ words::PRINT_ABOUT }</p>
                 <p>
-                    { number(words::QUESTIONS, self.exam.questions, Exam::MAX_QUESTIONS, PrintMsg::Questions) }
-                    { number(words::VERSIONS, self.exam.versions, Exam::MAX_VERSIONS, PrintMsg::Versions) }
-                    { Button::new(words::SAVE_SHEET, LearnMsg::Print(PrintMsg::Sheet).into()).view(on) }
-                    { Button::new(words::SAVE_KEY, LearnMsg::Print(PrintMsg::Key).into()).view(on) }
+                    { number_field(words::QUESTIONS, self.exam.questions, Exam::MAX_QUESTIONS, PrintMsg::Questions) }
+                    { number_field(words::VERSIONS, self.exam.versions, Exam::MAX_VERSIONS, PrintMsg::Versions) }
+                    { Button::new(words::SAVE_SHEET, LearnMsg::Print(PrintMsg::SaveSheet).into()).view(on) }
+                    { Button::new(words::SAVE_KEY, LearnMsg::Print(PrintMsg::SaveKey).into()).view(on) }
                 </p>
             </details>
         }

@@ -1,14 +1,14 @@
 //! Handles the messages of the task's card and of the script panel.
 
 use super::{Learning, OpenTask};
-use crate::page::context::RunState;
 use crate::page::learn::challenge::ChallengeTask;
 use crate::page::learn::lesson_card::StepContent;
-use crate::page::learn::{orders, page_address, progress_storage};
+use crate::page::learn::{orders, page_url, progress_storage};
 use crate::page::message::learning::TaskMsg;
 use crate::page::message::order::{Order, RunSource};
-use crate::page::message::script_start::{PosedChallenge, ScriptStart};
+use crate::page::message::script_start::{LoadedChallenge, ScriptStart};
 use crate::page::message::timeline::TimelineMsg;
+use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
 use raftglass_sim::Action;
 use raftglass_view::learn::progress::TaskNote;
@@ -26,24 +26,24 @@ impl Learning {
                     player.next_line(run.session);
                 }
             }
-            (TaskMsg::RunBefore, _) => self.open_previous_run(run),
+            (TaskMsg::OpenPreviousRun, _) => self.open_previous_run(run),
             (TaskMsg::Recover(id), _) => self.needs_recovery |= run.session.run() == Some(id),
-            (TaskMsg::Pose(posed), _) => self.set_challenge(posed, run),
+            (TaskMsg::ChallengeFetched(loaded), _) => self.set_challenge(loaded, run),
             (msg, Some(OpenTask::Challenge(challenge))) => challenge.react(run, msg),
             (msg, Some(OpenTask::Question(question))) => question.react(run, &mut self.focus, msg),
             (msg, None) => self.react_in_lesson(run, timeline, msg),
         }
-        self.recover(run);
+        self.recover_if_finished(run);
     }
 
-    /// Stops the script. A task's cluster continues to run, from the present.
+    /// Stops the script. If it belongs to a task, the cluster continues to run from the present.
     fn stop(&mut self, run: &mut RunState, timeline: &mut Timeline) {
-        if self.teaches() {
+        if self.is_teaching() {
             if run.session.is_past() {
                 timeline.react(run, &TimelineMsg::Now);
             }
             run.playback.playing = true;
-            page_address::forget();
+            page_url::clear_task();
         }
         // A script that has reached its end does not count as stopped.
         if let Some(player) = self.running_player() {
@@ -53,7 +53,7 @@ impl Learning {
 
     fn close(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         let only_offers_replay =
-            self.step.as_ref().is_some_and(|step| step.offers_replay && step.content == StepContent::Nothing);
+            self.step.as_ref().is_some_and(|step| step.offers_replay && step.content == StepContent::Empty);
         if !only_offers_replay {
             self.stop(run, timeline);
         }
@@ -69,24 +69,25 @@ impl Learning {
     /// Opens the previous run. Without one, opens the challenge whose solution is shown.
     fn open_previous_run(&self, run: &RunState) {
         let Some(player) = &self.player else { return };
-        let saved = player.start.before.clone().map(|before| Order::of(RunSource::Saved(before)));
+        let saved =
+            player.start.previous_run.clone().map(|previous_run| Order::new(RunSource::Saved(previous_run)));
         let order =
             saved.or_else(|| Some(orders::challenge_start(player.solution_of()?.clone(), None).order()));
         order.into_iter().for_each(|order| run.on.emit(order.into()));
     }
 
-    /// Sets the challenge whose file has arrived, after a reload or a change of language. Ignores it if the challenge was
-    /// closed, or another run opened, in the meantime.
-    fn set_challenge(&mut self, posed: &Rc<PosedChallenge>, run: &mut RunState) {
-        let noted = run.session.run().and_then(progress_storage::open_task);
-        let is_noted = matches!(noted, Some(TaskNote::Challenge(card)) if Some(card) == posed.card);
-        if !is_noted && self.built_in_challenge() != posed.card {
+    /// Sets the challenge whose file was fetched after a reload or a change of language. Does nothing if the
+    /// challenge was closed, or another run opened, in the meantime.
+    fn set_challenge(&mut self, loaded: &Rc<LoadedChallenge>, run: &mut RunState) {
+        let stored_task = run.session.run().and_then(progress_storage::unfinished_task);
+        let is_stored = matches!(stored_task, Some(TaskNote::Challenge(card)) if Some(card) == loaded.card);
+        if !is_stored && self.built_in_challenge() != loaded.card {
             return;
         }
         let is_resumed = self.task.is_none();
-        self.task = ChallengeTask::new(posed.clone()).map(OpenTask::Challenge);
+        self.task = ChallengeTask::new(loaded.clone()).map(OpenTask::Challenge);
         let last = run.session.world().record().actions().last();
-        // The servers have restarted because the run was opened again, which is no part of the attempt.
+        // Reopening the run has restarted the servers. Undo that, since it is not part of the attempt.
         if is_resumed && last.is_some_and(|last| last.action == Action::ReloadAll) {
             run.playback.playing = false;
             run.on.emit(TimelineMsg::Undo.into());
@@ -95,16 +96,16 @@ impl Learning {
 
     /// Handles a message of a lesson's card, after returning the run to where the script left it.
     fn react_in_lesson(&mut self, run: &mut RunState, timeline: &mut Timeline, msg: &TaskMsg) {
-        if let TaskMsg::Again = msg {
+        if let TaskMsg::Restart = msg {
             if let Some(script) = self.script() {
-                let before = run.session.run().cloned();
-                run.on.emit(ScriptStart::watch(Rc::new(script), before).order().into());
+                let previous_run = run.session.run().cloned();
+                run.on.emit(ScriptStart::new(Rc::new(script), previous_run).order().into());
             }
             return;
         }
         self.return_to_script(run, timeline);
         match msg {
-            TaskMsg::GoOn => self.go_on(run, timeline),
+            TaskMsg::Continue => self.continue_lesson(run, timeline),
             TaskMsg::Back => {
                 if let Some(player) = &mut self.player
                     && let Some(target) = player.history.back(player.step_view().as_ref())
@@ -122,7 +123,7 @@ impl Learning {
         }
     }
 
-    fn go_on(&mut self, run: &mut RunState, timeline: &mut Timeline) {
+    fn continue_lesson(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         if self.history_forward(run, timeline) {
             return;
         }
@@ -130,7 +131,7 @@ impl Learning {
         if let Some(player) = &mut self.player {
             run.session.ignore_past_violations();
             if !player.skip_to_next_step() {
-                player.go_on();
+                player.proceed();
             }
             run.playback.playing = true;
         }
@@ -143,7 +144,7 @@ impl Learning {
             && timeline.return_to(run, branch, place, actions)
         {
             player.mark_position(run.session);
-            run.playback.playing = !player.waits();
+            run.playback.playing = !player.is_paused();
         }
     }
 
@@ -155,7 +156,7 @@ impl Learning {
         }
     }
 
-    /// Moves forward from a revisited step; `false` if none is revisited.
+    /// Moves forward from a revisited step. Returns `false` if no step is being revisited.
     pub fn history_forward(&mut self, run: &mut RunState, timeline: &mut Timeline) -> bool {
         let Some(target) = self.player.as_mut().and_then(|player| player.history.forward()) else {
             return false;

@@ -4,7 +4,7 @@ use super::inspector::{Inspector, InspectorContent};
 use super::legend::Legend;
 use crate::page::message::Msg;
 use crate::page::panels::panel::{PanelContext, PanelState};
-use crate::page::stage::narration_view::{Feed, Item};
+use crate::page::stage::narration_view::{Feed, FeedItem};
 use crate::page::widgets::part::part;
 use raftglass_sim::{ENGINE, Happening, Setup, World};
 use raftglass_text as text;
@@ -15,18 +15,18 @@ use yew::{Callback, Html, html};
 
 pub struct DetailsPanel {
     inspected: InspectorContent,
-    /// Cache: the key-value state of the server that was selected last.
+    /// Cached key-value state of the most recently selected server.
     key_values: Option<KvView>,
-    feed: Rc<[Item]>,
+    feed: Rc<[FeedItem]>,
     setup: Setup,
 }
 
 impl DetailsPanel {
-    /// Updates the list of recent events, and reuses the sentences that it has already.
+    /// Updates the list of recent events, reusing the items that are already formatted.
     fn refresh_feed(&mut self, world: &World) {
-        let known = |number: u64| self.feed.iter().find(|item| item.number == number).cloned();
+        let cached = |number: u64| self.feed.iter().find(|item| item.number == number).cloned();
         let item = |happening: &Happening| {
-            known(happening.number).unwrap_or_else(|| Item {
+            cached(happening.number).unwrap_or_else(|| FeedItem {
                 number: happening.number,
                 at: text::seconds(happening.at.0).into(),
                 text: Rc::new(text::happening(&happening.what)),
@@ -46,10 +46,11 @@ impl PanelState for DetailsPanel {
         }
     }
 
-    fn refresh(&mut self, context: &mut PanelContext, in_sight: bool) {
-        if in_sight {
+    fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
+        if visible {
             let (world, selection) = (context.run.session.world(), *context.run.selection);
-            self.inspected = self.inspected.next(world, selection, &mut self.key_values).unwrap_or_default();
+            self.inspected =
+                self.inspected.updated(world, selection, &mut self.key_values).unwrap_or_default();
             self.refresh_feed(world);
         }
     }

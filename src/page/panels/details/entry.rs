@@ -1,7 +1,7 @@
 //! The inspector of a log entry: its command, when it was committed, and which servers store it.
 
 use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::{close_button, picture_button, server_button};
+use crate::page::widgets::buttons::{close_button, icon_button, server_button};
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::Milestone;
 use raftglass_text::{self as text, Label};
@@ -17,7 +17,7 @@ pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
     let (server, index) = (quorum.server, quorum.entry.index);
     let on_disk = quorum.holders(EntryPresence::OnDisk);
     let committed = detail.is_committed();
-    let to = |index: Index| Msg::Select(Selection::Entry(server, index));
+    let select_entry = |index: Index| Msg::Select(Selection::Entry(server, index));
     html! {
         <>
             <header>
@@ -30,11 +30,11 @@ pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
             <p class="entry-whole"><code>{ &detail.command }</code></p>
             <div class="entry-steps">
                 if index > Index(1) {
-                    { picture_button("quiet bare", text::ENTRY_BEFORE, LEFT_ARROW, None, on, to(index.previous())) }
+                    { icon_button("quiet bare", text::ENTRY_BEFORE, LEFT_ARROW, None, on, select_entry(index.previous())) }
                 }
                 <span>{ text::entry_of(server) }</span>
                 if index < detail.last {
-                    { picture_button("quiet bare", text::NEXT_ENTRY, RIGHT_ARROW, None, on, to(index.next())) }
+                    { icon_button("quiet bare", text::NEXT_ENTRY, RIGHT_ARROW, None, on, select_entry(index.next())) }
                 }
             </div>
             <p class={classes!("entry-quorum", committed.then_some("committed"))} role="status">
@@ -55,16 +55,17 @@ pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
             }
             <h3>{ text::ENTRY_HOLDERS }</h3>
             <ul class="entry-holders">
-                { for detail.rows().map(|(server, holds, knows)| replica_row(server, holds, knows, on)) }
+                { for detail.rows().map(|(server, presence, knows_committed)| replica_row(server, presence, knows_committed, on)) }
             </ul>
         </>
     }
 }
 
-/// Which server proposed or committed the entry, when, and how long after `since`.
+/// Renders which server proposed or committed the entry, when, and how long after `since`. Shows
+/// `placeholder` if `reached` is `None`.
 fn milestone(
     name: Label,
-    done: Option<Milestone>,
+    reached: Option<Milestone>,
     placeholder: Label,
     since: Option<Milestone>,
     on: &Callback<Msg>,
@@ -83,13 +84,14 @@ fn milestone(
     html! {
         <div>
             <dt>{ name }</dt>
-            <dd>{ done.map_or_else(|| html! { placeholder.say() }, describe) }</dd>
+            <dd>{ reached.map_or_else(|| html! { placeholder.say() }, describe) }</dd>
         </div>
     }
 }
 
-fn replica_row(server: ServerId, holds: EntryPresence, knows: bool, on: &Callback<Msg>) -> Html {
-    let (class, words) = match holds {
+/// Renders whether and how `server` stores the entry, and whether it has marked the entry as committed.
+fn replica_row(server: ServerId, presence: EntryPresence, knows_committed: bool, on: &Callback<Msg>) -> Html {
+    let (class, label) = match presence {
         EntryPresence::OnDisk => ("on-disk", text::LEGEND_ON_DISK),
         EntryPresence::InMemory => ("in-memory", text::IN_MEMORY),
         EntryPresence::Another => ("another", text::HAS_ANOTHER),
@@ -98,8 +100,8 @@ fn replica_row(server: ServerId, holds: EntryPresence, knows: bool, on: &Callbac
     html! {
         <li class={class}>
             { server_button(server, on) }
-            <span>{ words }</span>
-            if knows {
+            <span>{ label }</span>
+            if knows_committed {
                 <span class="knows">{ text::KNOWS_COMMITTED }</span>
             }
         </li>

@@ -21,42 +21,44 @@ const DEFAULT_TIMEOUT: &str = "20";
 /// The key field's placeholder and default.
 const DEFAULT_KEY: &str = "x";
 
+/// Returns the buttons of those actions in `all` that belong to one of `groups`.
 pub fn buttons(server: ServerId, all: &[ActionButton], groups: &[Group]) -> Vec<Button> {
     let in_groups = all.iter().filter(|(_, row)| groups.contains(&row.group));
     in_groups.map(|button| Button::of_action(button, button.1.text.name(server))).collect()
 }
 
-/// The main buttons, after one that moves the focus to the command line.
-pub fn main_buttons(server: ServerId, runs: bool, all: &[ActionButton]) -> Vec<Button> {
+/// Returns a server's main action buttons, preceded by a button that focuses the command line.
+pub fn main_buttons(server: ServerId, running: bool, all: &[ActionButton]) -> Vec<Button> {
     let send = Button {
         name: actions::PROPOSE.name(server).into(),
         tooltip: actions::PROPOSE.tooltip.say(),
-        enabled: runs,
-        ..Button::new(actions::PROPOSE.label, Msg::TypeFor(server))
+        enabled: running,
+        ..Button::new(actions::PROPOSE.label, Msg::FocusCommandLine(server))
     };
     [send].into_iter().chain(buttons(server, all, &[Group::Main])).collect()
 }
 
-pub fn row(detail: &ServerDetail, group: Group, on: &Callback<Msg>) -> Html {
+/// Renders a row with the server's action buttons of one group.
+pub fn action_row(detail: &ServerDetail, group: Group, on: &Callback<Msg>) -> Html {
     button_row("action-row", buttons(detail.view.id, &detail.buttons, &[group]), on)
 }
 
-/// The collapsed section with pauses, the timer, leadership transfer and reads.
+/// Renders the collapsed section with pauses, the timer, leadership transfer and reads.
 pub fn more_actions(detail: &ServerDetail, on: &Callback<Msg>) -> Html {
-    let (server, runs) = (detail.view.id, detail.running());
-    let leads = runs && !detail.view.paused && detail.leads();
+    let (server, running) = (detail.view.id, detail.running());
+    let is_leader = running && !detail.view.paused && detail.leads();
     html! {
         <details class="more">
             <summary>{ text::MORE }</summary>
-            { row(detail, Group::More, on) }
-            { set_timer(server, runs, on) }
-            { transfer(detail, leads, on) }
-            { read(detail, leads, on) }
+            { action_row(detail, Group::More, on) }
+            { timer_form(server, running, on) }
+            { transfer_form(detail, is_leader, on) }
+            { read_form(detail, is_leader, on) }
         </details>
     }
 }
 
-fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
+fn timer_form(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
     let on = on.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         let Some(field) = sibling_field::<HtmlInputElement>(&event) else { return };
@@ -64,8 +66,8 @@ fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
         // The same units and limits as a latency.
         match Knob::Latency.typed(&after, Knob::Latency.most()) {
             Ok(after) => on.emit(Msg::Act(Action::SetTimer { server, after: Micros(after) })),
-            Err(why) => {
-                field.set_custom_validity(&why.message(Knob::Latency, &after));
+            Err(error) => {
+                field.set_custom_validity(&error.message(Knob::Latency, &after));
                 field.report_validity();
             }
         }
@@ -84,7 +86,7 @@ fn set_timer(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn transfer(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
+fn transfer_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
     let onclick = on_event(on, move |event: MouseEvent| {
         let to = ServerId::new(sibling_field::<HtmlSelectElement>(&event)?.value().parse().ok()?)?;
@@ -102,7 +104,7 @@ fn transfer(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn read(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
+fn read_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
     let onclick = on_event(on, move |event: MouseEvent| {
         let key = value_or(&sibling_field::<HtmlInputElement>(&event)?, DEFAULT_KEY);
@@ -129,10 +131,10 @@ fn line_button(text: ActionText, server: ServerId, enabled: bool, onclick: Callb
     }
 }
 
-/// Enter in a line's field clicks the line's button.
+/// Returns a key handler that clicks the button of the same action line when Enter is pressed.
 fn click_on_enter() -> Callback<KeyboardEvent> {
     Callback::from(|event: KeyboardEvent| {
-        let enter = KeyPress::plain(&event).filter(|press| press.key == "Enter" && !press.repeat);
+        let enter = KeyPress::without_control(&event).filter(|press| press.key == "Enter" && !press.repeat);
         let line = enter.and_then(|_| event.target_dyn_into::<Element>()?.closest(".action-line").ok()?);
         let button = line.and_then(|line| line.query_selector("button").ok()?);
         if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
@@ -141,13 +143,14 @@ fn click_on_enter() -> Callback<KeyboardEvent> {
     })
 }
 
-/// The field is uncontrolled, because the inspector renders several times a second.
+/// Returns the trimmed text of `field`, or `default` if it is blank. The field is uncontrolled, because the
+/// inspector renders several times a second.
 fn value_or(field: &HtmlInputElement, default: &str) -> String {
     let typed = field.value();
     if typed.trim().is_empty() { default.to_owned() } else { typed.trim().to_owned() }
 }
 
-/// The field in the same line as the button that was clicked.
+/// Returns the field in the same action line as the clicked button.
 fn sibling_field<T: wasm_bindgen::JsCast>(event: &MouseEvent) -> Option<T> {
     let line = event.target_dyn_into::<Element>()?.closest(".action-line").ok()??;
     line.query_selector("input, select").ok()??.dyn_into().ok()

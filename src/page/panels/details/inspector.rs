@@ -3,7 +3,7 @@
 use super::{entry, link, server};
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::buttons::{Button, button_row, close_button};
-use crate::page::widgets::cited::cited;
+use crate::page::widgets::citation::citation;
 use crate::page::widgets::part::Part;
 use crate::page::widgets::table::{Row, table};
 use raftglass_sim::World;
@@ -26,9 +26,9 @@ pub enum InspectorContent {
 }
 
 impl InspectorContent {
-    /// The content that replaces this one; `None` if the selection is not in the world. `cache` keeps a server's
-    /// key-value state between calls.
-    pub fn next(&self, world: &World, selection: Selection, cache: &mut Option<KvView>) -> Option<Self> {
+    /// Returns the updated content for `selection`, or `None` if the selected item does not exist in `world`.
+    /// `cache` keeps a server's key-value state between calls.
+    pub fn updated(&self, world: &World, selection: Selection, cache: &mut Option<KvView>) -> Option<Self> {
         Some(match selection {
             Selection::Nothing => Self::Nothing,
             Selection::Server(id) => {
@@ -71,7 +71,7 @@ impl Part for Inspector {
         let content = match &self.content {
             InspectorContent::Nothing => html! { <p class="hint">{ text::NOTHING_CHOSEN }</p> },
             InspectorContent::Server(detail, changes) => server::view(detail, changes, &self.on),
-            InspectorContent::Message(detail) => message(detail, &self.on),
+            InspectorContent::Message(detail) => message_view(detail, &self.on),
             InspectorContent::Entry(detail) => entry::view(detail, &self.on),
             InspectorContent::Link(link) => link::view(link, &self.on),
         };
@@ -79,6 +79,7 @@ impl Part for Inspector {
     }
 }
 
+/// Returns the action buttons of a message. They are enabled only while it is in flight.
 pub fn message_buttons(detail: &MessageDetail) -> Vec<Button> {
     let (from, to) = &detail.ends;
     let button = |button: &ActionButton| Button {
@@ -88,7 +89,7 @@ pub fn message_buttons(detail: &MessageDetail) -> Vec<Button> {
     actions::message_buttons(detail.id, detail.held).iter().map(button).collect()
 }
 
-fn message(detail: &MessageDetail, on: &Callback<Msg>) -> Html {
+fn message_view(detail: &MessageDetail, on: &Callback<Msg>) -> Html {
     let (from, to) = &detail.ends;
     let fields = detail.fields.iter().map(|(name, value)| Row::new(*name, value.clone()));
     let rows = fields.chain([Row::new(text::SIZE, detail.size.clone())]).collect();
@@ -107,10 +108,10 @@ fn message(detail: &MessageDetail, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// A preview of the receiver's decisions and replies if the message arrived now.
+/// Renders a preview of the receiver's decisions and replies if the message arrived now.
 fn delivery_preview(detail: &MessageDetail) -> Html {
     let Some(expected) = &detail.expected else { return Html::default() };
-    let decision = |line: &Sentence| html! { <li>{ &line.sentence }{" "}{ cited(line.section) }</li> };
+    let decision = |line: &Sentence| html! { <li>{ &line.sentence }{" "}{ citation(line.section) }</li> };
     let answer = |(title, fields): &(&'static str, Vec<(&'static str, String)>)| {
         let rows = fields.iter().map(|(name, value)| Row::new(*name, value.clone())).collect();
         html! { <><p class="expected-answer">{ *title }</p>{ table("fields", text::FIELDS, &[], rows) }</> }

@@ -30,7 +30,7 @@ impl Part for Legend {
             (conflict(), text::LEGEND_CONFLICTS),
         ];
         let mark = |mark: Mark| {
-            html! { <li>{ mark.sign() }<span><b>{ mark.name }</b>{": "}{ mark.about }</span></li> }
+            html! { <li>{ mark.icon() }<span><b>{ mark.name }</b>{": "}{ mark.description }</span></li> }
         };
         html! {
             <details class="panel legend">

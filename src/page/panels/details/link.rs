@@ -31,18 +31,20 @@ pub fn view(link: &LinkView, on: &Callback<Msg>) -> Html {
     }
 }
 
+/// Function that returns the actions that change one direction of a link, given its state, sender and
+/// receiver.
 type LinkAction = fn(LinkState, ServerId, ServerId) -> Vec<Action>;
 
 const ACTIONS: [(Label, LinkAction); 3] =
     [(ways::CUT, LinkState::cut), (ways::SLOW, LinkState::slowed), (ways::HEAL, LinkState::healed)];
 
-/// The buttons that cut, slow and heal one direction of a link.
+/// Returns the buttons that cut, slow and heal one direction of a link.
 pub fn direction_buttons(from: ServerId, to: ServerId, state: LinkState) -> Vec<Button> {
     let name = |label| text::link_direction_button(label, from, to);
     ACTIONS.iter().map(|&(label, action)| button(label, name(label), action(state, from, to))).collect()
 }
 
-/// The buttons that cut, slow and heal both directions at once.
+/// Returns the buttons that cut, slow and heal both directions of a link at once.
 pub fn link_buttons(&LinkView { one, other, there, back }: &LinkView) -> Vec<Button> {
     let name = |label| text::link_button(label, one, other);
     let both = |action: LinkAction| [action(there, one, other), action(back, other, one)].concat();

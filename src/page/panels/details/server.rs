@@ -27,7 +27,7 @@ pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Htm
                 <p class="stopped-because">{ reason }</p>
             }
             { button_row("action-row", faults::main_buttons(view.id, detail.running(), &detail.buttons), on) }
-            { faults::row(detail, Group::DiskRepair, on) }
+            { faults::action_row(detail, Group::DiskRepair, on) }
             { faults::more_actions(detail, on) }
             { state_table(&detail.lines, changes) }
             if let Some(timer) = &detail.timer {
@@ -40,13 +40,13 @@ pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Htm
             { disk_cells(detail) }
             <details class="more">
                 <summary>{ text::DISK_FAULTS }</summary>
-                { faults::row(detail, Group::DiskFault, on) }
+                { faults::action_row(detail, Group::DiskFault, on) }
             </details>
         </>
     }
 }
 
-/// The disk's bytes, as the browser's storage holds them.
+/// Renders the contents of the server's disk, as stored in the browser.
 fn disk_cells(detail: &ServerDetail) -> Html {
     let cell = |cell: &Cell| html! { <><h4>{ &cell.key }</h4><pre tabindex="0">{ &*cell.text }</pre></> };
     html! {
@@ -57,11 +57,12 @@ fn disk_cells(detail: &ServerDetail) -> Html {
     }
 }
 
+/// Renders the server's state in memory and on disk side by side, with recent changes marked.
 fn state_table(lines: &[MemoryAndDisk], changes: &Changes) -> Html {
-    let cell = |value: &Option<String>, was: Option<&str>| match (value, was) {
+    let cell = |value: &Option<String>, previous: Option<&str>| match (value, previous) {
         (None, _) => text::NOT_STORED.into(),
         (Some(value), None) => AttrValue::from(value.clone()),
-        (Some(value), Some(was)) => text::changed_value(was, value).into(),
+        (Some(value), Some(previous)) => text::changed_value(previous, value).into(),
     };
     let row = |line: &MemoryAndDisk| {
         let (memory, disk) = (changes.memory(line.name), changes.disk(line.name));
@@ -92,13 +93,14 @@ fn list(title: Label, lines: &[String]) -> Html {
     }
 }
 
+/// Renders a leader's replication progress for each follower.
 fn followers(lines: &[FollowerLine], changes: &Changes) -> Html {
     if lines.is_empty() {
         return Html::default();
     }
-    let cell = |value: u64, was: Option<u64>| match was {
+    let cell = |value: u64, previous: Option<u64>| match previous {
         None => AttrValue::from(value.to_string()),
-        Some(was) => text::changed_value(&was.to_string(), &value.to_string()).into(),
+        Some(previous) => text::changed_value(&previous.to_string(), &value.to_string()).into(),
     };
     let row = |line: &FollowerLine| {
         let (next, matched) = changes.follower(line.id);

@@ -1,7 +1,8 @@
-//! The elements that the painter draws into, and their input: click, drag, pinch, wheel and keys.
+//! The diagram's canvas: the elements that the painter draws into, and their input handling (click, drag,
+//! pinch, wheel, keys).
 
 use crate::page::dom::key_press::KeyPress;
-use crate::page::dom::wheel::WheelTurn;
+use crate::page::dom::wheel::WheelInput;
 use crate::page::message::Msg;
 use crate::page::message::panels::DiagramMsg;
 use crate::page::widgets::part::{Part, on_event};
@@ -12,20 +13,20 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, Html, KeyboardEvent, NodeRef, PointerEvent, html};
 
-/// The elements that the painter changes directly, without yew.
+/// References to the elements that the painter changes directly, bypassing yew.
 #[derive(Clone, PartialEq, Default)]
 pub struct NodeRefs {
-    /// Takes pointer and key events, and clips the picture.
+    /// Container that receives pointer and key events and clips the picture.
     pub field: NodeRef,
     /// The `<svg>`, which is translated to scroll.
     pub picture: NodeRef,
     pub content: NodeRef,
     pub highlight: NodeRef,
     /// The line of the current time, and the shade over the future.
-    pub present: NodeRef,
+    pub now_marker: NodeRef,
     pub caption: NodeRef,
-    /// Contains the lane labels and the field; gets the drawing's height.
-    pub inside: NodeRef,
+    /// Container of the lane labels and `field`. The painter sets its height to that of the drawing.
+    pub container: NodeRef,
 }
 
 #[derive(PartialEq)]
@@ -48,33 +49,33 @@ impl Part for Canvas {
                 aria-description={text::KEYS}
                 onpointerdown={listen(Pointers::on_down)} onpointermove={listen(Pointers::on_move)}
                 onpointerup={listen(Pointers::on_up)} onpointercancel={listen(Pointers::on_cancel)}
-                onpointerleave={listen(|_, _| Some(DiagramMsg::Point(None)))} onkeydown={on_event(on, on_key)}
+                onpointerleave={listen(|_, _| Some(DiagramMsg::Hover(None)))} onkeydown={on_event(on, on_key)}
                 onfocus={focus(true)} onblur={focus(false)}>
                 <svg class="dg-picture" ref={refs.picture.clone()} role="img" aria-label={text::DIAGRAM}>
                     <g ref={refs.content.clone()}></g>
                     <path class="dg-pointed" ref={refs.highlight.clone()} d="" />
                 </svg>
-                <div class="dg-present" ref={refs.present.clone()}></div>
+                <div class="dg-present" ref={refs.now_marker.clone()}></div>
             </div>
         }
     }
 }
 
-/// How far a pointer may move and still have clicked, in CSS pixels.
+/// Maximum pointer movement that still counts as a click, in CSS pixels.
 const CLICK_SLOP: f64 = 4.0;
 
-/// The pointers that are down: fingers, or the mouse.
+/// The pointers (fingers or the mouse) that are currently pressed.
 #[derive(Default)]
 struct Pointers {
-    /// The id, x and y of each.
+    /// Id, x and y of each pressed pointer.
     down: RefCell<Vec<(i32, f64, f64)>>,
-    /// The distance moved since the first one went down.
+    /// Distance moved since the first pointer was pressed, in CSS pixels.
     moved: Cell<f64>,
 }
 
 impl Pointers {
-    /// How far apart the first two are, and the middle between them.
-    fn spread(&self) -> Option<(f64, f64)> {
+    /// Returns the distance between the first two pointers and the x of their midpoint.
+    fn pinch_span(&self) -> Option<(f64, f64)> {
         match self.down.borrow().as_slice() {
             [(_, x, y), (_, other_x, other_y), ..] => {
                 Some(((x - other_x).hypot(y - other_y).max(1.0), (x + other_x) / 2.0))
@@ -83,7 +84,7 @@ impl Pointers {
         }
     }
 
-    /// Records a pointer's new position and returns its change in x; `None` if it is not down.
+    /// Records a pointer's new position and returns its change in x, or `None` if the pointer is not pressed.
     fn move_to(&self, id: i32, x: f64, y: f64) -> Option<f64> {
         let mut down = self.down.borrow_mut();
         let pointer = down.iter_mut().find(|(other, ..)| *other == id)?;
@@ -109,56 +110,59 @@ impl Pointers {
         None
     }
 
-    /// Two pointers pinch, one drags, one that is not down hovers.
+    /// Handles a pointer move: two pressed pointers zoom, one drags, and an unpressed pointer hovers.
     fn on_move(&self, event: &PointerEvent) -> Option<DiagramMsg> {
         let (_, x, y) = position(event)?;
-        let before = self.spread();
-        match (self.move_to(event.pointer_id(), x, y), before, self.spread()) {
-            (Some(_), Some((wide, _)), Some((wider, middle))) => Some(zoom(wide / wider, middle)),
+        let before = self.pinch_span();
+        match (self.move_to(event.pointer_id(), x, y), before, self.pinch_span()) {
+            (Some(_), Some((old_distance, _)), Some((new_distance, middle))) => {
+                Some(zoom(old_distance / new_distance, middle))
+            }
             (Some(dx), ..) => (self.moved.get() > CLICK_SLOP && dx != 0.0).then_some(DiagramMsg::Drag(-dx)),
             // Needs no throttling: browsers send one move per frame at most.
-            (None, ..) => Some(DiagramMsg::Point(Some((x, y)))),
+            (None, ..) => Some(DiagramMsg::Hover(Some((x, y)))),
         }
     }
 
-    /// A single pointer that has not moved has clicked.
+    /// Handles a pointer release, which is a click if it was the only pointer and has barely moved.
     fn on_up(&self, event: &PointerEvent) -> Option<DiagramMsg> {
-        let alone = self.down.borrow().len() == 1;
+        let only_pointer = self.down.borrow().len() == 1;
         self.release(event);
         let (_, x, y) = position(event)?;
-        (alone && self.moved.get() <= CLICK_SLOP).then_some(DiagramMsg::Press(x, y))
+        (only_pointer && self.moved.get() <= CLICK_SLOP).then_some(DiagramMsg::Click(x, y))
     }
 
     fn on_cancel(&self, event: &PointerEvent) -> Option<DiagramMsg> {
         self.release(event);
-        Some(DiagramMsg::Point(None))
+        Some(DiagramMsg::Hover(None))
     }
 }
 
-/// The field, and the event's position in it. `current_target` is no use: yew listens at the root of the page.
+/// Returns the `.dg-field` element and the event's position in it. `current_target` cannot be used, because
+/// yew listens at the root of the page.
 fn position(event: &PointerEvent) -> Option<(HtmlElement, f64, f64)> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let field: HtmlElement = target.closest(".dg-field").ok()??.dyn_into().ok()?;
-    let edge = field.get_bounding_client_rect();
-    let (x, y) = (f64::from(event.client_x()) - edge.left(), f64::from(event.client_y()) - edge.top());
+    let bounds = field.get_bounding_client_rect();
+    let (x, y) = (f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top());
     Some((field, x, y))
 }
 
 fn on_key(event: KeyboardEvent) -> Option<DiagramMsg> {
-    let press = KeyPress::plain(&event)?;
+    let press = KeyPress::without_control(&event)?;
     let percent = if press.shift { 80 } else { 15 };
     let msg = match press.key.as_str() {
         "ArrowRight" => DiagramMsg::Pan(percent),
         "ArrowLeft" => DiagramMsg::Pan(-percent),
-        "ArrowUp" => DiagramMsg::Walk { onward: false },
-        "ArrowDown" => DiagramMsg::Walk { onward: true },
-        "Enter" => DiagramMsg::Enter,
-        "Escape" => DiagramMsg::Leave,
+        "ArrowUp" => DiagramMsg::MoveSelection { forward: false },
+        "ArrowDown" => DiagramMsg::MoveSelection { forward: true },
+        "Enter" => DiagramMsg::GoToSelection,
+        "Escape" => DiagramMsg::ClearSelection,
         "+" | "=" => DiagramMsg::Zoom { percent: 80, x: None },
         "-" | "_" => DiagramMsg::Zoom { percent: 125, x: None },
         "0" => DiagramMsg::Fit,
-        "Home" => DiagramMsg::Beginning,
-        "End" => DiagramMsg::Present,
+        "Home" => DiagramMsg::GoToStart,
+        "End" => DiagramMsg::GoToPresent,
         _ => return None,
     };
     // The page's shortcuts then ignore the key.
@@ -166,11 +170,12 @@ fn on_key(event: KeyboardEvent) -> Option<DiagramMsg> {
     Some(msg)
 }
 
-pub fn on_wheel(turn: &WheelTurn) -> DiagramMsg {
-    if turn.shift || turn.across.abs() > turn.along.abs() {
-        return DiagramMsg::Drag(turn.pixels());
+/// Maps a wheel event to a pan (horizontal, or with Shift held) or a zoom.
+pub fn on_wheel(wheel: &WheelInput) -> DiagramMsg {
+    if wheel.shift || wheel.delta_x.abs() > wheel.delta_y.abs() {
+        return DiagramMsg::Drag(wheel.horizontal_pixels());
     }
-    zoom(1.25_f64.powf(turn.along), turn.x)
+    zoom(1.25_f64.powf(wheel.delta_y), wheel.x)
 }
 
 fn zoom(factor: f64, x: f64) -> DiagramMsg {

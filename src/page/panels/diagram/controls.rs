@@ -3,7 +3,7 @@
 use super::RunState;
 use crate::page::message::panels::DiagramMsg;
 use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::picture_button;
+use crate::page::widgets::buttons::icon_button;
 use crate::page::widgets::icons::icon;
 use crate::page::widgets::part::{Part, on_click};
 use raftglass_raft::{ServerId, Term};
@@ -15,9 +15,11 @@ use yew::{Callback, Html, NodeRef, classes, html};
 
 #[derive(PartialEq)]
 pub struct Toolbar {
+    /// Whether the viewport follows the current time.
     pub follows: bool,
+    /// Whether heartbeats are collapsed.
     pub folds: bool,
-    /// The painter writes the tooltip or a hint into this element.
+    /// Element into which the painter writes the tooltip or a hint.
     pub caption: NodeRef,
     pub on: Callback<Msg>,
 }
@@ -32,27 +34,27 @@ const HEARTBEAT_ICON: &str =
 impl Part for Toolbar {
     fn view(&self) -> Html {
         let Toolbar { follows, folds, caption, on } = self;
-        let picture =
-            |name, path, msg: DiagramMsg| picture_button("quiet bare", name, path, None, on, msg.into());
-        let switch = |name: Label, path: &'static str, title: Label, pressed: bool, msg: DiagramMsg| {
+        let icon_button =
+            |name, path, msg: DiagramMsg| icon_button("quiet bare", name, path, None, on, msg.into());
+        let toggle = |name: Label, path: &'static str, title: Label, pressed: bool, msg: DiagramMsg| {
             html! {
                 <button type="button" class="quiet dg-switch" aria-pressed={if pressed { "true" } else { "false" }}
                     {title} onclick={on_click(on, msg.into())}>{ icon(path) }<span>{ name }</span></button>
             }
         };
-        let save = |name: Label, word: &'static str, msg: DiagramMsg| {
+        let save = |name: Label, label: &'static str, msg: DiagramMsg| {
             html! {
-                <button type="button" class="quiet" aria-label={name} title={name} onclick={on_click(on, msg.into())}>{ word }</button>
+                <button type="button" class="quiet" aria-label={name} title={name} onclick={on_click(on, msg.into())}>{ label }</button>
             }
         };
         html! {
             <div class="dg-bar">
                 <div class="dg-buttons" role="toolbar" aria-label={text::CONTROLS}>
-                    { picture(text::ZOOM_OUT, ZOOM_OUT_ICON, DiagramMsg::Zoom { percent: 150, x: None }) }
-                    { picture(text::ZOOM_IN, ZOOM_IN_ICON, DiagramMsg::Zoom { percent: 67, x: None }) }
-                    { picture(text::FIT, FIT_ICON, DiagramMsg::Fit) }
-                    { switch(text::FOLLOW, FOLLOW_ICON, text::FOLLOW_ABOUT, *follows, DiagramMsg::Follow) }
-                    { switch(text::FOLD, HEARTBEAT_ICON, text::FOLD_ABOUT, *folds, DiagramMsg::Fold) }
+                    { icon_button(text::ZOOM_OUT, ZOOM_OUT_ICON, DiagramMsg::Zoom { percent: 150, x: None }) }
+                    { icon_button(text::ZOOM_IN, ZOOM_IN_ICON, DiagramMsg::Zoom { percent: 67, x: None }) }
+                    { icon_button(text::FIT, FIT_ICON, DiagramMsg::Fit) }
+                    { toggle(text::FOLLOW, FOLLOW_ICON, text::FOLLOW_ABOUT, *follows, DiagramMsg::ToggleFollow) }
+                    { toggle(text::FOLD, HEARTBEAT_ICON, text::FOLD_ABOUT, *folds, DiagramMsg::ToggleHeartbeats) }
                     { save(text::SAVE_SVG, "SVG", DiagramMsg::SaveSvg) }
                     { save(text::SAVE_PNG, "PNG", DiagramMsg::SavePng) }
                 </div>
@@ -68,12 +70,12 @@ pub struct LaneLabel {
     class: &'static str,
     term: Term,
     selected: bool,
-    /// Whether there is room for one line only.
-    tight: bool,
+    /// Whether the lane is only high enough for one line of text.
+    compact: bool,
 }
 
-/// The height of a lane that has room for two lines, in CSS pixels.
-const TWO_LINES: f64 = 32.0;
+/// Minimum lane height for a two-line label, in CSS pixels.
+const TWO_LINE_MIN_HEIGHT: f64 = 32.0;
 
 pub fn lane_labels(
     run: &RunState,
@@ -81,11 +83,11 @@ pub fn lane_labels(
     height: f64,
 ) -> Rc<[LaneLabel]> {
     let members = run.session.world().members();
-    let tight = height - 32.0 < TWO_LINES * members.len() as f64;
+    let compact = height - 32.0 < TWO_LINE_MIN_HEIGHT * members.len() as f64;
     let label = |server| {
         let state = visible.map(|(diagram, area)| diagram.lane_label(server, area.window));
         let (class, term) = state.unwrap_or(("", Term::ZERO));
-        LaneLabel { server, class, term, selected: run.selection.server() == Some(server), tight }
+        LaneLabel { server, class, term, selected: run.selection.server() == Some(server), compact }
     };
     members.iter().map(label).collect()
 }
@@ -99,14 +101,14 @@ pub struct LaneLabels {
 impl Part for LaneLabels {
     fn view(&self) -> Html {
         let button = |label: &LaneLabel| {
-            let LaneLabel { server, class, term, selected, tight } = *label;
+            let LaneLabel { server, class, term, selected, compact } = *label;
             let class =
-                classes!("dg-name", tight.then_some("tight"), class, format!("term-{}", term_colour(term)));
+                classes!("dg-name", compact.then_some("tight"), class, format!("term-{}", term_colour(term)));
             html! {
                 <button type="button" {class} aria-pressed={if selected { "true" } else { "false" }}
                     onclick={on_click(&self.on, Msg::Select(Selection::Server(server)))}>
                     <b>{ server.to_string() }</b>
-                    <span>{ if tight { raftglass_text::term_in_short(term) } else { text::term(term) } }</span>
+                    <span>{ if compact { raftglass_text::term_in_short(term) } else { text::term(term) } }</span>
                 </button>
             }
         };

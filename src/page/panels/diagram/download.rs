@@ -1,7 +1,7 @@
 //! Downloads the diagram as an SVG or PNG file.
 
 use super::{DiagramPanel, RunState};
-use crate::page::browser::pause;
+use crate::page::browser::yield_now;
 use crate::page::dom::file::{Content, File};
 use crate::page::message::Msg;
 use crate::page::timeline::Timeline;
@@ -18,9 +18,9 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, win
 const PNG_SCALE: u32 = 2;
 
 impl DiagramPanel {
-    /// The exported SVG, and its file name without extension.
-    fn picture(&self, run: &RunState, timeline: &Timeline) -> Option<(String, String)> {
-        let ((diagram, _), view) = (self.visible(run, timeline)?, self.view.as_ref()?);
+    /// Returns the exported SVG and its file name without extension.
+    fn export_svg(&self, run: &RunState, timeline: &Timeline) -> Option<(String, String)> {
+        let ((diagram, _), view) = (self.visible_diagram(run, timeline)?, self.view.as_ref()?);
         let world = run.session.world();
         let setup = world.setup();
         let actions = world.record().actions().len();
@@ -33,7 +33,7 @@ impl DiagramPanel {
     }
 
     pub(super) fn save_svg(&self, run: &RunState, timeline: &Timeline) {
-        let Some((svg, name)) = self.picture(run, timeline) else { return };
+        let Some((svg, name)) = self.export_svg(run, timeline) else { return };
         let file = File { name: format!("{name}.svg"), content: Content::Text(svg.into(), "image/svg+xml") };
         if download::save(file, run.on).is_none() {
             run.notice(text::NOT_SAVED.to_string());
@@ -41,12 +41,12 @@ impl DiagramPanel {
     }
 
     pub(super) fn save_png(&self, run: &RunState, timeline: &Timeline) {
-        let Some((svg, name)) = self.picture(run, timeline) else { return };
+        let Some((svg, name)) = self.export_svg(run, timeline) else { return };
         let on = run.on.clone();
         spawn_local(async move {
-            pause().await;
-            let made = png(&svg).await;
-            let file = made.map(|content| File { name: format!("{name}.png"), content });
+            yield_now().await;
+            let png = rasterize(&svg).await;
+            let file = png.map(|content| File { name: format!("{name}.png"), content });
             if file.and_then(|file| download::save(file, &on)).is_none() {
                 on.emit(Msg::Notice(text::NOT_SAVED.to_string()));
             }
@@ -54,8 +54,9 @@ impl DiagramPanel {
     }
 }
 
-/// Rasterizes the SVG on a canvas. As a `data:` URL it loads wherever the page's policy allows such images.
-async fn png(svg: &str) -> Option<Content> {
+/// Rasterizes the SVG on a canvas. The SVG is loaded as a `data:` URL, which the content security policy must
+/// allow for images.
+async fn rasterize(svg: &str) -> Option<Content> {
     let document = window()?.document()?;
     let image: HtmlImageElement = document.create_element("img").ok()?.dyn_into().ok()?;
     image.set_src(&format!("data:image/svg+xml,{}", String::from(encode_uri_component(svg))));
@@ -67,11 +68,11 @@ async fn png(svg: &str) -> Option<Content> {
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     let (width, height) = (f64::from(width), f64::from(height));
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
-    let made = Promise::new(&mut |made: Function, failed: Function| {
-        if canvas.to_blob(&made).is_err() {
-            failed.call0(&JsValue::NULL).ok();
+    let resolve = Promise::new(&mut |resolve: Function, reject: Function| {
+        if canvas.to_blob(&resolve).is_err() {
+            reject.call0(&JsValue::NULL).ok();
         }
     });
-    let blob = JsFuture::from(made).await.ok()?.dyn_into().ok()?;
+    let blob = JsFuture::from(resolve).await.ok()?.dyn_into().ok()?;
     Some(Content::Picture(blob, canvas.to_data_url().ok()?.into()))
 }

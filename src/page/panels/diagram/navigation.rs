@@ -7,34 +7,36 @@ use crate::page::timeline::Timeline;
 use raftglass_view::panels::diagram::{DiagramItem, Item};
 
 impl DiagramPanel {
-    /// Goes to the clicked arrow or mark, or else selects the lane's server.
+    /// Seeks to the clicked arrow or mark, or else selects the server of the clicked lane.
     pub(super) fn click(&mut self, run: &RunState, timeline: &Timeline, (x, y): (f64, f64)) {
         if let Some(key) = self.item_under((x, y)) {
-            (self.chosen, self.pointer) = (Some(key), None);
-            self.go_to_chosen(run, timeline);
-        } else if let Some(server) = self.visible(run, timeline).and_then(|(_, area)| area.server(y)) {
+            (self.selected_item, self.pointer) = (Some(key), None);
+            self.seek_to_selected(run, timeline);
+        } else if let Some(server) = self.visible_diagram(run, timeline).and_then(|(_, area)| area.server(y))
+        {
             run.on.emit(Msg::Select(Selection::Server(server)));
         }
     }
 
-    /// Chooses the next or previous visible item; the last one if none is chosen.
-    pub(super) fn choose_next(&mut self, run: &RunState, timeline: &Timeline, onward: bool) {
-        let Some((diagram, area)) = self.visible(run, timeline) else { return };
-        let mut order = diagram.items(&area, self.folds()).into_iter().map(|item| item.key());
-        let next = match self.chosen {
-            None => order.next_back(),
-            Some(chosen) if onward => order.find(|key| *key > chosen),
-            Some(chosen) => order.rfind(|key| *key < chosen),
+    /// Selects the next or previous visible item, or the last one if none is selected.
+    pub(super) fn select_adjacent(&mut self, run: &RunState, timeline: &Timeline, forward: bool) {
+        let Some((diagram, area)) = self.visible_diagram(run, timeline) else { return };
+        let mut keys = diagram.items(&area, self.folds_heartbeats()).into_iter().map(|item| item.key());
+        let next = match self.selected_item {
+            None => keys.next_back(),
+            Some(selected) if forward => keys.find(|key| *key > selected),
+            Some(selected) => keys.rfind(|key| *key < selected),
         };
         if next.is_some() {
-            (self.chosen, self.pointer) = (next, None);
+            (self.selected_item, self.pointer) = (next, None);
         }
     }
 
-    pub(super) fn go_to_chosen(&self, run: &RunState, timeline: &Timeline) {
-        let Some((diagram, area)) = self.visible(run, timeline) else { return };
-        let seek = |event| run.on.emit(TimelineMsg::Event(event).into());
-        match self.chosen.and_then(|key| diagram.item(key, &area)) {
+    /// Seeks to the selected item. If it is an arrow, also opens its message in the inspector.
+    pub(super) fn seek_to_selected(&self, run: &RunState, timeline: &Timeline) {
+        let Some((diagram, area)) = self.visible_diagram(run, timeline) else { return };
+        let seek = |event| run.on.emit(TimelineMsg::SeekEvent(event).into());
+        match self.selected_item.and_then(|key| diagram.item(key, &area)) {
             Some(DiagramItem::Near(Item::Arrow(arrow))) => {
                 // Only a message in flight can be selected: seek to right after it was sent.
                 if !run.session.world().in_flight().any(|flight| flight.id == arrow.trip.id) {

@@ -2,12 +2,12 @@
 
 use super::canvas::{NodeRefs, on_wheel};
 use super::tooltip::Tooltip;
-use crate::page::context::RunState;
-use crate::page::dom::clock::clock;
+use crate::page::dom::clock::now_ms;
 use crate::page::dom::measure::SizeObserver;
 use crate::page::dom::wheel;
 use crate::page::message::panels::DiagramMsg;
 use crate::page::message::{Msg, Selection};
+use crate::page::run_state::RunState;
 use gloo_events::EventListener;
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
@@ -19,13 +19,14 @@ use raftglass_view::timeline::Window;
 use web_sys::{Element, HtmlElement, SvgElement};
 use yew::Callback;
 
-/// During playback the next redraw waits one millisecond for this many characters of SVG.
+/// Redraw throttle: during playback, the next redraw waits one millisecond for this many characters of SVG.
 const CHARS_PER_MS: f64 = 250.0;
-/// The overview is redrawn after this many pixels of new time, or this many milliseconds at the latest.
-const OVERVIEW_PIXELS: f64 = 2.0;
-const OVERVIEW_MS: f64 = 1_000.0;
+/// The overview is redrawn once time has advanced by this many pixels.
+const OVERVIEW_REDRAW_PIXELS: f64 = 2.0;
+/// Maximum interval between redraws of the overview, in milliseconds, not counting the throttle.
+const OVERVIEW_MAX_WAIT_MS: f64 = 1_000.0;
 /// The time between updates of the `aria-label` during playback, in milliseconds.
-const LABEL_MS: f64 = 1_000.0;
+const LABEL_INTERVAL_MS: f64 = 1_000.0;
 
 #[derive(Default)]
 pub struct Painter {
@@ -35,11 +36,13 @@ pub struct Painter {
     elements: Option<CanvasElements>,
     drawn: Option<PaintedFrame>,
     svg_length: usize,
-    /// The clock at the last redraw, and at the last update of the `aria-label`, in milliseconds.
+    /// Real time of the last redraw, in milliseconds.
     drawn_at: f64,
+    /// Real time of the last update of the `aria-label`, in milliseconds.
     labelled_at: f64,
     label_stale: bool,
-    /// The x of the picture and of the current time, in tenths of a pixel; and whether the past is shown.
+    /// Last applied x of the picture and of the current time, in tenths of a pixel, and whether the past is
+    /// shown.
     offsets: Option<(i64, i64, bool)>,
     highlight: String,
     targets: HitTargets,
@@ -53,8 +56,9 @@ enum Caption {
     Hint(&'static str),
 }
 
+/// Parameters with which the SVG was drawn.
 struct PaintedFrame {
-    /// See [`drawn_range`].
+    /// Time range covered by the SVG. See [`drawn_range`].
     range: Window,
     length: Micros,
     size: (f64, f64),
@@ -67,24 +71,25 @@ struct CanvasElements {
     picture: SvgElement,
     content: Element,
     highlight: Element,
-    present: HtmlElement,
+    now_marker: HtmlElement,
     caption: Element,
-    inside: HtmlElement,
-    _measured: Option<SizeObserver>,
+    container: HtmlElement,
+    _size_observer: Option<SizeObserver>,
     _wheel: EventListener,
 }
 
+/// Input for painting one frame of the diagram.
 pub struct Scene<'a> {
     pub diagram: DiagramView<'a>,
     pub view: &'a Viewport,
     pub size: (f64, f64),
     pub tooltip: Option<&'a Tooltip>,
-    /// Whether a part of the visible range is still replayed.
+    /// Whether part of the visible range is still being replayed.
     pub loading: bool,
 }
 
-/// The visible time range plus margins, so that scrolling needs no redraw. A following viewport moves only forwards,
-/// but fast: it gets one large margin.
+/// Returns the visible time range plus margins, so that scrolling needs no redraw. A viewport that follows
+/// the current time moves only forwards, but fast, so it gets one large margin ahead.
 pub fn drawn_range(view: &Viewport) -> Window {
     if view.whole {
         return view.window;
@@ -92,8 +97,8 @@ pub fn drawn_range(view: &Viewport) -> Window {
     if view.follows {
         return Window { from: view.window.from, to: view.window.to.plus(view.length()) };
     }
-    let more = Micros(view.length().0 / 4);
-    Window { from: Micros(view.window.from.0.saturating_sub(more.0)), to: view.window.to.plus(more) }
+    let margin = Micros(view.length().0 / 4);
+    Window { from: Micros(view.window.from.0.saturating_sub(margin.0)), to: view.window.to.plus(margin) }
 }
 
 impl Painter {
@@ -109,25 +114,25 @@ impl Painter {
             return;
         }
         self.reset();
-        self.elements = field.and_then(|field| self.look_up(field, on));
+        self.elements = field.and_then(|field| self.find_elements(field, on));
     }
 
-    fn look_up(&self, field: HtmlElement, on: &Callback<Msg>) -> Option<CanvasElements> {
+    fn find_elements(&self, field: HtmlElement, on: &Callback<Msg>) -> Option<CanvasElements> {
         // The frame has the available height; the drawing may need more.
         let frame = field.closest(".dg-frame").ok()??;
         let width_of = field.clone();
-        let resized =
-            on.reform(move |(_, height)| DiagramMsg::Size(f64::from(width_of.client_width()), height).into());
-        let turned = on.clone();
+        let resized = on
+            .reform(move |(_, height)| DiagramMsg::Resize(f64::from(width_of.client_width()), height).into());
+        let on_message = on.clone();
         Some(CanvasElements {
             picture: self.refs.picture.cast()?,
             content: self.refs.content.cast()?,
             highlight: self.refs.highlight.cast()?,
-            present: self.refs.present.cast()?,
+            now_marker: self.refs.now_marker.cast()?,
             caption: self.refs.caption.cast()?,
-            inside: self.refs.inside.cast()?,
-            _measured: SizeObserver::new(&frame, resized),
-            _wheel: wheel::listen(&field, move |turn| turned.emit(on_wheel(turn).into())),
+            container: self.refs.container.cast()?,
+            _size_observer: SizeObserver::new(&frame, resized),
+            _wheel: wheel::listen(&field, move |wheel_turn| on_message.emit(on_wheel(wheel_turn).into())),
             field,
         })
     }
@@ -135,7 +140,7 @@ impl Painter {
     /// Redraws if necessary, and translates the picture to the viewport.
     pub fn paint(&mut self, run: &RunState, scene: &Scene) {
         let Some(elements) = self.elements.as_ref().filter(|_| scene.size.0 > 0.0) else { return };
-        let clock = clock();
+        let clock = now_ms();
         let wanted = PaintedFrame {
             range: drawn_range(scene.view),
             length: scene.view.length(),
@@ -147,10 +152,10 @@ impl Painter {
             },
         };
         // In the overview a pixel is a long time.
-        let overview_wait = OVERVIEW_PIXELS * scene.view.length().0 as f64 / 1e3 / scene.size.0;
-        let wait = if scene.view.is_far() { overview_wait.min(OVERVIEW_MS) } else { 0.0 };
-        let every = wait + self.svg_length as f64 / CHARS_PER_MS;
-        let due = !run.playback.playing || clock - self.drawn_at >= every;
+        let overview_wait = OVERVIEW_REDRAW_PIXELS * scene.view.length().0 as f64 / 1e3 / scene.size.0;
+        let wait = if scene.view.is_far() { overview_wait.min(OVERVIEW_MAX_WAIT_MS) } else { 0.0 };
+        let interval = wait + self.svg_length as f64 / CHARS_PER_MS;
+        let due = !run.playback.playing || clock - self.drawn_at >= interval;
         let outdated = self.drawn.as_ref().is_none_or(|drawn| drawn.is_outdated(&wanted, scene.view));
         if outdated || self.stale && due {
             self.stale = false;
@@ -160,7 +165,7 @@ impl Painter {
             (self.offsets, self.label_stale) = (None, true);
         }
         self.move_picture(run, scene);
-        if self.label_stale && (!run.playback.playing || clock - self.labelled_at >= LABEL_MS) {
+        if self.label_stale && (!run.playback.playing || clock - self.labelled_at >= LABEL_INTERVAL_MS) {
             (self.labelled_at, self.label_stale) = (clock, false);
             if let Some(elements) = &self.elements {
                 elements.set_label(scene);
@@ -183,12 +188,12 @@ impl Painter {
         self.label_stale = true;
         let shift = |tenths: i64| format!("translateX({}px)", tenths as f64 / 10.0);
         elements.picture.style().set_property("transform", &shift(left)).ok();
-        elements.present.style().set_property("transform", &shift(now)).ok();
+        elements.now_marker.style().set_property("transform", &shift(now)).ok();
         elements.field.class_list().toggle_with_force("past", offsets.2).ok();
     }
 
-    /// The item under a point of the field.
-    pub fn under(&self, view: &Viewport, width: f64, (x, y): (f64, f64)) -> Option<Key> {
+    /// Returns the item at a point given relative to the `.dg-field` element.
+    pub fn item_at(&self, view: &Viewport, width: f64, (x, y): (f64, f64)) -> Option<Key> {
         let left = view.window.x(self.drawn.as_ref()?.range.from, width);
         self.targets.under((x - left, y))
     }
@@ -222,7 +227,7 @@ impl Painter {
 }
 
 impl PaintedFrame {
-    /// Whether this frame cannot serve for `wanted` by translation alone.
+    /// Returns whether `wanted` needs a redraw, because translating this frame is not enough.
     fn is_outdated(&self, wanted: &PaintedFrame, view: &Viewport) -> bool {
         let same = (self.length, self.size, self.folds, self.selected)
             == (wanted.length, wanted.size, wanted.folds, wanted.selected);
@@ -230,20 +235,20 @@ impl PaintedFrame {
     }
 
     fn area(&self, lanes: usize) -> DrawingArea {
-        let share = self.range.length().0 as f64 / self.length.0.max(1) as f64;
-        DrawingArea::new(self.range, self.size.0 * share, self.size.1, lanes)
+        let ratio = self.range.length().0 as f64 / self.length.0.max(1) as f64;
+        DrawingArea::new(self.range, self.size.0 * ratio, self.size.1, lanes)
     }
 }
 
 impl CanvasElements {
-    /// Returns the length of the SVG, and its hit targets.
+    /// Replaces the SVG content. Returns the length of the SVG and its hit targets.
     fn draw(&self, scene: &Scene, wanted: &PaintedFrame) -> (usize, HitTargets) {
         let area = wanted.area(scene.diagram.lanes());
         let drawing = scene.diagram.draw(&area, wanted.folds, wanted.selected);
         self.content.set_inner_html(&drawing.svg);
         let (width, height) = (format!("{:.1}", area.width), format!("{:.0}", area.height));
         if self.picture.get_attribute("height").as_deref() != Some(&height) {
-            self.inside.style().set_property("height", &format!("{height}px")).ok();
+            self.container.style().set_property("height", &format!("{height}px")).ok();
         }
         self.picture.set_attribute("width", &width).ok();
         self.picture.set_attribute("height", &height).ok();
@@ -254,22 +259,22 @@ impl CanvasElements {
     fn set_label(&self, scene: &Scene) {
         let Window { from, to } = scene.view.window;
         let area = DrawingArea::new(scene.view.window, scene.size.0, scene.size.1, scene.diagram.lanes());
-        let words = scene.diagram.summary(&area);
-        self.picture.set_attribute("aria-label", &words).ok();
+        let summary = scene.diagram.summary(&area);
+        self.picture.set_attribute("aria-label", &summary).ok();
         self.field.set_attribute("data-from-us", &from.0.to_string()).ok();
         self.field.set_attribute("data-to-us", &to.0.to_string()).ok();
     }
 
     fn set_caption(&self, caption: &Caption) {
-        let (words, aside, class) = match caption {
+        let (sentence, suffix, class) = match caption {
             Caption::Sentence(text) => (format!("{} ", text.sentence), text.section, "section"),
             Caption::Hint(hint) => (String::new(), *hint, "hint"),
         };
-        self.caption.set_text_content(Some(&words));
-        let made = self.caption.owner_document().and_then(|document| document.create_element("span").ok());
-        if let Some(span) = made.filter(|_| !aside.is_empty()) {
+        self.caption.set_text_content(Some(&sentence));
+        let span = self.caption.owner_document().and_then(|document| document.create_element("span").ok());
+        if let Some(span) = span.filter(|_| !suffix.is_empty()) {
             span.set_class_name(class);
-            span.set_text_content(Some(aside));
+            span.set_text_content(Some(suffix));
             self.caption.append_child(&span).ok();
         }
     }

@@ -17,10 +17,11 @@ pub struct Tooltip {
 }
 
 impl DiagramPanel {
-    /// The tooltip of the item under the pointer, or else of the chosen item, or else of the lane under the pointer.
+    /// Returns the tooltip of the item under the pointer, or else of the selected item, or else of the lane
+    /// under the pointer.
     pub(super) fn find_tooltip(&self, run: &RunState, timeline: &Timeline) -> Option<Tooltip> {
-        let (diagram, area) = self.visible(run, timeline)?;
-        let key = self.pointer.and_then(|point| self.item_under(point)).or(self.chosen);
+        let (diagram, area) = self.visible_diagram(run, timeline)?;
+        let key = self.pointer.and_then(|point| self.item_under(point)).or(self.selected_item);
         let item = key.and_then(|key| diagram.item(key, &area));
         if let Some(item) = item.filter(|item| item.is_within(area.window, diagram.now())) {
             return Some(Tooltip { key: Some(item.key()), text: describe(&item, run, timeline) });
@@ -30,13 +31,14 @@ impl DiagramPanel {
         Some(Tooltip { key: None, text: Sentence::new("", lane) })
     }
 
-    /// The latest visible items, newest first; only while the diagram has the focus and the run is paused.
+    /// Returns descriptions of the latest visible items, newest first, or `None` unless the diagram has the
+    /// focus and the run is paused.
     pub(super) fn describe_latest(&self, run: &RunState, timeline: &Timeline) -> Option<Rc<[AttrValue]>> {
         if !self.focused || run.playback.playing {
             return None;
         }
-        let (diagram, area) = self.visible(run, timeline)?;
-        let latest = diagram.items(&area, self.folds()).into_iter().rev().take(MAX_LINES);
+        let (diagram, area) = self.visible_diagram(run, timeline)?;
+        let latest = diagram.items(&area, self.folds_heartbeats()).into_iter().rev().take(MAX_LINES);
         Some(latest.map(|item| AttrValue::from(describe(&item, run, timeline).sentence)).collect())
     }
 }

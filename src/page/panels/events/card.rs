@@ -2,7 +2,7 @@
 
 use crate::page::message::Msg;
 use crate::page::message::panels::EventsMsg;
-use crate::page::widgets::buttons::picture_button;
+use crate::page::widgets::buttons::icon_button;
 use crate::page::widgets::part::{Part, on_click};
 use crate::page::widgets::why::reason;
 use raftglass_raft::ServerId;
@@ -16,7 +16,7 @@ const RIGHT_ICON: &str = "M7.5 3.5 6 5l5 5-5 5 1.5 1.5L14 10z";
 
 #[derive(PartialEq)]
 pub struct WhyCard {
-    /// `None` before the first decision.
+    /// The explanation of the current decision; `None` before the first decision.
     pub card: Option<Rc<Card>>,
     pub open: bool,
     /// The server whose decisions the buttons step through; `None` for all.
@@ -29,15 +29,15 @@ pub struct WhyCard {
 impl Part for WhyCard {
     fn view(&self) -> Html {
         let WhyCard { card, open, decider, announce, on } = self;
-        let go = |onward: bool| EventsMsg::Decision { onward }.into();
+        let step = |forward: bool| EventsMsg::StepDecision { forward }.into();
         html! {
             <section class="why" aria-label={text::WHY}>
                 <header>
                     <h2><button type="button" class="quiet" aria-expanded={open.to_string()}
-                        onclick={on_click(on, EventsMsg::Why.into())}>{ text::WHY }</button></h2>
+                        onclick={on_click(on, EventsMsg::ToggleWhy.into())}>{ text::WHY }</button></h2>
                     <span class="why-about">{ text::decisions_of(*decider) }</span>
-                    { picture_button("quiet bare", text::DECISION_BEFORE, LEFT_ICON, None, on, go(false)) }
-                    { picture_button("quiet bare", text::NEXT_DECISION, RIGHT_ICON, None, on, go(true)) }
+                    { icon_button("quiet bare", text::DECISION_BEFORE, LEFT_ICON, None, on, step(false)) }
+                    { icon_button("quiet bare", text::NEXT_DECISION, RIGHT_ICON, None, on, step(true)) }
                 </header>
                 if *open {
                     { match card {

@@ -3,7 +3,7 @@
 use super::EventsPanel;
 use crate::page::message::Msg;
 use crate::page::message::panels::EventsMsg;
-use crate::page::widgets::buttons::picture_button;
+use crate::page::widgets::buttons::icon_button;
 use crate::page::widgets::part::{on_click, on_event};
 use raftglass_raft::ServerId;
 use raftglass_text::events as text;
@@ -19,7 +19,7 @@ pub fn view(events: &EventsPanel, on: &Callback<Msg>) -> Html {
     let EventsPanel { kinds_open, newest_first, servers, .. } = events;
     let filter = events.list.filter();
     let listed = filter.kinds.count();
-    let (order, turn) =
+    let (order_icon, order_label) =
         if *newest_first { (DOWN_ICON, text::OLDEST_FIRST) } else { (UP_ICON, text::NEWEST_FIRST) };
     html! {
         <div class="events-bar" role="search">
@@ -32,14 +32,14 @@ pub fn view(events: &EventsPanel, on: &Callback<Msg>) -> Html {
                 }) }
             </select>
             <button type="button" class="quiet" aria-expanded={kinds_open.to_string()} aria-label={text::kinds_listed(listed)} title={text::KINDS}
-                onclick={on_click(on, EventsMsg::Kinds.into())}>{ text::kinds_in_short(listed) }</button>
-            { picture_button("quiet bare", turn, order, None, on, EventsMsg::TurnRound.into()) }
-            { picture_button("quiet bare", text::TO_PRESENT, TARGET_ICON, None, on, EventsMsg::Present.into()) }
+                onclick={on_click(on, EventsMsg::ToggleKindMenu.into())}>{ text::kinds_in_short(listed) }</button>
+            { icon_button("quiet bare", order_label, order_icon, None, on, EventsMsg::ReverseOrder.into()) }
+            { icon_button("quiet bare", text::TO_PRESENT, TARGET_ICON, None, on, EventsMsg::RevealCurrent.into()) }
             if *kinds_open {
                 <div class="events-kinds" role="group" aria-label={text::KINDS}>
                     { for Kind::ALL.into_iter().map(|kind| html! {
                         <button type="button" class={class(kind)} aria-pressed={filter.kinds.has(kind).to_string()}
-                            onclick={on_click(on, EventsMsg::Toggle(kind).into())}>{ text::kind(kind) }</button>
+                            onclick={on_click(on, EventsMsg::ToggleKind(kind).into())}>{ text::kind(kind) }</button>
                     }) }
                 </div>
             }
@@ -47,7 +47,7 @@ pub fn view(events: &EventsPanel, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// A kind's class in the style sheet.
+/// Returns the CSS classes for an event kind.
 pub fn class(kind: Kind) -> &'static str {
     match kind {
         Kind::Elections => "kind elections",
@@ -63,13 +63,13 @@ pub fn class(kind: Kind) -> &'static str {
 
 fn on_search(on: &Callback<Msg>) -> Callback<InputEvent> {
     on_event(on, |event: InputEvent| {
-        Some(EventsMsg::Words(event.target_dyn_into::<HtmlInputElement>()?.value()))
+        Some(EventsMsg::FilterText(event.target_dyn_into::<HtmlInputElement>()?.value()))
     })
 }
 
 fn on_server(on: &Callback<Msg>) -> Callback<Event> {
     on_event(on, |event: Event| {
         let server = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok();
-        Some(EventsMsg::Server(server.and_then(ServerId::new)))
+        Some(EventsMsg::FilterServer(server.and_then(ServerId::new)))
     })
 }

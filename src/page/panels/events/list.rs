@@ -2,7 +2,7 @@
 
 use super::rows::{EventRows, empty_state, loading_hint, row};
 use crate::page::dom::key_press::KeyPress;
-use crate::page::dom::measure::{SizeObserver, room};
+use crate::page::dom::measure::{SizeObserver, spacer};
 use crate::page::message::Msg;
 use crate::page::message::panels::EventsMsg;
 use raftglass_text::{Language, events as text};
@@ -19,29 +19,31 @@ pub struct Props {
     pub on: Callback<Msg>,
 }
 
-/// At its newest end the list follows new events; elsewhere the visible rows stay in place.
+/// The virtually scrolled event list. When scrolled to its newest end it follows new events; elsewhere the
+/// visible rows stay in place.
 pub struct EventList {
     scroller: NodeRef,
     size_observer: Option<SizeObserver>,
-    scrolled: f64,
+    scroll_top: f64,
     size: (f64, f64),
     /// The measured heights of rows, by key.
     heights: BTreeMap<u64, f64>,
     follows: bool,
     /// The scroll anchor: the first visible row's key, and the offset of its top.
     anchor: Option<(u64, f64)>,
-    /// Whether to scroll to the present row.
-    reveals: bool,
+    /// Whether to scroll the row of the current moment into view.
+    reveal_pending: bool,
     /// The key of the row with the keyboard focus.
     focus: Option<u64>,
-    moves_focus: bool,
+    /// Whether the next render moves the DOM focus to the `focus` row.
+    focus_pending: bool,
 }
 
-pub enum Change {
+pub enum EventListMsg {
     Size(f64, f64),
     Scrolled,
     /// The height of a row differs from its estimate.
-    SizeObserver,
+    RowHeightChanged,
     /// Moves the focus by this many rows.
     Focus(i32),
 }
@@ -49,25 +51,25 @@ pub enum Change {
 /// The estimated height of a row that is not measured yet, in CSS pixels.
 const ROW_HEIGHT: f64 = 32.0;
 
-/// Within this many pixels of its newest end the list follows.
+/// Maximum distance from the newest end at which the list follows new events, in CSS pixels.
 const FOLLOW_DISTANCE: f64 = 4.0;
 
 impl Component for EventList {
-    type Message = Change;
+    type Message = EventListMsg;
     type Properties = Props;
 
     fn create(_: &Context<EventList>) -> EventList {
         EventList {
             scroller: NodeRef::default(),
             size_observer: None,
-            scrolled: 0.0,
+            scroll_top: 0.0,
             size: (0.0, 400.0),
             heights: BTreeMap::new(),
             follows: true,
             anchor: None,
-            reveals: true,
+            reveal_pending: true,
             focus: None,
-            moves_focus: false,
+            focus_pending: false,
         }
     }
 
@@ -75,13 +77,13 @@ impl Component for EventList {
         if ctx.props().language != before.language {
             self.heights.clear();
         }
-        let (now, before) = (&ctx.props().model, &before.model);
-        if (now.generation, now.newest_first) != (before.generation, before.newest_first) {
-            (self.follows, self.anchor) = (now.live, None);
-            self.reveals = true;
+        let (model, before) = (&ctx.props().model, &before.model);
+        if (model.generation, model.newest_first) != (before.generation, before.newest_first) {
+            (self.follows, self.anchor) = (model.live, None);
+            self.reveal_pending = true;
         }
-        self.reveals |= now.reveal != before.reveal || (!now.live && now.now != before.now);
-        if !now.live {
+        self.reveal_pending |= model.reveal != before.reveal || (!model.live && model.now != before.now);
+        if !model.live {
             self.follows = false;
         } else if !before.live {
             self.follows = true;
@@ -89,34 +91,35 @@ impl Component for EventList {
         true
     }
 
-    fn update(&mut self, ctx: &Context<EventList>, change: Change) -> bool {
+    fn update(&mut self, ctx: &Context<EventList>, msg: EventListMsg) -> bool {
         let model = &ctx.props().model;
-        match change {
-            Change::Size(width, height) => {
+        match msg {
+            EventListMsg::Size(width, height) => {
                 if width != self.size.0 {
                     self.heights.clear();
                 }
                 self.size = (width, height);
                 true
             }
-            Change::SizeObserver => true,
-            Change::Scrolled => {
+            EventListMsg::RowHeightChanged => true,
+            EventListMsg::Scrolled => {
                 let Some(scroller) = self.scroller.cast::<Element>() else { return false };
                 let before = self.visible_rows(model);
-                self.scrolled = f64::from(scroller.scroll_top());
-                let left =
-                    f64::from(scroller.scroll_height()) - self.scrolled - f64::from(scroller.client_height());
-                let end = if model.newest_first { self.scrolled } else { left };
+                self.scroll_top = f64::from(scroller.scroll_top());
+                let remaining = f64::from(scroller.scroll_height())
+                    - self.scroll_top
+                    - f64::from(scroller.client_height());
+                let end = if model.newest_first { self.scroll_top } else { remaining };
                 self.follows = model.live && end <= FOLLOW_DISTANCE;
                 self.anchor = self.find_anchor(model);
                 self.visible_rows(model) != before
             }
-            Change::Focus(by) => {
+            EventListMsg::Focus(delta) => {
                 let last = model.rows.len().saturating_sub(1);
                 let from = self.focused(model).unwrap_or(0);
-                let to = from.saturating_add_signed(by as isize).min(last);
+                let to = from.saturating_add_signed(delta as isize).min(last);
                 self.focus = model.rows.get(to).map(|row| row.key());
-                self.moves_focus = true;
+                self.focus_pending = true;
                 true
             }
         }
@@ -125,15 +128,15 @@ impl Component for EventList {
     fn rendered(&mut self, ctx: &Context<EventList>, first: bool) {
         let Some(scroller) = self.scroller.cast::<HtmlElement>() else { return };
         if first {
-            let resized = ctx.link().callback(|(width, height)| Change::Size(width, height));
+            let resized = ctx.link().callback(|(width, height)| EventListMsg::Size(width, height));
             self.size_observer = SizeObserver::new(&scroller, resized);
         }
         let model = &ctx.props().model;
         if self.measure(&scroller) {
-            ctx.link().send_message(Change::SizeObserver);
+            ctx.link().send_message(EventListMsg::RowHeightChanged);
         }
         self.scroll(&scroller, model);
-        self.ask_for_more(ctx);
+        self.request_more(ctx);
     }
 
     fn view(&self, ctx: &Context<EventList>) -> Html {
@@ -143,25 +146,25 @@ impl Component for EventList {
         let focused = self.focused(model);
         let (older, newer) = (model.has_older, model.has_newer);
         let ends = if model.newest_first { (newer, older) } else { (older, newer) };
-        let begins = !older && !model.rows.is_empty();
+        let shows_start = !older && !model.rows.is_empty();
         html! {
             <div class="events-list" ref={self.scroller.clone()} role="region" aria-label={text::LIST}
-                tabindex={model.rows.is_empty().then_some("0")} onscroll={ctx.link().callback(|_| Change::Scrolled)}
+                tabindex={model.rows.is_empty().then_some("0")} onscroll={ctx.link().callback(|_| EventListMsg::Scrolled)}
                 onkeydown={ctx.link().batch_callback(on_key)}>
                 if model.rows.is_empty() {
                     { empty_state(model, on) }
                 }
-                if begins && !model.newest_first {
+                if shows_start && !model.newest_first {
                     <p class="hint events-end">{ text::BEGINNING }</p>
                 }
                 { loading_hint(ends.0, model) }
-                { room(visible.above) }
+                { spacer(visible.above) }
                 <ol>
                     { for rows.map(|(index, line)| row(line, model, index, focused == Some(index), on)) }
                 </ol>
-                { room(visible.below) }
+                { spacer(visible.below) }
                 { loading_hint(ends.1, model) }
-                if begins && model.newest_first {
+                if shows_start && model.newest_first {
                     <p class="hint events-end">{ text::BEGINNING }</p>
                 }
             </div>
@@ -178,35 +181,36 @@ impl EventList {
         self.rows(model).in_sight(self.scroll_target(model), self.size.1)
     }
 
-    /// The scroll position that the list should have.
+    /// Returns the scroll position that the list should have.
     fn scroll_target(&self, model: &EventRows) -> f64 {
         let rows = self.rows(model);
-        let whole = rows.top(model.rows.len());
+        let total_height = rows.top(model.rows.len());
         if self.follows && model.newest_first {
             return 0.0;
         }
         if self.follows {
-            return (whole - self.size.1).max(0.0);
+            return (total_height - self.size.1).max(0.0);
         }
-        if let Some(present) = model.present.filter(|_| self.reveals) {
-            return rows.towards(present, self.scrolled, self.size.1).unwrap_or(self.scrolled);
+        if let Some(present) = model.present.filter(|_| self.reveal_pending) {
+            return rows.towards(present, self.scroll_top, self.size.1).unwrap_or(self.scroll_top);
         }
         let anchored = self.anchor.and_then(|(key, below)| Some(rows.top(model.index_of(key)?) - below));
-        anchored.unwrap_or(self.scrolled).max(0.0)
+        anchored.unwrap_or(self.scroll_top).max(0.0)
     }
 
     fn find_anchor(&self, model: &EventRows) -> Option<(u64, f64)> {
         let rows = self.rows(model);
-        let first = rows.row_at(self.scrolled);
-        Some((model.rows.get(first)?.key(), rows.top(first) - self.scrolled))
+        let first = rows.row_at(self.scroll_top);
+        Some((model.rows.get(first)?.key(), rows.top(first) - self.scroll_top))
     }
 
+    /// Returns the index of the row that is the list's tab stop.
     fn focused(&self, model: &EventRows) -> Option<usize> {
-        let chosen = self.focus.and_then(|key| model.index_of(key));
-        chosen.or(model.present).or((!model.rows.is_empty()).then_some(0))
+        let focused_row = self.focus.and_then(|key| model.index_of(key));
+        focused_row.or(model.present).or((!model.rows.is_empty()).then_some(0))
     }
 
-    /// Measures the rendered rows; `true` if a height has changed.
+    /// Measures the rendered rows. Returns `true` if a height has changed.
     fn measure(&mut self, scroller: &HtmlElement) -> bool {
         let rows = scroller.query_selector("ol").ok().flatten().map(|list| list.children());
         let Some(rows) = rows else { return false };
@@ -230,12 +234,12 @@ impl EventList {
             // Far below what an i32 holds: the list has 1,500 rows.
             scroller.set_scroll_top(scroll_target.round() as i32);
         }
-        self.scrolled = scroll_target;
-        if self.reveals && model.present.is_some() {
-            self.reveals = false;
+        self.scroll_top = scroll_target;
+        if self.reveal_pending && model.present.is_some() {
+            self.reveal_pending = false;
             self.anchor = self.find_anchor(model);
         }
-        if std::mem::take(&mut self.moves_focus) {
+        if std::mem::take(&mut self.focus_pending) {
             let row = scroller.query_selector("[data-focus] button").ok().flatten();
             if let Some(row) = row.and_then(|row| row.dyn_into::<HtmlElement>().ok()) {
                 row.focus().ok();
@@ -243,8 +247,8 @@ impl EventList {
         }
     }
 
-    /// Infinite scroll: asks for more rows when an end of the list is visible.
-    fn ask_for_more(&self, ctx: &Context<EventList>) {
+    /// Requests more rows when an end of the list is visible (infinite scroll).
+    fn request_more(&self, ctx: &Context<EventList>) {
         let Props { model, on, .. } = ctx.props();
         if model.loading.is_some() {
             return;
@@ -253,15 +257,15 @@ impl EventList {
         let (first, last) = (visible.first == 0, visible.first + visible.count >= model.rows.len());
         let (older, newer) = if model.newest_first { (last, first) } else { (first, last) };
         if older && model.has_older {
-            on.emit(EventsMsg::Edge { newer: false }.into());
+            on.emit(EventsMsg::ReachedEnd { newer: false }.into());
         } else if newer && model.has_newer {
-            on.emit(EventsMsg::Edge { newer: true }.into());
+            on.emit(EventsMsg::ReachedEnd { newer: true }.into());
         }
     }
 }
 
-fn on_key(event: KeyboardEvent) -> Option<Change> {
-    let by = match KeyPress::plain(&event)?.key.as_str() {
+fn on_key(event: KeyboardEvent) -> Option<EventListMsg> {
+    let delta = match KeyPress::without_control(&event)?.key.as_str() {
         "ArrowDown" => 1,
         "ArrowUp" => -1,
         "PageDown" => 10,
@@ -271,5 +275,5 @@ fn on_key(event: KeyboardEvent) -> Option<Change> {
         _ => return None,
     };
     event.prevent_default();
-    Some(Change::Focus(by))
+    Some(EventListMsg::Focus(delta))
 }

@@ -5,7 +5,7 @@ use super::filter_bar::class;
 use crate::page::message::Msg;
 use crate::page::message::panels::EventsMsg;
 use crate::page::timeline::Past;
-use crate::page::widgets::cited::cited;
+use crate::page::widgets::citation::citation;
 use crate::page::widgets::part::on_click;
 use raftglass_sim::World;
 use raftglass_text::{Sentence, events as text, seconds};
@@ -13,21 +13,23 @@ use raftglass_view::panels::events::{EventLine, Side};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, classes, html};
 
+/// View model of the event list.
 #[derive(Clone, Default)]
 pub struct EventRows {
-    /// In display order.
+    /// The rows, in display order.
     pub rows: Rc<[Rc<EventLine>]>,
-    /// The row of the current moment.
+    /// Index of the row of the current moment.
     pub present: Option<usize>,
-    /// The number of the last happening up to that moment. Later rows are the future.
+    /// Number of the last happening up to the current moment. Later rows are in the future.
     pub now: u64,
     pub newest_first: bool,
-    /// The first scanned happening. A change renders the list again, which then asks for more.
+    /// Number of the first scanned happening. A change re-renders the list, which then requests more rows.
     from: u64,
-    /// Whether the run has events beyond the rows.
+    /// Whether the run has events before the first loaded row.
     pub has_older: bool,
+    /// Whether the run has events after the last loaded row.
     pub has_newer: bool,
-    /// While more rows are loading: the event that the replay has reached.
+    /// The event that the replay has reached, while more rows are loading.
     pub loading: Option<u64>,
     /// Whether the current moment is the head of the branch.
     pub live: bool,
@@ -40,10 +42,11 @@ pub struct EventRows {
 
 impl PartialEq for EventRows {
     fn eq(&self, other: &EventRows) -> bool {
-        let key = |it: &EventRows| {
-            let ends = (it.rows.first().map(|row| row.key()), it.rows.last().map(|row| row.key()));
-            let position = (it.present, it.now, it.newest_first, it.live, it.generation, it.reveal);
-            (it.rows.len(), ends, position, it.from, it.has_older, it.has_newer, it.loading)
+        let key = |model: &EventRows| {
+            let ends = (model.rows.first().map(|row| row.key()), model.rows.last().map(|row| row.key()));
+            let position =
+                (model.present, model.now, model.newest_first, model.live, model.generation, model.reveal);
+            (model.rows.len(), ends, position, model.from, model.has_older, model.has_newer, model.loading)
         };
         key(self) == key(other) && self.empty_text == other.empty_text
     }
@@ -53,18 +56,18 @@ impl EventRows {
     pub(super) fn new(events: &EventsPanel, world: &World, past: Past<'_>) -> EventRows {
         let window = &events.list;
         let (now, filter) = (world.happening_count(), window.filter());
-        let broken =
+        let violations =
             past.head.violations().iter().filter_map(|violation| EventLine::broken(violation, window));
         let mut rows: Vec<Rc<EventLine>> = window.lines().iter().cloned().collect();
-        for line in broken.filter(|line| filter.admits(line)) {
+        for line in violations.filter(|line| filter.admits(line)) {
             let index = rows.partition_point(|row| row.event <= line.event);
             rows.insert(index, Rc::new(line));
         }
         if events.newest_first {
             rows.reverse();
         }
-        let chosen = events.chosen.as_ref().filter(|line| line.event == world.events());
-        let present = match chosen.and_then(|chosen| rows.iter().position(|row| row == chosen)) {
+        let selected = events.selected_row.as_ref().filter(|line| line.event == world.events());
+        let present = match selected.and_then(|selected| rows.iter().position(|row| row == selected)) {
             Some(row) => Some(row),
             None if events.newest_first => rows.iter().position(|row| row.number <= now),
             None => rows.iter().rposition(|row| row.number <= now),
@@ -93,22 +96,22 @@ pub fn row(line: &EventLine, model: &EventRows, index: usize, focused: bool, on:
     let present = model.present == Some(index);
     let ahead = (line.number > model.now).then_some("ahead");
     let Sentence { sentence, section, .. } = line.sentence();
-    let go = on_click(on, EventsMsg::Go(line.key()).into());
+    let seek = on_click(on, EventsMsg::SelectRow(line.key()).into());
     html! {
         <li key={line.key()} data-key={line.key().to_string()} data-focus={focused.then_some("")}
             class={classes!(class(line.kind), ahead, present.then_some("present"))}>
-            <button type="button" onclick={go} tabindex={if focused { "0" } else { "-1" }}
+            <button type="button" onclick={seek} tabindex={if focused { "0" } else { "-1" }}
                 aria-current={present.then_some("true")} title={text::go_there(line.at.0)}>
                 <time>{ seconds(line.at.0) }</time>
                 <span class="event-kind">{ text::kind(line.kind) }</span>
                 <span class="event-told">{ sentence }</span>
             </button>
-            { cited(section) }
+            { citation(section) }
         </li>
     }
 }
 
-/// Shown only when the search has reached the start of the run.
+/// Renders the "no results" message, once the search has reached the start of the run.
 pub fn empty_state(model: &EventRows, on: &Callback<Msg>) -> Html {
     if model.loading.is_some() || model.has_older {
         return Html::default();
@@ -116,7 +119,7 @@ pub fn empty_state(model: &EventRows, on: &Callback<Msg>) -> Html {
     html! {
         <div class="events-nothing">
             <p>{ model.empty_text.clone() }</p>
-            <button type="button" onclick={on_click(on, EventsMsg::Clear.into())}>{ text::CLEAR }</button>
+            <button type="button" onclick={on_click(on, EventsMsg::ResetFilter.into())}>{ text::CLEAR }</button>
         </div>
     }
 }

@@ -1,19 +1,20 @@
-//! Highlights a violation's servers and log entries with CSS classes, so that the stage and the logs need not know of it.
+//! Highlights a violation's servers and log entries with CSS classes, which keeps the stage and the logs
+//! independent of violations.
 
 use raftglass_raft::{Index, ServerId};
 use raftglass_view::panels::invariants::safety_status::Highlight;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element};
 
-/// The class of the server that violated a property.
-const ACCUSED: &str = "accused";
-/// The class of a server that it conflicts with.
-const WITNESS: &str = "witness";
+/// CSS class of the server that violated a property.
+const VIOLATOR_CLASS: &str = "accused";
+/// CSS class of a server that conflicts with the violating server.
+const WITNESS_CLASS: &str = "witness";
 
 /// Removes all highlights, then sets the given one.
 pub fn set(highlight: Option<Highlight>) {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
-    for class in [ACCUSED, WITNESS] {
+    for class in [VIOLATOR_CLASS, WITNESS_CLASS] {
         for element in select_all(&document, &format!(".{class}")) {
             element.class_list().remove_1(class).ok();
         }
@@ -21,11 +22,17 @@ pub fn set(highlight: Option<Highlight>) {
     let Some(highlight) = highlight else { return };
     let mark = |server: Option<ServerId>, element: Option<Element>| {
         if let Some((server, element)) = server.filter(|server| highlight.includes(*server)).zip(element) {
-            element.class_list().add_1(if server == highlight.server { ACCUSED } else { WITNESS }).ok();
+            element
+                .class_list()
+                .add_1(if server == highlight.server { VIOLATOR_CLASS } else { WITNESS_CLASS })
+                .ok();
         }
     };
     for button in select_all(&document, "[data-server]") {
-        mark(button.get_attribute("data-server").and_then(|name| server_id(&name)), button.parent_element());
+        mark(
+            button.get_attribute("data-server").and_then(|name| parse_server_id(&name)),
+            button.parent_element(),
+        );
     }
     if highlight.index != Index::ZERO {
         let entry = format!("[data-index=\"{}\"]", highlight.index.0);
@@ -35,7 +42,7 @@ pub fn set(highlight: Option<Highlight>) {
     }
 }
 
-fn server_id(name: &str) -> Option<ServerId> {
+fn parse_server_id(name: &str) -> Option<ServerId> {
     ServerId::new(name.strip_prefix('S')?.parse().ok()?)
 }
 

@@ -1,7 +1,7 @@
-//! Input of the logs: hover and click on entries, keys, and the field that jumps to an index.
+//! Input handling of the logs panel: hover and click on entries, keys, and the field that jumps to an index.
 
-use super::Change;
-use crate::page::dom::key_press::{self, KeyPress, is_worked_by_keys};
+use super::LogsMsg;
+use crate::page::dom::key_press::{self, KeyPress, has_keyboard_focus};
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::part::on_enter;
 use raftglass_raft::{Index, ServerId};
@@ -23,26 +23,26 @@ pub fn on_click(event: MouseEvent) -> Option<Msg> {
     Some(Msg::Select(Selection::Entry(server, index)))
 }
 
-pub fn on_key(event: KeyboardEvent) -> Option<Change> {
-    let key = KeyPress::plain(&event)?.key;
+pub fn on_key(event: KeyboardEvent) -> Option<LogsMsg> {
+    let key = KeyPress::without_control(&event)?.key;
     let handled = match key.as_str() {
         "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown" | "Home" | "End" | "Enter" => true,
-        // After a click the space bar plays and pauses.
-        " " => key_press::target(&event).is_some_and(|at| is_worked_by_keys(&at)),
+        // After a mouse click, leave the space bar to play and pause.
+        " " => key_press::target(&event).is_some_and(|at| has_keyboard_focus(&at)),
         _ => false,
     };
     handled.then(|| {
         event.prevent_default();
-        Change::Key(key)
+        LogsMsg::Key(key)
     })
 }
 
-/// The id of an entry's element, for `aria-activedescendant`.
+/// Returns the id of an entry's element, for `aria-activedescendant`.
 pub fn element_id(server: ServerId, index: Index) -> String {
     format!("entry-{server}-{index}")
 }
 
-/// The entry that an element of the logs is part of.
+/// Returns the log entry that `element` belongs to.
 fn entry_at(element: Option<Element>) -> Option<(ServerId, Index)> {
     let entry = element?.closest("[data-index]").ok()??;
     let row = entry.closest("[data-log]").ok()??.get_attribute("data-log")?;
@@ -50,13 +50,13 @@ fn entry_at(element: Option<Element>) -> Option<(ServerId, Index)> {
     Some((server, Index(entry.get_attribute("data-index")?.parse().ok()?)))
 }
 
-pub fn jump_field(go: Callback<u64>) -> Html {
+pub fn jump_field(on_jump: Callback<u64>) -> Html {
     let field = NodeRef::default();
-    let typed = field.clone();
+    let field_ref = field.clone();
     let jump = Callback::from(move |()| {
-        let field = typed.cast::<HtmlInputElement>();
+        let field = field_ref.cast::<HtmlInputElement>();
         if let Some(index) = field.and_then(|field| field.value().trim().parse().ok()) {
-            go.emit(index);
+            on_jump.emit(index);
         }
     });
     html! {

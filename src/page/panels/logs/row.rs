@@ -17,9 +17,9 @@ use yew::{Html, html};
 pub struct LogRow {
     pub view: LogView,
     pub window: Window,
-    pub elements: ColumnKeys,
-    /// The width of a command's letter. This and the row's size are in pixels.
-    pub letter: f64,
+    pub column_keys: ColumnKeys,
+    /// Width of one character of a command. This and the row's size are in pixels.
+    pub char_width: f64,
     pub width: i32,
     pub height: i32,
     pub inspected: Option<InspectedEntry>,
@@ -30,27 +30,27 @@ pub struct LogRow {
 #[derive(Clone, Copy, PartialEq)]
 pub struct InspectedEntry {
     pub index: Index,
-    /// What this server has at the index.
-    pub holds: EntryPresence,
-    /// Whether the entry is in this row.
-    pub here: bool,
+    /// Whether and how this row's server stores the entry.
+    pub presence: EntryPresence,
+    /// Whether this row is the one in which the entry is hovered or selected.
+    pub in_this_row: bool,
 }
 
-/// The room below the entries: for marks, and between two rows.
-pub const STRIP: i32 = 8;
+/// Height of the space below the entries, for marks and between two rows, in pixels.
+pub const MARK_AREA_HEIGHT: i32 = 8;
 
-/// The marks' distance from the row's lower edge.
-const MARKS: i32 = 6;
+/// Distance of the matchIndex and nextIndex marks from the row's lower edge, in pixels.
+const MARK_OFFSET: i32 = 6;
 
 impl Part for LogRow {
     fn view(&self) -> Html {
-        let LogRow { view, window, elements, width, height, inspected, names, letter } = self;
+        let LogRow { view, window, column_keys, width, height, inspected, names, char_width } = self;
         let last = view.last().index;
         let newest = view.log.get(last).map_or(String::new(), |entry| text::command(&entry.payload));
         let summary = names.say(text::log_summary(view.id, last, view.commit_index, &newest));
         let columns = window.first..window.first + window.columns;
-        let class = if elements.reused { "log-row jumped" } else { "log-row" };
-        let cell = Cell { column: window.column, height: height - STRIP, letter: *letter };
+        let class = if column_keys.reused { "log-row jumped" } else { "log-row" };
+        let cell = Cell { column: window.column, height: height - MARK_AREA_HEIGHT, letter: *char_width };
         let entry = |index| self.entry(Index(index), cell);
         html! {
             <svg {class} data-log={view.id.to_string()} width={width.to_string()} height={height.to_string()} role="group" aria-label={summary}>
@@ -64,17 +64,17 @@ impl Part for LogRow {
     }
 }
 
-/// Where a column begins, in pixels from the left of the window.
-fn left(window: &Window, index: u64) -> i32 {
+/// Returns the x of the column of `index`, in pixels from the left edge of the window.
+fn column_x(window: &Window, index: u64) -> i32 {
     ((index as f64 - window.first as f64) * window.column - window.cut) as i32
 }
 
 impl LogRow {
     fn entry(&self, index: Index, cell: Cell) -> Option<Html> {
-        let LogRow { view, window, elements, inspected, .. } = self;
-        let key = elements.key(index.0);
+        let LogRow { view, window, column_keys, inspected, .. } = self;
+        let key = column_keys.key(index.0);
         let entry = view.log.get(index)?;
-        let x = left(window, index.0);
+        let x = column_x(window, index.0);
         let state = match view.state(index) {
             EntryState::Committed => text::COMMITTED,
             EntryState::OnDisk => text::ON_DISK,
@@ -82,12 +82,12 @@ impl LogRow {
             EntryState::InLog => text::IN_LOG,
         };
         let inspected = inspected.filter(|inspected| inspected.index == index);
-        let here = inspected.is_some_and(|inspected| inspected.here);
+        let in_this_row = inspected.is_some_and(|inspected| inspected.in_this_row);
         let inspected = inspected.map_or("", |inspected| inspected.class());
         let class = format!("{}{inspected}", cell::class(view, index, entry));
         Some(html! {
             <g {key} {class} id={input::element_id(view.id, index)} role="option"
-                aria-selected={if here { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} 1)")}>
+                aria-selected={if in_this_row { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} 1)")}>
                 { shapes(&cell::shapes(entry, view.conflicts(index), cell)) }
                 <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) }</title>
             </g>
@@ -97,7 +97,7 @@ impl LogRow {
 
 impl InspectedEntry {
     fn class(&self) -> &'static str {
-        match (self.here, self.holds) {
+        match (self.in_this_row, self.presence) {
             (true, _) => " looked-at",
             (false, EntryPresence::OnDisk) => " holds on-its-disk",
             (false, EntryPresence::InMemory) => " holds",
@@ -106,52 +106,52 @@ impl InspectedEntry {
     }
 }
 
-/// The outline of an empty cell at the inspected index.
+/// Renders the outline of an empty cell if the log has no entry at the inspected index.
 fn empty_cell(inspected: &InspectedEntry, window: &Window, height: i32) -> Html {
-    if !window.shows(inspected.index) || inspected.holds != EntryPresence::Nothing {
+    if !window.shows(inspected.index) || inspected.presence != EntryPresence::Nothing {
         return Html::default();
     }
-    let (x, width) = (left(window, inspected.index.0), window.column as i32 - GAP);
+    let (x, width) = (column_x(window, inspected.index.0), window.column as i32 - GAP);
     html! {
         <rect class="nothing-there" x={(x + 1).to_string()} y="1.5" width={(width - 2).to_string()}
-            height={(height - STRIP - 2).to_string()} rx="4" />
+            height={(height - MARK_AREA_HEIGHT - 2).to_string()} rx="4" />
     }
 }
 
-/// commitIndex: a bar behind the last entry that is known to be committed.
+/// Renders commitIndex as a bar after the last committed entry, together with the lastApplied mark.
 fn commit_mark(view: &LogView, window: &Window, height: i32) -> Html {
     if view.commit_index == Index::ZERO || view.commit_index.0 + 1 < window.first {
         return Html::default();
     }
-    let x = left(window, view.commit_index.0 + 1) - GAP / 2 - 1;
+    let x = column_x(window, view.commit_index.0 + 1) - GAP / 2 - 1;
     html! {
         <>
-            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - STRIP + 3)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
+            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_AREA_HEIGHT + 3)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
             { applied_mark(view, window, height) }
         </>
     }
 }
 
-/// lastApplied: a foot under the last entry that was handed to the state machine; where that is all that is committed, it
-/// meets the bar.
+/// Renders lastApplied as a short line under the last applied entry. It meets the commitIndex bar when all
+/// committed entries are applied.
 fn applied_mark(view: &LogView, window: &Window, height: i32) -> Html {
     if !window.shows(view.last_applied) {
         return Html::default();
     }
-    let x = left(window, view.last_applied.0 + 1) - GAP / 2;
+    let x = column_x(window, view.last_applied.0 + 1) - GAP / 2;
     html! {
-        <path class="applied-mark" d={format!("M{} {}h-14", x, height - STRIP + 2)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
+        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_AREA_HEIGHT + 2)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
     }
 }
 
-/// matchIndex as a dot below its entry, nextIndex as a triangle below its column.
+/// Renders matchIndex as a dot below its entry, and nextIndex as a triangle below its column.
 fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
-    let Some(known) = view.marks else { return Html::default() };
+    let Some(marks) = view.marks else { return Html::default() };
     let mark = |index: Index, mark: log_marks::Mark, class: &'static str, d: &'static str| {
-        let x = left(window, index.0) + (window.column as i32 - GAP) / 2;
+        let x = column_x(window, index.0) + (window.column as i32 - GAP) / 2;
         window.shows(index).then(|| {
             html! {
-                <g transform={format!("translate({x} {})", height - MARKS)}>
+                <g transform={format!("translate({x} {})", height - MARK_OFFSET)}>
                     // A larger hit area for the tooltip.
                     <path class="hit" d="M-12-5H12V5H-12Z" />
                     <path {class} {d} />
@@ -162,8 +162,8 @@ fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
     };
     html! {
         <g class="marks">
-            { mark(known.matched, log_marks::MATCH, "match-mark", "M-3 0A3 3 0 1 1 3 0A3 3 0 1 1-3 0Z").unwrap_or_default() }
-            { mark(known.next, log_marks::NEXT, "next-mark", "M-3-3 3 0-3 3Z").unwrap_or_default() }
+            { mark(marks.matched, log_marks::MATCH, "match-mark", "M-3 0A3 3 0 1 1 3 0A3 3 0 1 1-3 0Z").unwrap_or_default() }
+            { mark(marks.next, log_marks::NEXT, "next-mark", "M-3-3 3 0-3 3Z").unwrap_or_default() }
         </g>
     }
 }

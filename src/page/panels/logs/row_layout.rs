@@ -2,14 +2,14 @@
 
 #[derive(Clone, Copy, PartialEq, Default)]
 pub struct RowLayout {
-    /// In pixels.
+    /// Row height in pixels.
     pub height: i32,
-    /// The panel's classes for this height.
+    /// The panel's CSS classes for this height.
     pub class: &'static str,
     pub has_legend: bool,
 }
 
-/// The heights of rows in pixels, as the style sheet has them.
+/// Row heights that the style sheet supports, in pixels, with their CSS classes.
 const HEIGHTS: [(i32, &str); 6] = [
     (22, "logs rows-22"),
     (26, "logs rows-26"),
@@ -25,24 +25,26 @@ const MARGINS: i32 = 34;
 const LEGEND_HEIGHT: i32 = 20;
 
 impl RowLayout {
-    /// Nine servers fit into a small frame. In a `roomy` window, term and command have a line each. In a dock that the
-    /// user has resized to `room` pixels, rows are as high as fit.
-    pub fn new(servers: usize, room: Option<u16>, roomy: bool) -> RowLayout {
-        let least = match servers {
+    /// Chooses the row height. The minimum lets nine servers fit into a small frame. With `tall_rows` and up
+    /// to five servers, term and command each get a line. In a dock that the user has resized to
+    /// `dock_height` pixels, rows are as tall as fits.
+    pub fn new(servers: usize, dock_height: Option<u16>, tall_rows: bool) -> RowLayout {
+        let min_height = match servers {
             0..=5 => 30,
             6..=7 => 26,
             _ => 22,
         };
         let count = servers.max(1) as i32;
-        let high = match room {
-            Some(room) => (i32::from(room) - MARGINS) / count,
-            None if roomy && servers <= 5 => 38,
-            None => least,
+        let preferred = match dock_height {
+            Some(dock_height) => (i32::from(dock_height) - MARGINS) / count,
+            None if tall_rows && servers <= 5 => 38,
+            None => min_height,
         };
-        let fits = HEIGHTS.into_iter().rev().find(|(height, _)| *height <= high.max(least));
-        let (height, class) = fits.unwrap_or(HEIGHTS[0]);
-        let has_legend =
-            room.map_or(roomy, |room| i32::from(room) >= MARGINS + LEGEND_HEIGHT + height * count);
+        let best_fit = HEIGHTS.into_iter().rev().find(|(height, _)| *height <= preferred.max(min_height));
+        let (height, class) = best_fit.unwrap_or(HEIGHTS[0]);
+        let has_legend = dock_height.map_or(tall_rows, |dock_height| {
+            i32::from(dock_height) >= MARGINS + LEGEND_HEIGHT + height * count
+        });
         RowLayout { height, class, has_legend }
     }
 }

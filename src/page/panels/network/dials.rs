@@ -1,4 +1,5 @@
-//! The sliders for latency, loss, timeouts and disks, with warnings if they cannot keep a leader.
+//! The sliders for latency, loss, timeouts and disks, with warnings about settings under which the cluster
+//! cannot keep a leader.
 
 use super::NetworkView;
 use crate::page::dom::key_press::KeyPress;
@@ -19,7 +20,7 @@ pub struct DialsPart {
     pub model: Rc<NetworkView>,
     /// The slider that is being dragged, and its value.
     pub preview: Option<(Knob, u64)>,
-    /// Why the text last typed into a field was rejected.
+    /// Error message for the text last typed into a field, if it was rejected.
     pub input_error: Option<(Knob, AttrValue)>,
     pub on: Callback<Msg>,
 }
@@ -32,8 +33,11 @@ impl Part for DialsPart {
             ..Button::new(text::RESET_SETTINGS, NetworkMsg::ResetDials.into())
         };
         let knob = |knob: Knob| {
-            let error =
-                self.input_error.as_ref().filter(|(other, _)| *other == knob).map(|(_, why)| why.clone());
+            let error = self
+                .input_error
+                .as_ref()
+                .filter(|(other, _)| *other == knob)
+                .map(|(_, message)| message.clone());
             part(KnobPart { knob, value: knob.value(&dials), error, on: self.on.clone() })
         };
         html! {
@@ -47,7 +51,7 @@ impl Part for DialsPart {
 }
 
 impl DialsPart {
-    /// The current dials, with the value of the slider that is being dragged.
+    /// Returns the current dials, with the value of the slider that is being dragged.
     fn dials(&self) -> Dials {
         let mut dials = self.model.dials.clone();
         match self.preview.map(|(knob, value)| knob.turned(&self.model.dials, value)) {
@@ -55,13 +59,14 @@ impl DialsPart {
             Some(DialValue::Disk(span)) => dials.disk = span,
             Some(DialValue::ElectionTimeout(span)) => dials.election_timeout = span,
             Some(DialValue::Heartbeat(length)) => dials.heartbeat = length,
-            Some(DialValue::Loss(share)) => dials.loss_ppm = share,
-            Some(DialValue::Duplication(share)) => dials.duplicate_ppm = share,
+            Some(DialValue::Loss(ppm)) => dials.loss_ppm = ppm,
+            Some(DialValue::Duplication(ppm)) => dials.duplicate_ppm = ppm,
             None => {}
         }
         dials
     }
 
+    /// Renders the timing warnings for `dials`, or a confirmation if there are none.
     fn hints(&self, dials: &Dials) -> Html {
         let servers = self.model.members.len();
         let hints = timing::hints(dials, servers);
@@ -70,8 +75,8 @@ impl DialsPart {
                 return Html::default();
             }
             let (heartbeats, election) = (timing::between_heartbeats(dials), timing::time_to_elect(dials));
-            let words = text::settings_are_good(heartbeats, election, dials.election_timeout.min);
-            return html! { <p class="good">{ words }</p> };
+            let message = text::settings_are_good(heartbeats, election, dials.election_timeout.min);
+            return html! { <p class="good">{ message }</p> };
         }
         let line = |hint: &TimingWarning| {
             html! { <p class={if hint.is_fatal() { "bad" } else { "doubtful" }}>{ warning(*hint, dials) }</p> }
@@ -80,7 +85,8 @@ impl DialsPart {
     }
 }
 
-/// A slider and its field. A part of its own, so that half-typed text survives changes of other dials.
+/// A slider and its text field. It is a separate part so that half-typed text survives changes to other
+/// dials.
 #[derive(PartialEq)]
 struct KnobPart {
     knob: Knob,
@@ -109,8 +115,8 @@ impl Part for KnobPart {
                     aria-valuenow={knob.number(value)} aria-label={text::knob_field(knob.name(), knob.unit().sign())}
                     onchange={self.on_commit()} onkeydown={self.on_arrow_key()} />
                 <span class="unit">{ knob.unit().sign() }</span>
-                if let Some(why) = &self.error {
-                    <p class="not-taken" role="alert">{ why }</p>
+                if let Some(message) = &self.error {
+                    <p class="not-taken" role="alert">{ message }</p>
                 }
             </div>
         }
@@ -118,7 +124,7 @@ impl Part for KnobPart {
 }
 
 impl KnobPart {
-    /// Commits the text on blur or Enter. The field then shows the dial's value again.
+    /// Returns a handler that commits the text on blur or Enter. The field then shows the dial's value again.
     fn on_commit(&self) -> Callback<Event> {
         let (knob, current) = (self.knob, self.value);
         on_event(&self.on, move |event: Event| {
@@ -129,11 +135,11 @@ impl KnobPart {
         })
     }
 
-    /// The arrow keys step by one unit from the typed value.
+    /// Returns a handler with which the arrow keys step by one unit from the typed value.
     fn on_arrow_key(&self) -> Callback<KeyboardEvent> {
         let knob = self.knob;
         on_event(&self.on, move |event: KeyboardEvent| {
-            let up = match KeyPress::plain(&event)?.key.as_str() {
+            let up = match KeyPress::without_control(&event)?.key.as_str() {
                 "ArrowUp" => true,
                 "ArrowDown" => false,
                 _ => return None,

@@ -1,4 +1,4 @@
-//! The panel's section on partitions: the current groups, and buttons to plan and make others.
+//! The network panel's section on partitions: the current groups, and buttons to plan and apply a partition.
 
 use super::NetworkView;
 use crate::page::message::Msg;
@@ -23,7 +23,8 @@ pub struct GroupsPart {
 impl Part for GroupsPart {
     fn view(&self) -> Html {
         let GroupsPart { model, plan, on } = self;
-        let button = |word, enabled, class, msg| Button { enabled, class, ..Button::new(word, msg) }.view(on);
+        let button =
+            |label, enabled, class, msg| Button { enabled, class, ..Button::new(label, msg) }.view(on);
         html! {
             <section class="panel network-groups">
                 <h2>{ text::GROUPS }</h2>

@@ -1,4 +1,4 @@
-//! The links on the stage: whole, slow or cut in each direction, and the boundaries between groups.
+//! The links on the stage: healthy, slow or cut in each direction, and the boundaries between groups.
 
 use crate::page::dom::key_press::KeyPress;
 use crate::page::message::{Msg, Selection};
@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, SvgElement};
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, TargetCast as _, html};
 
-/// All links. They lie behind the servers and the messages.
+/// The layer of all links, drawn behind the servers and the messages.
 #[derive(PartialEq)]
 pub struct Links {
     pub ring: Rc<Ring>,
@@ -26,11 +26,11 @@ pub struct Links {
     pub on: Callback<Msg>,
 }
 
-/// An arrow and a bar: one direction is cut.
+/// SVG path of an arrow and a bar: one direction is cut.
 const CUT_MARK: &str = "M-13-4.5L-6 0L-13 4.5M-1-8V8";
-/// Two arrows: one direction is slow.
+/// SVG path of two arrows: one direction is slow.
 const SLOW_MARK: &str = "M-7-4.5L-1 0L-7 4.5M1-4.5L7 0L1 4.5";
-/// Both directions are cut.
+/// SVG path of a cross: both directions are cut.
 const CROSS_MARK: &str = "M-6-6L6 6M-6 6L6-6";
 
 impl Part for Links {
@@ -46,7 +46,7 @@ impl Part for Links {
     }
 }
 
-/// The line that separates the groups, if a single one does.
+/// Returns the line that separates the groups, or `None` unless a single line does.
 fn boundary(ring: &Ring, groups: &Groups) -> Option<(Point, Point)> {
     match boundaries(ring, groups)[..] {
         [line] => Some(line),
@@ -59,7 +59,7 @@ pub fn boundary_line(ring: &Ring, groups: &Groups, class: &'static str) -> Html 
     boundary(ring, groups).map(line).unwrap_or_default()
 }
 
-/// Gives each group a tinted background, unless a single line separates the groups.
+/// Renders a tinted background for each group, unless a single line separates the groups.
 pub fn tints(ring: &Ring, groups: &Groups) -> Html {
     if groups.is_whole() || boundary(ring, groups).is_some() {
         return Html::default();
@@ -74,7 +74,7 @@ pub fn tints(ring: &Ring, groups: &Groups) -> Html {
             .flat_map(|(count, one)| before(count).map(move |other| (*one, *other)));
         let radius = (ring.radius + TINT_MARGIN).to_string();
         html! {
-            <g class={format!("group-tint tint-{}", number % TINTS)}>
+            <g class={format!("group-tint tint-{}", number % TINT_COUNT)}>
                 { for pairs.map(|(one, other)| html! { <path d={line_path(one, other)} /> }) }
                 { for centers.iter().map(|at| html! { <circle cx={at.x.to_string()} cy={at.y.to_string()} r={radius.clone()} /> }) }
             </g>
@@ -83,10 +83,10 @@ pub fn tints(ring: &Ring, groups: &Groups) -> Html {
     groups.iter().enumerate().map(tint).collect()
 }
 
-/// How far a group's tint extends beyond a server's disc, in CSS pixels.
+/// Distance by which a group's tint extends beyond a server's disc, in CSS pixels.
 const TINT_MARGIN: f64 = 12.0;
-/// How many tint colours the style sheet has.
-const TINTS: usize = 4;
+/// Number of tint colours in the style sheet.
+const TINT_COUNT: usize = 4;
 
 impl Links {
     fn link(&self, index: usize, link: &LinkView) -> Html {
@@ -126,16 +126,17 @@ impl Links {
         }
     }
 
+    /// Returns whether the cut is already shown by a group boundary or by the badge of an isolated server.
     fn cut_is_obvious(&self, link: &LinkView) -> bool {
         self.cut_off.contains(link.one)
             || self.cut_off.contains(link.other)
             || self.groups.index_of(link.one) != self.groups.index_of(link.other)
     }
 
-    /// One direction, on the lane of its messages.
+    /// Renders one direction of a link, along the path that its messages take.
     fn lane(&self, from: ServerId, to: ServerId, state: LinkState) -> Html {
-        let on_the_way = |share| self.ring.on_the_way(from.position(), to.position(), share);
-        let (Some(start), Some(half), Some(end)) = (on_the_way(0.0), on_the_way(0.5), on_the_way(1.0)) else {
+        let point_at = |fraction| self.ring.on_the_way(from.position(), to.position(), fraction);
+        let (Some(start), Some(half), Some(end)) = (point_at(0.0), point_at(0.5), point_at(1.0)) else {
             return Html::default();
         };
         let angle = self.ring.direction(from.position(), to.position()).unwrap_or(0.0).to_degrees();
@@ -160,7 +161,8 @@ impl Links {
     }
 }
 
-/// Arrow keys move the focus between links; `select` gets all other keys.
+/// Returns a key handler that moves the focus between links on arrow keys, Home and End, and passes all other
+/// keys to `select`.
 fn on_key(select: Callback<KeyboardEvent>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| match focus_target(&event) {
         Some(link) => {
@@ -171,18 +173,18 @@ fn on_key(select: Callback<KeyboardEvent>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The link that a key moves the focus to.
+/// Returns the link to which a key press moves the focus.
 fn focus_target(event: &KeyboardEvent) -> Option<SvgElement> {
-    let here = event.target_dyn_into::<Element>()?.closest(".connection").ok()??;
-    let all = here.parent_element()?;
-    let there = match KeyPress::plain(event)?.key.as_str() {
-        "ArrowRight" | "ArrowDown" => here.next_element_sibling(),
-        "ArrowLeft" | "ArrowUp" => here.previous_element_sibling(),
-        "Home" => all.query_selector(":scope > g:first-of-type").ok()?,
-        "End" => all.query_selector(":scope > g:last-of-type").ok()?,
+    let current = event.target_dyn_into::<Element>()?.closest(".connection").ok()??;
+    let container = current.parent_element()?;
+    let next = match KeyPress::without_control(event)?.key.as_str() {
+        "ArrowRight" | "ArrowDown" => current.next_element_sibling(),
+        "ArrowLeft" | "ArrowUp" => current.previous_element_sibling(),
+        "Home" => container.query_selector(":scope > g:first-of-type").ok()?,
+        "End" => container.query_selector(":scope > g:last-of-type").ok()?,
         _ => None,
     };
-    there?.query_selector(".link-hit").ok()??.dyn_into().ok()
+    next?.query_selector(".link-hit").ok()??.dyn_into().ok()
 }
 
 fn mark(class: &'static str, d: &'static str, at: Point, angle: f64) -> Html {

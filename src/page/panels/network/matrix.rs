@@ -50,7 +50,7 @@ impl Matrix {
         };
         let state = if from < to { link.there } else { link.back };
         let name = state.description(from, to);
-        let sign = match state {
+        let symbol = match state {
             LinkState::Whole => "→",
             LinkState::Slow(_) => "≫",
             LinkState::Cut => "✕",
@@ -58,7 +58,7 @@ impl Matrix {
         };
         html! {
             <button type="button" class={state.class()} aria-label={name.clone()} title={name}
-                onclick={on_click(&self.on, NetworkMsg::CycleLink(from, to).into())}>{ sign }</button>
+                onclick={on_click(&self.on, NetworkMsg::CycleLink(from, to).into())}>{ symbol }</button>
         }
     }
 }

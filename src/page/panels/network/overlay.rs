@@ -18,7 +18,7 @@ pub struct PartitionOverlay {
     pub ring: Rc<Ring>,
     pub model: Rc<NetworkView>,
     pub stroke: Option<Stroke>,
-    /// A preview of the groups that the stroke or the plan would make.
+    /// Preview of the groups that the stroke or the plan would create.
     pub planned: Option<Groups>,
     pub draw_mode: bool,
     pub on: Callback<Msg>,
@@ -47,7 +47,7 @@ impl Part for PartitionOverlay {
                 }
                 <div class="stage-tools">
                     <button type="button" aria-pressed={draw_mode.to_string()} title={text::PARTITION_ABOUT}
-                        onclick={on_click(on, NetworkMsg::Mode(!draw_mode).into())}>{ text::PARTITION }</button>
+                        onclick={on_click(on, NetworkMsg::PartitionMode(!draw_mode).into())}>{ text::PARTITION }</button>
                     if model.has_faulty_link() {
                         <button type="button" title={text::HEAL_ALL}
                             onclick={on_click(on, Msg::Act(Action::HealAll))}>{ text::HEAL_SHORT }</button>
@@ -64,7 +64,8 @@ impl Part for PartitionOverlay {
 }
 
 impl PartitionOverlay {
-    /// How to draw, or the previewed groups. The long form shows where there is room.
+    /// Renders the drawing instructions or the previewed groups. The long form is shown only if there is
+    /// enough space.
     fn hint(&self) -> Html {
         let (short, long) = match &self.planned {
             Some(planned) => (
@@ -76,10 +77,10 @@ impl PartitionOverlay {
         html! { <><b>{ short }</b><span>{ long }</span></> }
     }
 
-    /// The group letter beside each server, except those that are cut off from all others.
+    /// Renders the group letter beside each server, except those that are cut off from all others.
     fn letters(&self) -> Html {
         let drawn = self.model.groups.drawn(self.model.cut_off);
-        let (groups, alone) = match &self.planned {
+        let (groups, isolated) = match &self.planned {
             Some(planned) => (planned, ServerSet::EMPTY),
             None => (&drawn, self.model.cut_off),
         };
@@ -98,10 +99,10 @@ impl PartitionOverlay {
             }
         };
         let servers = (1..).filter_map(ServerId::new).zip(&self.ring.servers);
-        servers.filter(|(server, _)| !alone.contains(*server)).map(letter).collect()
+        servers.filter(|(server, _)| !isolated.contains(*server)).map(letter).collect()
     }
 
-    /// The line so far, or the ghost of the dragged server.
+    /// Renders the line drawn so far, or the ghost of the dragged server.
     fn stroke(&self) -> Html {
         let Some(stroke) = &self.stroke else { return Html::default() };
         let points: Vec<String> = stroke.line.iter().map(|at| format!("{:.0},{:.0}", at.x, at.y)).collect();

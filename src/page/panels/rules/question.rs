@@ -1,4 +1,4 @@
-//! The form that asks many runs a question, and their answers.
+//! The form that evaluates a question over many runs, and the view of its results.
 
 use super::worker::Workers;
 use crate::page::dom::file::{Content, File};
@@ -22,13 +22,14 @@ pub struct QuestionForm {
     text: String,
     /// Autocompletions of the text.
     completions: Vec<String>,
-    /// The shortest and the longest election timeout, in milliseconds.
+    /// Minimum and maximum election timeout, in milliseconds.
     timeouts: (u64, u64),
     error: Option<QuestionError>,
-    /// The answers so far, while the workers run.
+    /// The partial results, while the workers run.
     running: Option<Survey>,
-    /// The last answer, and the one before, to be compared with it.
+    /// The latest result.
     last: Option<Rc<Survey>>,
+    /// The result before `last`, shown for comparison.
     previous: Option<Rc<Survey>>,
 }
 
@@ -56,6 +57,7 @@ thread_local! {
 }
 
 impl QuestionForm {
+    /// Returns the form as it was last saved, or the initial form.
     pub fn restore() -> QuestionForm {
         SAVED_FORM.with_borrow(Clone::clone)
     }
@@ -68,7 +70,7 @@ impl QuestionForm {
         let (before, line) = text.split_at(start);
         let completions = complete(line, line.len(), surroundings).into_iter();
         self.completions = completions
-            .map(|offer| format!("{before}{}{}", &line[..offer.place.start], offer.text))
+            .map(|completion| format!("{before}{}{}", &line[..completion.place.start], completion.text))
             .collect();
     }
 
@@ -78,8 +80,9 @@ impl QuestionForm {
         self.timeouts = (from, to.clamp(from, 10_000));
     }
 
-    /// Starts the workers on clusters with this setup.
-    pub fn ask(&mut self, mut setup: Setup, workers: &mut Workers, on: &Callback<Msg>) {
+    /// Parses the question and starts the workers on clusters with `setup`. Stores the error if the question
+    /// or the setup is invalid.
+    pub fn start(&mut self, mut setup: Setup, workers: &mut Workers, on: &Callback<Msg>) {
         setup.dials.election_timeout = Span::millis(self.timeouts.0, self.timeouts.1);
         (self.error, self.running) = (None, None);
         match Question::parse(&self.text, setup) {
@@ -96,14 +99,14 @@ impl QuestionForm {
         }
     }
 
-    /// Makes the answers so far the result.
+    /// Ends the survey and keeps the answers collected so far as its result.
     pub fn stop(&mut self) {
         if let Some(survey) = self.running.take().filter(|survey| !survey.samples.is_empty()) {
             self.previous = self.last.replace(Rc::new(survey));
         }
     }
 
-    /// Takes a worker's report; `true` once all runs have answered.
+    /// Adds the samples of a worker's report. Returns `true` once the survey is no longer running.
     pub fn update(&mut self, report: &SearchProgress) -> bool {
         if let (SearchProgress::Asked(samples) | SearchProgress::AskedAll(samples), Some(survey)) =
             (report, &mut self.running)
@@ -121,15 +124,15 @@ impl QuestionForm {
         self.previous.is_none()
     }
 
-    /// The script of the first run with this answer. Saves the form for that run's panel.
-    pub fn example(&self, answer: Answer) -> Option<Script> {
+    /// Returns the script of the first run with this answer, and saves the form for that run's panel.
+    pub fn example_script(&self, answer: Answer) -> Option<Script> {
         SAVED_FORM.set(self.clone());
         let survey = self.last.as_ref()?;
         let sample = survey.samples.iter().find(|sample| sample.answer == answer)?;
         Some(survey.question.script(sample.seed))
     }
 
-    pub fn file(&self, format: ExportFormat) -> Option<File> {
+    pub fn export_file(&self, format: ExportFormat) -> Option<File> {
         let Survey { text, question, samples } = &**self.last.as_ref()?;
         let (extension, content, mime_type) = match format {
             ExportFormat::Csv => ("csv", csv(samples), "text/csv"),
@@ -182,7 +185,7 @@ impl QuestionForm {
     }
 
     fn fields(&self, on: &Callback<Msg>) -> Html {
-        let typed = on_event(on, move |event: InputEvent| {
+        let on_input = on_event(on, move |event: InputEvent| {
             let field = event.target_dyn_into::<HtmlInputElement>()?;
             // The text is no longer one of the examples.
             if let Some(list) = field.previous_element_sibling()?.dyn_ref::<HtmlSelectElement>() {
@@ -190,13 +193,13 @@ impl QuestionForm {
             }
             Some(QuestionMsg::Typed(field.value()))
         });
-        let chosen = on_event(on, move |event: Event| {
+        let on_example = on_event(on, move |event: Event| {
             Some(QuestionMsg::Typed(event.target_dyn_into::<HtmlSelectElement>()?.value()))
         });
-        let pressed = on_enter(&on.reform(|()| QuestionMsg::Ask.into()));
+        let on_key = on_enter(&on.reform(|()| QuestionMsg::Ask.into()));
         html! {
             <>
-                <select aria-label={words::EXAMPLES} onchange={chosen}>
+                <select aria-label={words::EXAMPLES} onchange={on_example}>
                     <option value="" selected={!Question::EXAMPLES.contains(&&*self.text)} disabled=true>{ words::EXAMPLES }</option>
                     { for words::EXAMPLES_ASK.iter().zip(Question::EXAMPLES).map(|(name, text)| html! {
                         <option value={text} selected={self.text == text}>{ *name }</option>
@@ -205,9 +208,9 @@ impl QuestionForm {
                 <input type="text" aria-label={words::QUESTION} value={self.text.clone()} list="rules-offers"
                     aria-invalid={self.error.is_some().to_string()} aria-describedby="rules-answer"
                     maxlength="1000" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
-                    oninput={typed} onkeydown={pressed} />
+                    oninput={on_input} onkeydown={on_key} />
                 <datalist id="rules-offers">
-                    { for self.completions.iter().map(|offer| html! { <option value={offer.clone()} /> }) }
+                    { for self.completions.iter().map(|completion| html! { <option value={completion.clone()} /> }) }
                 </datalist>
             </>
         }
@@ -216,15 +219,15 @@ impl QuestionForm {
     fn timeout_fields(&self, on: &Callback<Msg>) -> Html {
         let (from, to) = self.timeouts;
         let field = |name, value: u64, timeouts: fn(u64, (u64, u64)) -> QuestionMsg| {
-            let both = self.timeouts;
-            let changed = on_event(on, move |event: Event| {
+            let current = self.timeouts;
+            let on_change = on_event(on, move |event: Event| {
                 let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-                Some(timeouts(value, both))
+                Some(timeouts(value, current))
             });
             html! {
                 <label>
                     { name }
-                    <input type="number" min="1" max="10000" value={value.to_string()} onchange={changed} />
+                    <input type="number" min="1" max="10000" value={value.to_string()} onchange={on_change} />
                 </label>
             }
         };
@@ -237,7 +240,7 @@ impl QuestionForm {
         }
     }
 
-    /// The error, the progress, or the result.
+    /// Renders the error, the progress, or the result.
     fn status(&self) -> Html {
         match (&self.error, &self.running, &self.last) {
             (Some(QuestionError::Script(error)), ..) => {

@@ -2,13 +2,13 @@
 
 use super::question::QuestionForm;
 use super::worker::Workers;
-use crate::page::browser::pause;
+use crate::page::browser::yield_now;
 use crate::page::message::Msg;
 use crate::page::message::panels::QuestionMsg;
 pub use crate::page::message::panels::RulesMsg;
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::cited::cited;
+use crate::page::widgets::citation::citation;
 use crate::page::widgets::download;
 use crate::page::widgets::part::{Part, on_click, part};
 use raftglass_script::script::{CompletionContext, Script};
@@ -28,7 +28,8 @@ pub struct RulesPanel {
     model: RulesView,
     search_workers: Workers,
     question_workers: Workers,
-    to_watch: Option<Script>,
+    /// Script that the user has asked to watch, until the toolbox takes it.
+    pending_script: Option<Script>,
 }
 
 /// The panel's view model.
@@ -45,18 +46,18 @@ struct RulesView {
 }
 
 impl RulesPanel {
-    /// Restores the last figure if the run fits it, and otherwise shows the rules of the run's servers.
-    /// The script that the user wants to watch instead of the open run, and the property that it violates.
+    /// Takes the script that the user wants to watch instead of the open run, and the property that it
+    /// violates.
     pub fn take_script(&mut self) -> Option<(Script, Option<Invariant>)> {
-        let script = self.to_watch.take()?;
-        let breach = match Breach::expected_by(&script) {
+        let script = self.pending_script.take()?;
+        let violated = match Breach::expected_by(&script) {
             Breach::Violated(invariant) => Some(invariant),
             Breach::NoLeader => None,
         };
-        Some((script, breach))
+        Some((script, violated))
     }
 
-    /// A setup with these script settings and the chosen lines.
+    /// Returns a setup with these script settings and the chosen lines of Figure 2.
     fn setup_with(&self, settings: &str) -> Option<Setup> {
         let text = format!("raftglass {settings} {}", self.model.figure.settings().join(" "));
         Script::parse(&text).ok().map(|script| script.setup())
@@ -84,12 +85,12 @@ impl RulesPanel {
         SAVED_FIGURE.set(Some(self.model.figure.clone()));
     }
 
-    /// Expands the next gap after this rule, if there is one.
+    /// Expands the next unfilled rule after the one at `index`, if there is one, and scrolls to it.
     fn go_to_gap(&mut self, index: usize) {
         self.model.expanded = self.model.figure.gap_after(index);
         if self.model.expanded.is_some() {
             spawn_local(async {
-                pause().await;
+                yield_now().await;
                 scroll_to(".rules-list .open ul", true);
             });
         }
@@ -107,7 +108,7 @@ impl RulesPanel {
             QuestionMsg::Timeouts(from, to) => question.set_timeouts(*from, *to),
             QuestionMsg::Ask => {
                 let Some(setup) = self.setup_with(&format!("servers={}", self.model.servers)) else { return };
-                self.model.question.ask(setup, &mut self.question_workers, on);
+                self.model.question.start(setup, &mut self.question_workers, on);
             }
             QuestionMsg::Stop => question.stop(),
             QuestionMsg::Report(generation, report) => {
@@ -119,9 +120,9 @@ impl RulesPanel {
                     }
                 }
             }
-            QuestionMsg::Watch(answer) => self.to_watch = question.example(*answer),
+            QuestionMsg::Watch(answer) => self.pending_script = question.example_script(*answer),
             QuestionMsg::Save(format) => {
-                if let Some(file) = question.file(*format) {
+                if let Some(file) = question.export_file(*format) {
                     download::save(file, on);
                 }
             }
@@ -163,7 +164,8 @@ impl RulesPanel {
             RulesMsg::Report(..) => {}
             RulesMsg::Watch => {
                 let found = self.model.progress.as_ref().and_then(Progress::found);
-                self.to_watch = found.map(|script| words::introduced(script, &rules_off(&script.setup())));
+                self.pending_script =
+                    found.map(|script| words::introduced(script, &rules_off(&script.setup())));
             }
             RulesMsg::Question(msg) => self.react_to_question(context, msg),
         }
@@ -171,6 +173,7 @@ impl RulesPanel {
 }
 
 impl PanelState for RulesPanel {
+    /// Restores the last figure if it matches the run, and otherwise shows the rules of the run's servers.
     fn new(world: &World) -> RulesPanel {
         let setup = world.setup();
         let saved = SAVED_FIGURE.with_borrow(Clone::clone);
@@ -186,12 +189,12 @@ impl PanelState for RulesPanel {
             model,
             search_workers: Workers::default(),
             question_workers: Workers::default(),
-            to_watch: None,
+            pending_script: None,
         }
     }
 
     fn view(&self, on: &Callback<Msg>) -> Html {
-        part(View { model: self.model.clone(), on: on.clone() })
+        part(RulesPart { model: self.model.clone(), on: on.clone() })
     }
 }
 
@@ -203,14 +206,14 @@ thread_local! {
 /// Scrolls a result into view after it is rendered. The focus follows only if it is on a button of this panel.
 fn reveal(selector: &'static str, with_focus: bool) {
     spawn_local(async move {
-        pause().await;
+        yield_now().await;
         let focused = document().and_then(|document| document.active_element());
         let pressed = focused.is_some_and(|active| active.matches(".rules button") == Ok(true));
         scroll_to(selector, with_focus && pressed);
     });
 }
 
-/// Scrolls to an element, and may focus its first button.
+/// Scrolls to the element that matches `selector` and, if `with_focus` is set, focuses its first button.
 fn scroll_to(selector: &str, with_focus: bool) {
     let Some(found) = document().and_then(|document| document.query_selector(selector).ok()?) else { return };
     let nearest = ScrollIntoViewOptions::new();
@@ -229,12 +232,12 @@ fn document() -> Option<Document> {
 }
 
 #[derive(PartialEq)]
-struct View {
+struct RulesPart {
     model: RulesView,
     on: Callback<Msg>,
 }
 
-impl Part for View {
+impl Part for RulesPart {
     fn view(&self) -> Html {
         html! {
             <section class="panel rules" aria-label={words::TITLE}>
@@ -245,7 +248,7 @@ impl Part for View {
                     if self.model.progress.as_ref().is_some_and(|progress| !progress.is_finished()) {
                         { Button::new(words::STOP, RulesMsg::Stop.into()).view(&self.on) }
                     } else {
-                        { Button::new(words::SEARCH, RulesMsg::Search.into()).main().view(&self.on) }
+                        { Button::new(words::SEARCH, RulesMsg::Search.into()).primary().view(&self.on) }
                     }
                     { Button::new(words::CLEAR, RulesMsg::Clear.into()).view(&self.on) }
                     { Button::new(words::FILL, RulesMsg::Fill.into()).view(&self.on) }
@@ -257,8 +260,8 @@ impl Part for View {
     }
 }
 
-impl View {
-    /// A rule with its chosen line, and its choices if it is expanded.
+impl RulesPart {
+    /// Renders a rule with its chosen line, and its choices if it is expanded.
     fn rule(&self, index: usize, rule: &Rule) -> Html {
         let line = self.model.figure.line(index);
         let is_open = self.model.expanded == Some(index);
@@ -272,7 +275,7 @@ impl View {
                 </li>
             }
         };
-        // The right line is not always the first one.
+        // Rotate the choices so that the correct line is not always first.
         let choices = rule.wrong.len() + 1;
         let choices = (0..choices).map(|choice| (choice + index) % choices);
         html! {
@@ -281,7 +284,7 @@ impl View {
                     <b>{ rule.topic }</b>
                     <span>{ line.map_or(words::GAP, |line| rule.line(line)) }</span>
                 </button>
-                { cited(rule.section()) }
+                { citation(rule.section()) }
                 if let Some(certain) = self.model.figure.breaks(index) {
                     <p class="rules-cause">{ if certain { words::CAUSE } else { words::POSSIBLE_CAUSE } }</p>
                 }
@@ -292,7 +295,7 @@ impl View {
         }
     }
 
-    /// The search's progress or result.
+    /// Renders the search's progress or result.
     fn progress(&self) -> Html {
         if self.model.warns_of_gaps {
             return html! { <p>{ words::gaps_left(self.model.figure.gaps()) }</p> };

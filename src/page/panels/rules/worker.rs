@@ -1,11 +1,11 @@
 //! Runs a search in web workers, one for each processor, or in time slices on the main thread if workers fail.
 //!
-//! A worker runs the page's own program, which finds no page there and calls [`serve`]. `www/search.js` loads it. The
-//! worker's name says what to load and what to search.
+//! A worker runs the page's own wasm program, which calls [`serve`] when it finds no document.
+//! `www/search.js` loads the program. The worker's name encodes the files to load and the search request.
 
-use crate::page::browser::pause;
 use crate::page::browser::worker::{self, Worker};
-use crate::page::dom::clock::clock;
+use crate::page::browser::yield_now;
+use crate::page::dom::clock::now_ms;
 use raftglass_script::search::{Goal, SearchProgress, SearchRequest};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -13,8 +13,8 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::window;
 
-/// A time slice on the main thread, in milliseconds.
-const SLICE: f64 = 10.0;
+/// Length of a time slice on the main thread, in milliseconds.
+const TIME_SLICE_MS: f64 = 10.0;
 
 type Listener = Rc<dyn Fn(SearchProgress)>;
 
@@ -22,12 +22,13 @@ type Listener = Rc<dyn Fn(SearchProgress)>;
 #[derive(Default)]
 pub struct Workers {
     jobs: Vec<Job>,
-    /// Counts searches, so that late reports of an earlier one are ignored.
+    /// Number of the current search, used to ignore late reports from earlier ones.
     generation: u32,
 }
 
 impl Workers {
-    /// Replaces the running search. `listener` gets the generation, the worker's index and its report.
+    /// Starts a search, replacing the running one. `listener` receives the generation, the worker's index and
+    /// its report.
     pub fn start(&mut self, goal: &Goal, runs: u64, listener: impl Fn(u32, usize, SearchProgress) + 'static) {
         self.stop();
         let processors = window().map_or(1.0, |window| window.navigator().hardware_concurrency());
@@ -58,58 +59,59 @@ impl Workers {
 /// One worker's share of a search. Dropping it cancels the work.
 struct Job {
     _worker: Option<Worker>,
-    /// Whether the fallback on the main thread runs.
-    in_page: Rc<Cell<bool>>,
+    /// Whether the fallback on the main thread is running.
+    fallback_running: Rc<Cell<bool>>,
 }
 
 impl Job {
-    fn start(order: SearchRequest, listener: &Listener) -> Job {
-        let in_page = Rc::new(Cell::new(false));
-        let (on_report, fallback) = (listener.clone(), (order.clone(), listener.clone(), in_page.clone()));
+    fn start(request: SearchRequest, listener: &Listener) -> Job {
+        let fallback_running = Rc::new(Cell::new(false));
+        let (on_report, fallback) =
+            (listener.clone(), (request.clone(), listener.clone(), fallback_running.clone()));
         let on_message = move |message: JsValue| {
             if let Some(report) = message.as_string().and_then(|text| SearchProgress::parse(&text)) {
                 on_report(report);
             }
         };
-        let on_error = move || search_in_page(fallback.0, fallback.1, fallback.2);
-        let worker = Worker::start("search.js", &order.to_string(), on_message, on_error);
+        let on_error = move || search_on_main_thread(fallback.0, fallback.1, fallback.2);
+        let worker = Worker::start("search.js", &request.to_string(), on_message, on_error);
         if worker.is_none() {
-            search_in_page(order, listener.clone(), in_page.clone());
+            search_on_main_thread(request, listener.clone(), fallback_running.clone());
         }
-        Job { _worker: worker, in_page }
+        Job { _worker: worker, fallback_running }
     }
 }
 
 impl Drop for Job {
     fn drop(&mut self) {
-        self.in_page.set(false);
+        self.fallback_running.set(false);
     }
 }
 
-/// Searches in time slices on the main thread, until `in_page` is set to false.
-fn search_in_page(order: SearchRequest, listener: Listener, in_page: Rc<Cell<bool>>) {
-    in_page.set(true);
-    let Ok(mut work) = order.begin() else { return };
+/// Searches in time slices on the main thread, until the search ends or `fallback_running` is cleared.
+fn search_on_main_thread(request: SearchRequest, listener: Listener, fallback_running: Rc<Cell<bool>>) {
+    fallback_running.set(true);
+    let Ok(mut task) = request.begin() else { return };
     spawn_local(async move {
-        while in_page.get() {
-            let end = clock() + SLICE;
-            while clock() < end {
-                let Some(report) = work.advance() else { continue };
+        while fallback_running.get() {
+            let deadline = now_ms() + TIME_SLICE_MS;
+            while now_ms() < deadline {
+                let Some(report) = task.advance() else { continue };
                 let finished = report.is_final();
                 listener(report);
                 if finished {
                     return;
                 }
             }
-            pause().await;
+            yield_now().await;
         }
     });
 }
 
-/// The entry point in a worker: searches, and posts reports to the page.
+/// Runs the search inside a web worker and posts reports to the page. This is the worker's entry point.
 pub fn serve() {
-    let order = worker::order().and_then(|order| SearchRequest::parse(&order));
-    if let Some(work) = order.and_then(|order: SearchRequest| order.begin().ok()) {
-        work.finish(|report| worker::tell_page(&report.to_string().into()));
+    let request = worker::job().and_then(|request| SearchRequest::parse(&request));
+    if let Some(task) = request.and_then(|request: SearchRequest| request.begin().ok()) {
+        task.finish(|report| worker::tell_page(&report.to_string().into()));
     }
 }

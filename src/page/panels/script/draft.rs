@@ -11,7 +11,7 @@ thread_local! {
     static PREVIOUS: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// The first call reads the storage.
+/// Returns the draft. The first call loads it from `sessionStorage`.
 pub fn text() -> String {
     TEXT.with_borrow(String::clone)
 }
@@ -33,7 +33,7 @@ pub fn replace(new: String) {
     set(new);
 }
 
-/// The text that an example or a record has replaced.
+/// Returns the text that an example or a record last replaced.
 pub fn previous() -> Option<String> {
     PREVIOUS.with_borrow(Option::clone)
 }

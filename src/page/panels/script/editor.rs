@@ -21,9 +21,9 @@ use yew::{
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The line for the cursor, from 1.
+    /// Line on which to place the cursor (1-based).
     pub line: Option<usize>,
-    /// Makes the editor render again when the language changes.
+    /// The page's language. A change re-renders the editor.
     pub language: Language,
     pub on: Callback<Msg>,
 }
@@ -94,7 +94,7 @@ impl Editor {
         self.field.cast()
     }
 
-    /// The first errors: as many as are shown.
+    /// Returns the parse errors, limited to the number that is shown.
     fn errors(&self) -> &[ScriptError] {
         let all = self.parsed.as_ref().err().map(Vec::as_slice).unwrap_or_default();
         all.get(..Script::MAX_REPORTED_ERRORS).unwrap_or(all)
@@ -136,15 +136,16 @@ impl Editor {
     }
 
     fn select_error(&self, number: usize) {
-        if let Some(mistake) = self.errors().iter().chain(&self.unitless).nth(number) {
-            let (from, to) = editing::selection(&self.text, mistake);
+        if let Some(error) = self.errors().iter().chain(&self.unitless).nth(number) {
+            let (from, to) = editing::selection(&self.text, error);
             self.select(from, to - from);
         }
     }
 
+    /// Selects `length` UTF-16 code units starting at `from`, and scrolls to them.
     fn select(&self, from: usize, length: usize) {
         let Some(field) = self.field() else { return };
-        // A text of more than four thousand million characters fits into no browser.
+        // No browser holds a text longer than `u32::MAX`.
         let units = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         // Blur and focus make the browser scroll to the cursor.
         field.blur().ok();
@@ -155,7 +156,7 @@ impl Editor {
     fn toolbar(&self, ctx: &Context<Editor>) -> Html {
         let link = ctx.link();
         let run = |mode: PlayMode| link.callback(move |_| EditorMsg::Run(mode));
-        let choose = link.batch_callback(|event: Event| {
+        let on_example = link.batch_callback(|event: Event| {
             let list: HtmlSelectElement = event.target_dyn_into()?;
             let chosen = list.value();
             list.set_value("");
@@ -167,7 +168,7 @@ impl Editor {
                     { words::WATCH }
                 </button>
                 <button type="button" title={words::RUN_EXPLAINED} onclick={run(PlayMode::ToTheEnd)}>{ words::RUN }</button>
-                <select aria-label={words::EXAMPLES} onchange={choose}>
+                <select aria-label={words::EXAMPLES} onchange={on_example}>
                     <option value="" selected=true>{ words::EXAMPLES }</option>
                     if draft::previous().is_some() {
                         <option value="before">{ words::TEXT_BEFORE }</option>
@@ -183,14 +184,14 @@ impl Editor {
     fn text_area(&self, ctx: &Context<Editor>) -> Html {
         let Size { lines, columns } = Size::of(&self.text);
         let marks = editing::error_marks(&self.text, self.errors());
-        // A hint can be scrolled to, too.
+        // Include the hints in the width, so that they can be scrolled into view.
         let columns = marks.iter().map(ErrorMark::columns).fold(columns, usize::max);
         let link = ctx.link();
-        let typed = link.batch_callback(|event: InputEvent| {
+        let on_input = link.batch_callback(|event: InputEvent| {
             event.target_dyn_into::<HtmlTextAreaElement>().map(|field| EditorMsg::Input(field.value()))
         });
-        let keys = link.batch_callback(|event: KeyboardEvent| {
-            let press = KeyPress::of(&event)?;
+        let on_key = link.batch_callback(|event: KeyboardEvent| {
+            let press = KeyPress::from_event(&event)?;
             (press.key == "Enter" && press.control && !press.repeat).then(|| {
                 event.prevent_default();
                 EditorMsg::Run(if press.shift { PlayMode::ToTheEnd } else { PlayMode::Watch })
@@ -206,19 +207,19 @@ impl Editor {
                         aria-label={words::SCRIPT_TEXT} aria-describedby="script-mistakes"
                         aria-invalid={invalid.to_string()} placeholder={words::LANGUAGE}
                         spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" wrap="off"
-                        oninput={typed} onkeydown={keys} />
+                        oninput={on_input} onkeydown={on_key} />
                 </div>
             </div>
         }
     }
 
-    /// The line numbers; bold for lines with errors.
+    /// Renders the line numbers, in bold for lines with errors.
     fn gutter(&self, lines: usize) -> Html {
         let mut parts: Vec<Html> = Vec::new();
         let mut plain = String::new();
         let mut errors = self.errors().iter().peekable();
         for number in 1..=lines {
-            if errors.next_if(|mistake| mistake.line == number).is_some() {
+            if errors.next_if(|error| error.line == number).is_some() {
                 parts.push(std::mem::take(&mut plain).into());
                 parts.push(html! { <b>{ number }</b> });
             } else {
@@ -234,23 +235,23 @@ impl Editor {
     fn error_list(&self, ctx: &Context<Editor>) -> Html {
         let errors = self.errors();
         let count = self.parsed.as_ref().err().map_or(0, Vec::len);
-        let location = |number: usize, mistake: &ScriptError| {
+        let location = |number: usize, error: &ScriptError| {
             html! {
                 <button type="button" class="quiet" onclick={ctx.link().callback(move |_| EditorMsg::SelectError(number))}>
-                    { words::mistake_at(mistake) }
+                    { words::mistake_at(error) }
                 </button>
             }
         };
-        let unit = |(number, length): (usize, &ScriptError)| {
-            html! { <li key={number}>{ location(errors.len() + number, length) }{ words::unitless(length) }</li> }
+        let warning_item = |(number, warning): (usize, &ScriptError)| {
+            html! { <li key={number}>{ location(errors.len() + number, warning) }{ words::unitless(warning) }</li> }
         };
-        let item = |(number, mistake): (usize, &ScriptError)| {
+        let item = |(number, error): (usize, &ScriptError)| {
             html! {
                 <li key={number}>
-                    { location(number, mistake) }
-                    { words::mistake(mistake) }
-                    if let Some(fits) = words::all_that_fits(mistake) {
-                        <details><summary>{ words::ALL_THAT_FITS }</summary>{ fits }</details>
+                    { location(number, error) }
+                    { words::mistake(error) }
+                    if let Some(expected) = words::all_that_fits(error) {
+                        <details><summary>{ words::ALL_THAT_FITS }</summary>{ expected }</details>
                     }
                 </li>
             }
@@ -262,14 +263,14 @@ impl Editor {
                     <ol aria-label={words::MISTAKES}>{ for errors.iter().enumerate().map(item) }</ol>
                 }
                 if !self.unitless.is_empty() {
-                    <ul aria-label={words::UNITS}>{ for self.unitless.iter().take(Script::MAX_REPORTED_ERRORS).enumerate().map(unit) }</ul>
+                    <ul aria-label={words::UNITS}>{ for self.unitless.iter().take(Script::MAX_REPORTED_ERRORS).enumerate().map(warning_item) }</ul>
                 }
             </div>
         }
     }
 }
 
-/// A line of the layer behind the textarea, where only the error's mark and hint are visible.
+/// Renders a line of the layer behind the textarea, in which only the error's mark and hint are visible.
 fn error_mark(mark: ErrorMark) -> Html {
     html! { <>{ mark.before }<mark>{ mark.wrong }</mark>{ mark.rest }<i>{ mark.hint }</i></> }
 }

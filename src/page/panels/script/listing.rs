@@ -1,6 +1,6 @@
 //! The listing of a record or a script, with virtual scrolling: only the lines in the viewport are rendered.
 
-use crate::page::dom::measure::{SizeObserver, room};
+use crate::page::dom::measure::{SizeObserver, spacer};
 use raftglass_script::script::{self, Line, Step};
 use raftglass_sim::{Actions, Setup};
 use raftglass_view::kit::rows::{Rows, VisibleRows};
@@ -21,12 +21,12 @@ pub enum Source {
 impl PartialEq for Source {
     fn eq(&self, other: &Source) -> bool {
         match (self, other) {
-            // Records are only ever appended to, or cut and appended to.
+            // Records are only appended to, or truncated and then appended to.
             (Source::Record(_, one), Source::Record(_, other)) => {
                 one.len() == other.len() && one.last() == other.last()
             }
-            (Source::Script(one, shown), Source::Script(other, also)) => {
-                Arc::ptr_eq(one, other) && shown == also
+            (Source::Script(one, shown), Source::Script(other, other_shown)) => {
+                Arc::ptr_eq(one, other) && shown == other_shown
             }
             _ => false,
         }
@@ -76,7 +76,7 @@ impl Row {
         };
         let text = match line {
             Line::Step { step, .. } => step.to_string(),
-            // Does not give away which answer is right.
+            // Hide which answer is correct.
             Line::Answer { text, .. } | Line::Guess { text, .. } => format!("· {text}"),
             line => line.to_string(),
         };
@@ -95,7 +95,8 @@ pub struct Props {
     pub failed: bool,
 }
 
-/// Scrolls along with a record's end or a script's current line, until the user scrolls elsewhere.
+/// The listing component. It follows the end of a record or the current line of a script until the user
+/// scrolls elsewhere.
 pub struct Listing {
     viewport: NodeRef,
     size_observer: Option<SizeObserver>,
@@ -135,10 +136,10 @@ impl Component for Listing {
             ListingMsg::Scrolled => {
                 let Some(viewport) = self.viewport.cast::<Element>() else { return false };
                 self.scroll_top = f64::from(viewport.scroll_top());
-                let left = f64::from(viewport.scroll_height())
+                let remaining = f64::from(viewport.scroll_height())
                     - self.scroll_top
                     - f64::from(viewport.client_height());
-                self.follows = ctx.props().current.is_none() && left < LINE;
+                self.follows = ctx.props().current.is_none() && remaining < LINE;
             }
         }
         self.visible_rows(ctx) != before
@@ -189,11 +190,11 @@ impl Component for Listing {
         html! {
             <div class="listing" ref={self.viewport.clone()} tabindex="0" role="region" aria-label={*label}
                 onscroll={ctx.link().callback(|_| ListingMsg::Scrolled)}>
-                { room(above) }
+                { spacer(above) }
                 <ol start={(first + 1).to_string()}>
                     { for (first..first + count).map(row) }
                 </ol>
-                { room(below) }
+                { spacer(below) }
             </div>
         }
     }
@@ -205,8 +206,9 @@ impl Listing {
     }
 }
 
-/// The rows that fit, and how many lines are skipped before them: browsers scroll only some 17 million pixels.
+/// Returns the row layout, and the number of leading lines that are skipped because browsers can scroll only
+/// about 17 million pixels.
 fn rows(source: &Source) -> (Rows, usize) {
-    let all = source.len().min(400_000);
-    (Rows::alike(all, LINE), source.len() - all)
+    let count = source.len().min(400_000);
+    (Rows::alike(count, LINE), source.len() - count)
 }

@@ -1,5 +1,6 @@
-//! Messages in flight. Their SVG elements are pooled outside yew, because at real speed hundreds come and go in a second.
-//! A message has no tooltip here: a click opens it in the inspector. In the diagram it has one (`panels/diagram/tooltips.rs`).
+//! Animates messages in flight. Their SVG elements are pooled outside yew, because at real speed hundreds
+//! come and go in a second. A message has no tooltip here: a click opens it in the inspector. In the diagram
+//! it has one (`panels/diagram/tooltip.rs`).
 
 use super::{MESSAGE_ID, Scene};
 use raftglass_sim::{InFlight, MessageId, Micros};
@@ -11,18 +12,18 @@ use std::mem::replace;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element};
 
-const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
+const SVG_NAMESPACE: Option<&str> = Some("http://www.w3.org/2000/svg");
 
-/// How many elements of one shape are kept for later.
-const SPARE: usize = 12;
+/// Maximum number of unused elements kept in each pool.
+const MAX_SPARE_ELEMENTS: usize = 12;
 
 pub struct Flights {
     layer: Element,
-    /// One for each of [`Glyph::ALL`].
+    /// One pool for each of [`Glyph::ALL`].
     pools: Vec<ElementPool>,
-    /// Sorted by id.
+    /// The messages currently drawn, sorted by id.
     sprites: Vec<Sprite>,
-    /// Tells the messages of this frame from those that are gone.
+    /// Frame counter. A sprite with an older value belongs to a message that is no longer in flight.
     frame: u64,
     buffer: String,
 }
@@ -33,15 +34,16 @@ struct ElementPool {
     spare: Vec<Element>,
 }
 
+/// The element of one message in flight, and the attribute values last written to it.
 struct Sprite {
     id: MessageId,
     element: Element,
     glyph: Glyph,
-    /// Where it is drawn, in tenths of pixels.
-    place: (i64, i64),
-    /// Of its wake, in degrees; `None` before it is drawn.
+    /// Position in tenths of a pixel.
+    position: (i64, i64),
+    /// Rotation of the wake (the trail behind the message), in degrees; `None` before it is drawn.
     angle: Option<i16>,
-    /// In tenths.
+    /// Opacity in tenths.
     opacity: u8,
     selected: bool,
     held: bool,
@@ -66,26 +68,26 @@ impl Flights {
     pub fn paint(&mut self, scene: &Scene, reduced_motion: bool) {
         self.frame += 1;
         for flight in scene.world.in_flight() {
-            let place = match self.sprites.binary_search_by_key(&flight.id, |sprite| sprite.id) {
-                Ok(place) => place,
-                Err(place) => {
+            let index = match self.sprites.binary_search_by_key(&flight.id, |sprite| sprite.id) {
+                Ok(index) => index,
+                Err(index) => {
                     let Some(sprite) = self.create_sprite(flight) else { continue };
-                    self.sprites.insert(place, sprite);
-                    place
+                    self.sprites.insert(index, sprite);
+                    index
                 }
             };
-            let sprite = &mut self.sprites[place];
+            let sprite = &mut self.sprites[index];
             sprite.frame = self.frame;
             sprite.draw(flight, scene, reduced_motion, &mut self.buffer);
         }
         let (frame, pools) = (self.frame, &mut self.pools);
         self.sprites.retain(|sprite| {
-            let stays = sprite.frame == frame;
-            if !stays {
+            let in_flight = sprite.frame == frame;
+            if !in_flight {
                 sprite.element.remove();
                 recycle(pools, sprite);
             }
-            stays
+            in_flight
         });
     }
 
@@ -112,7 +114,7 @@ impl Flights {
             id: flight.id,
             element,
             glyph,
-            place: (i64::MIN, 0),
+            position: (i64::MIN, 0),
             angle: None,
             opacity: 10,
             selected: false,
@@ -126,14 +128,14 @@ impl Sprite {
     fn draw(&mut self, flight: &InFlight, scene: &Scene, reduced_motion: bool, buffer: &mut String) {
         let now = scene.world.now();
         let exact = moving::share(flight, now);
-        let share = if reduced_motion { (exact * 3.0).floor().min(2.0) / 3.0 + 1.0 / 6.0 } else { exact };
+        let progress = if reduced_motion { (exact * 3.0).floor().min(2.0) / 3.0 + 1.0 / 6.0 } else { exact };
         let (from, to) = (flight.message.from.position(), flight.message.to.position());
-        let Some(point) = scene.ring.on_the_way(from, to, share) else { return };
-        // On a stage that is too small for its ring, what would be outside stays at its edge.
-        let place = ((point.x.max(0.0) * 10.0) as i64, (point.y.max(0.0) * 10.0) as i64);
-        if replace(&mut self.place, place) != place {
+        let Some(point) = scene.ring.on_the_way(from, to, progress) else { return };
+        // If the stage is too small for the ring, clamp the message to the stage's edge.
+        let position = ((point.x.max(0.0) * 10.0) as i64, (point.y.max(0.0) * 10.0) as i64);
+        if replace(&mut self.position, position) != position {
             buffer.clear();
-            let (x, y) = place;
+            let (x, y) = position;
             if write!(buffer, "translate({}.{} {}.{}){}", x / 10, x % 10, y / 10, y % 10, scene.scale).is_ok()
             {
                 self.element.set_attribute("transform", buffer).ok();
@@ -146,7 +148,8 @@ impl Sprite {
         toggle_class(element, "held", &mut self.held, flight.held.is_some());
     }
 
-    /// The wake shows where a message comes from, which tells requests from answers on one link.
+    /// Rotates the wake, which shows where a message comes from and so distinguishes requests from replies on
+    /// one link.
     fn rotate_wake(&mut self, direction: Option<f64>) {
         let angle = direction.map(|direction| direction.to_degrees().round() as i16);
         if replace(&mut self.angle, angle) != angle
@@ -165,37 +168,38 @@ impl Sprite {
     }
 }
 
-fn toggle_class(element: &Element, class: &str, has: &mut bool, wants: bool) {
-    if replace(has, wants) != wants {
-        element.class_list().toggle_with_force(class, wants).ok();
+/// Adds or removes a CSS class, touching the DOM only if `wanted` differs from the cached `current`.
+fn toggle_class(element: &Element, class: &str, current: &mut bool, wanted: bool) {
+    if replace(current, wanted) != wanted {
+        element.class_list().toggle_with_force(class, wanted).ok();
     }
 }
 
-/// Returns the element of a message that is gone to its pool.
+/// Puts the element of a message that is no longer in flight back into its pool, unless the pool is full.
 fn recycle(pools: &mut [ElementPool], sprite: &Sprite) {
     if let Some(pool) = pools.iter_mut().find(|pool| pool.glyph == sprite.glyph)
-        && pool.spare.len() < SPARE
+        && pool.spare.len() < MAX_SPARE_ELEMENTS
     {
         pool.spare.push(sprite.element.clone());
     }
 }
 
-/// The element that is cloned for each message with this glyph.
+/// Creates the element that is cloned for each message with this glyph.
 fn template(document: &Document, glyph: Glyph) -> Option<Element> {
-    let make = |name: &str, attributes: &[(&str, &str)]| {
-        let element = document.create_element_ns(SVG, name).ok()?;
+    let create = |name: &str, attributes: &[(&str, &str)]| {
+        let element = document.create_element_ns(SVG_NAMESPACE, name).ok()?;
         for (attribute, value) in attributes {
             element.set_attribute(attribute, value).ok()?;
         }
         Some(element)
     };
-    let item = make("g", &[("class", glyph.class()), ("role", "listitem")])?;
-    let button = make("g", &[("role", "button"), ("tabindex", "-1")])?;
-    let wake = make("path", &[("class", "wake"), ("d", glyph.wake())])?;
-    let count = make("text", &[("class", "count"), ("x", "13"), ("y", "-7"), ("aria-hidden", "true")])?;
-    let hit = make("circle", &[("class", "hit"), ("r", "17")])?;
-    let outline = make("path", &[("class", "outline"), ("d", glyph.outline())])?;
-    let symbol = make("path", &[("class", "mark"), ("d", glyph.mark())])?;
+    let item = create("g", &[("class", glyph.class()), ("role", "listitem")])?;
+    let button = create("g", &[("role", "button"), ("tabindex", "-1")])?;
+    let wake = create("path", &[("class", "wake"), ("d", glyph.wake())])?;
+    let count = create("text", &[("class", "count"), ("x", "13"), ("y", "-7"), ("aria-hidden", "true")])?;
+    let hit = create("circle", &[("class", "hit"), ("r", "17")])?;
+    let outline = create("path", &[("class", "outline"), ("d", glyph.outline())])?;
+    let symbol = create("path", &[("class", "mark"), ("d", glyph.mark())])?;
     for (parent, children) in [(&button, [&hit, &outline, &symbol]), (&item, [&wake, &count, &button])] {
         for child in children {
             parent.append_child(child).ok()?;

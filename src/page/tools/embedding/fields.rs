@@ -11,18 +11,18 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
 
-/// Renders fields that show `chosen` and emit a changed copy of it.
+/// Renders form fields that show `settings` and emit a changed copy of it.
 pub struct Fields<'a> {
-    pub chosen: &'a Rc<Embedding>,
+    pub settings: &'a Rc<Embedding>,
     pub on: &'a Callback<Msg>,
 }
 
-/// Stores the text of an input; `None` if it is invalid.
+/// Function that parses the text of an input into an `Embedding`. Returns `None` if the text is invalid.
 type ParseInto = fn(&mut Embedding, &str) -> Option<()>;
 
 impl Fields<'_> {
     pub fn view(&self) -> Html {
-        let Embedding { source, what, options, .. } = &**self.chosen;
+        let Embedding { source, what: content, options, .. } = &**self.settings;
         let mut contents =
             vec![(EmbeddedContent::Cluster, words::CLUSTER), (EmbeddedContent::Run, words::RUN)];
         if source.has_script() {
@@ -32,7 +32,7 @@ impl Fields<'_> {
         let themes =
             [(None, words::AUTO), (Some(Theme::Light), words::LIGHT), (Some(Theme::Dark), words::DARK)];
         let mut languages = vec![(None, words::AUTO.say())];
-        languages.extend(Language::ALL.map(|one| (Some(one), one.own_name())));
+        languages.extend(Language::ALL.map(|language| (Some(language), language.own_name())));
         let storages = [
             (Persist::None, words::FORGOTTEN),
             (Persist::Session, words::OF_THE_TAB),
@@ -41,17 +41,17 @@ impl Fields<'_> {
         let persist = options.persist.unwrap_or(Persist::None);
         html! {
             <>
-                { self.radio_group("embed-what", words::WHAT, &contents, *what, |it, what| it.what = what) }
-                { self.radio_group("embed-begins", words::BEGINS, &starts, options.paused, |it, paused| it.options.paused = paused) }
-                { self.radio_group("embed-theme", words::COLOURS, &themes, options.theme, |it, theme| it.options.theme = theme) }
-                { self.radio_group("embed-language", words::LANGUAGE, &languages, options.language, |it, one| it.options.language = one) }
+                { self.radio_group("embed-what", words::WHAT, &contents, *content, |embedding, content| embedding.what = content) }
+                { self.radio_group("embed-begins", words::BEGINS, &starts, options.paused, |embedding, paused| embedding.options.paused = paused) }
+                { self.radio_group("embed-theme", words::COLOURS, &themes, options.theme, |embedding, theme| embedding.options.theme = theme) }
+                { self.radio_group("embed-language", words::LANGUAGE, &languages, options.language, |embedding, language| embedding.options.language = language) }
                 { self.radio_group("embed-persist", words::DISKS, &storages, persist, set_persist) }
                 if persist != Persist::None {
-                    { self.id() }
+                    { self.id_field() }
                 }
                 { checkbox_group(words::PARTS, &Part::EVERY.map(|part| self.part(part))) }
                 { checkbox_group(text::PANELS, &Panel::EVERY.map(|panel| self.panel(panel))) }
-                { self.size() }
+                { self.size_fields() }
             </>
         }
     }
@@ -64,10 +64,10 @@ impl Fields<'_> {
         current: T,
         set: fn(&mut Embedding, T),
     ) -> Html {
-        let radios = options.iter().map(|&(value, word)| html! {
+        let radios = options.iter().map(|&(value, caption)| html! {
             <label>
-                <input type="radio" {name} checked={value == current} onchange={self.on_change(&|it| set(it, value))} />
-                <span>{ Into::<AttrValue>::into(word) }</span>
+                <input type="radio" {name} checked={value == current} onchange={self.on_change(&|embedding| set(embedding, value))} />
+                <span>{ Into::<AttrValue>::into(caption) }</span>
             </label>
         });
         row(label, html! { <div class="choice" role="radiogroup" aria-label={label}>{ for radios }</div> })
@@ -88,22 +88,23 @@ impl Fields<'_> {
             Part::Command => words::COMMAND,
             Part::Links => words::LINKS,
         };
-        let hide = self.chosen.options.hide;
-        self.checkbox(label, !hide.has(part), &|it| it.options.hide = hide.toggled(part))
+        let hide = self.settings.options.hide;
+        self.checkbox(label, !hide.has(part), &|embedding| embedding.options.hide = hide.toggled(part))
     }
 
     fn panel(&self, panel: Panel) -> Html {
-        let layout = self.chosen.options.panels.unwrap_or_default();
+        let layout = self.settings.options.panels.unwrap_or_default();
         let shown = layout.place(panel).is_some();
         let default_dock = Layout::default().place(panel).or(Some(Dock::Side));
         let toggled = layout.moving(panel, if shown { None } else { default_dock });
         let panels = Some(toggled).filter(|layout| *layout != Layout::default());
-        self.checkbox(panel.title(), shown, &|it| it.options.panels = panels)
+        self.checkbox(panel.title(), shown, &|embedding| embedding.options.panels = panels)
     }
 
-    fn id(&self) -> Html {
-        let value = self.chosen.options.id.as_ref().map(ToString::to_string).unwrap_or_default();
-        let onchange = self.on_text_change(|it, text| RunId::new(text).map(|id| it.options.id = Some(id)));
+    fn id_field(&self) -> Html {
+        let value = self.settings.options.id.as_ref().map(ToString::to_string).unwrap_or_default();
+        let onchange =
+            self.on_text_change(|embedding, text| RunId::new(text).map(|id| embedding.options.id = Some(id)));
         let input = html! {
             <input type="text" class="embed-id" pattern="[a-z0-9\\-]{1,40}" required=true maxlength="40" {value}
                 title={text::FITS_ID} aria-label={words::ID} {onchange} />
@@ -111,7 +112,7 @@ impl Fields<'_> {
         row(words::ID, input)
     }
 
-    fn size(&self) -> Html {
+    fn size_fields(&self) -> Html {
         let (min, max) = Embedding::SIDE;
         let input = |name: Label, pixels: Option<u32>, required: bool, parse: ParseInto| {
             let value = pixels.map(|pixels| pixels.to_string()).unwrap_or_default();
@@ -120,12 +121,12 @@ impl Fields<'_> {
                     placeholder="100%" title={name} aria-label={name} onchange={self.on_text_change(parse)} />
             }
         };
-        let width = input(words::WIDTH, self.chosen.width, false, |it, text| {
-            it.width = if text.is_empty() { None } else { Some(parse_pixels(text)?) };
+        let width = input(words::WIDTH, self.settings.width, false, |embedding, text| {
+            embedding.width = if text.is_empty() { None } else { Some(parse_pixels(text)?) };
             Some(())
         });
-        let height = input(words::HEIGHT, Some(self.chosen.height), true, |it, text| {
-            parse_pixels(text).map(|pixels| it.height = pixels)
+        let height = input(words::HEIGHT, Some(self.settings.height), true, |embedding, text| {
+            parse_pixels(text).map(|pixels| embedding.height = pixels)
         });
         row(
             words::SIZE,
@@ -134,18 +135,19 @@ impl Fields<'_> {
     }
 
     fn on_change(&self, change: &dyn Fn(&mut Embedding)) -> Callback<Event> {
-        let mut changed = self.chosen.clone();
+        let mut changed = self.settings.clone();
         change(Rc::make_mut(&mut changed));
         self.on.reform(move |_| EmbedMsg(changed.clone()).into())
     }
 
-    /// The browser reports an invalid text, which changes nothing.
+    /// Returns a handler that applies the input's text with `parse`. Invalid text changes nothing and is
+    /// reported by the browser.
     fn on_text_change(&self, parse: ParseInto) -> Callback<Event> {
-        let chosen = self.chosen.clone();
+        let settings = self.settings.clone();
         on_event(self.on, move |event: Event| {
             let input =
                 event.target_dyn_into::<HtmlInputElement>().filter(HtmlInputElement::report_validity)?;
-            let mut changed = chosen.clone();
+            let mut changed = settings.clone();
             parse(Rc::make_mut(&mut changed), &input.value())?;
             Some(EmbedMsg(changed))
         })
@@ -163,7 +165,7 @@ fn checkbox_group(label: Label, checkboxes: &[Html]) -> Html {
     )
 }
 
-/// Disks that persist need an id to be stored under.
+/// Sets the persistence mode. Persistent disks need an id to be stored under, so a default is supplied.
 fn set_persist(Embedding { options, .. }: &mut Embedding, persist: Persist) {
     options.persist = Some(persist);
     options.id = options.id.take().or_else(|| RunId::new("my-cluster")).filter(|_| persist != Persist::None);

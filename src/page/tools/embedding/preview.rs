@@ -10,10 +10,10 @@ const DEFAULT_WIDTH: u32 = 800;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub address: AttrValue,
-    /// In CSS pixels; `None` for the full width.
+    /// Width in CSS pixels; `None` for the full width.
     pub width: Option<u32>,
     pub height: u32,
-    /// Another language renders it again.
+    /// The page's language. A change re-renders the preview.
     pub language: Language,
 }
 
@@ -24,7 +24,7 @@ pub struct Preview {
 }
 
 impl Component for Preview {
-    /// The iframe has loaded: whether the browser has blocked it.
+    /// Sent when the iframe has loaded: whether the browser blocked it.
     type Message = bool;
     type Properties = Props;
 
@@ -33,7 +33,7 @@ impl Component for Preview {
     }
 
     fn update(&mut self, ctx: &Context<Preview>, blocked: bool) -> bool {
-        // The dialog may have been opened after it was drawn, and has a width only now.
+        // The dialog may have been opened after it was rendered, so its width may be known only now.
         self.fit(ctx.props());
         std::mem::replace(&mut self.blocked, blocked) != blocked
     }
@@ -44,7 +44,8 @@ impl Component for Preview {
         let onload = ctx.link().callback(move |_| is_blocked(&frame));
         html! {
             <section class="embedding-preview" aria-label={words::PREVIEW} ref={self.container.clone()}>
-                // Another address is another frame: going back in the history does not lead through all of them.
+                // Keyed by URL, so that a new URL creates a new iframe instead of adding to the browser's
+                // history.
                 <iframe key={address.to_string()} ref={self.frame.clone()} src={address} title={words::PREVIEW} {onload} />
                 if self.blocked {
                     <p class="hint" role="status">{ words::NO_PREVIEW }</p>
@@ -77,7 +78,8 @@ impl Preview {
     }
 }
 
-/// A frame that the host's content security policy forbids has no document that the page can read.
+/// Returns whether the iframe was blocked. A frame that the content security policy forbids has no document
+/// that the page can read.
 fn is_blocked(frame: &NodeRef) -> bool {
     let frame = frame.cast::<web_sys::HtmlIFrameElement>();
     frame.is_some_and(|frame| frame.content_document().is_none())

@@ -1,10 +1,10 @@
-//! `postMessage` between this page and the one in whose iframe it stands.
+//! The `postMessage` channel between this page and the host page that embeds it.
 //!
-//! Only what the host's own window sends is looked at. Nothing that is sent back is a secret, so it is sent to whatever
-//! page is there.
+//! Only messages from the host's own window are accepted. Replies contain no secrets, so they are posted to
+//! any origin.
 
 use super::ReadyEvent;
-use crate::page::dom::address::query;
+use crate::page::dom::url::query;
 use crate::page::message::Msg;
 use crate::page::message::order::{Order, Outcome};
 use crate::page::message::tools::HostMsg;
@@ -20,22 +20,23 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use web_sys::{MessageEvent, Window};
 use yew::Callback;
 
-/// How many calls wait at most while no run is open.
-const WAITING: usize = 1_000;
+/// Maximum number of queued calls. Calls queue up while no run is open.
+const MAX_QUEUED_CALLS: usize = 1_000;
 
-/// Lives as long as the page.
+/// The connection to the host page. It lives as long as the page.
 pub struct Channel {
     host: Window,
-    /// The frame's name, for hosts with several of them.
+    /// The frame's id, for hosts with several frames.
     id: Option<String>,
     calls: RefCell<VecDeque<Call>>,
-    /// The error that keeps any run from opening, as it was sent to the host.
-    pub closed: RefCell<Option<Failure>>,
-    /// The height that was asked for last.
+    /// The error that prevents any run from opening, as last sent to the host.
+    pub open_error: RefCell<Option<Failure>>,
+    /// The frame height that was last requested, in CSS pixels.
     pub height: Cell<Option<u32>>,
-    /// Errors in the address that did not keep the run from opening, until they are sent.
+    /// Non-fatal errors in the URL that have not been sent yet.
     pub unsent_errors: RefCell<Vec<Failure>>,
-    /// The latest caller's callback: that of a closed run drops its messages.
+    /// Callback from the latest call of `to_host`. It is replaced each time, because a closed run's callback
+    /// drops its messages.
     on: RefCell<Callback<Msg>>,
 }
 
@@ -43,16 +44,17 @@ pub struct Channel {
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct Failure {
     pub message: String,
-    /// The line of what was sent that is wrong, from 1 on.
+    /// Line of the error in the submitted script (1-based).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub line: Option<usize>,
-    /// Where in it, in characters from 1 on.
+    /// Column of the error, in characters (1-based).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub column: Option<usize>,
 }
 
 impl Failure {
-    pub fn plain(message: impl Into<String>) -> Failure {
+    /// Creates an error without a position.
+    pub fn new(message: impl Into<String>) -> Failure {
         Failure { message: message.into(), line: None, column: None }
     }
 }
@@ -61,32 +63,35 @@ thread_local! {
     static CHANNEL: RefCell<Option<Rc<Channel>>> = const { RefCell::new(None) };
 }
 
-/// `None` outside of a frame, and without `embed`: such a frame shows the visitor's saved runs, which its host must not read.
+/// Returns the channel to the host page, creating it on first use, and directs its messages to `on`.
+///
+/// Returns `None` outside an iframe, or without `embed` in the URL: such a frame shows the visitor's saved
+/// runs, which its host must not read.
 pub fn to_host(on: &Callback<Msg>) -> Option<Rc<Channel>> {
     CHANNEL.with(|channel| {
         let mut channel = channel.borrow_mut();
         match &*channel {
             Some(channel) => drop(channel.on.replace(on.clone())),
-            None => *channel = Channel::begin(on.clone()),
+            None => *channel = Channel::connect(on.clone()),
         }
         channel.clone()
     })
 }
 
 impl Channel {
-    fn begin(on: Callback<Msg>) -> Option<Rc<Channel>> {
+    fn connect(on: Callback<Msg>) -> Option<Rc<Channel>> {
         let window = web_sys::window()?;
         let host = window.parent().ok()?.filter(|parent| *parent != window)?;
         let (options, problems) = embed::parse(&query());
         if !options.embed {
             return None;
         }
-        let unsent_errors = problems.iter().map(|problem| Failure::plain(problem.to_string())).collect();
+        let unsent_errors = problems.iter().map(|problem| Failure::new(problem.to_string())).collect();
         let channel = Rc::new(Channel {
             host,
-            id: name(),
+            id: frame_id(),
             calls: RefCell::default(),
-            closed: RefCell::default(),
+            open_error: RefCell::default(),
             height: Cell::default(),
             unsent_errors: RefCell::new(unsent_errors),
             on: RefCell::new(on),
@@ -97,8 +102,8 @@ impl Channel {
                 receiver.receive(&event.data());
             }
         };
-        early(&window).iter().for_each(&receive);
-        // It stays as long as the page does.
+        take_buffered_messages(&window).iter().for_each(&receive);
+        // The listener lives as long as the page.
         EventListener::new(&window, "message", move |event| event.dyn_ref().into_iter().for_each(&receive))
             .forget();
         Some(channel)
@@ -110,16 +115,16 @@ impl Channel {
         }
         match embed::read_call(|name| field(message, name)) {
             None => {}
-            Some(Err(InvalidCall { number, why })) => {
-                self.refuse(number, &Failure::plain(why.to_string()));
+            Some(Err(InvalidCall { number: call_id, why: error })) => {
+                self.send_error(call_id, &Failure::new(error.to_string()));
             }
-            Some(Ok(call)) if self.calls.borrow().len() >= WAITING => {
-                self.refuse(call.number, &Failure::plain("too many pending calls"));
+            Some(Ok(call)) if self.calls.borrow().len() >= MAX_QUEUED_CALLS => {
+                self.send_error(call.number, &Failure::new("too many pending calls"));
             }
             Some(Ok(call)) => {
                 let mut calls = self.calls.borrow_mut();
-                if let Method::Cancel { which } = call.method {
-                    calls.retain(|call| call.number != which);
+                if let Method::Cancel { which: cancelled_id } = call.method {
+                    calls.retain(|call| call.number != cancelled_id);
                 }
                 calls.push_back(call);
                 drop(calls);
@@ -133,42 +138,46 @@ impl Channel {
         self.calls.borrow_mut().pop_front()
     }
 
-    /// The next call, if it is a `reset` with a script.
+    /// Removes and returns the next call if it is a `reset` with a script.
     pub fn next_reset(&self) -> Option<Call> {
         let mut calls = self.calls.borrow_mut();
-        let resets =
+        let is_reset =
             calls.front().is_some_and(|call| matches!(call.method, Method::Reset { script: Some(_) }));
-        if resets { calls.pop_front() } else { None }
+        if is_reset { calls.pop_front() } else { None }
     }
 
-    pub fn answer(&self, number: u64, result: &impl Serialize) {
-        self.send(&[("call", call(number)), ("result", plain(result))]);
+    /// Sends the result of a call.
+    pub fn send_result(&self, call_id: u64, result: &impl Serialize) {
+        self.send(&[("call", call_id_to_js(call_id)), ("result", to_js(result))]);
     }
 
-    pub fn refuse(&self, number: u64, failure: &Failure) {
-        self.send(&[("call", call(number)), ("error", plain(failure))]);
+    /// Sends the error of a failed call.
+    pub fn send_error(&self, call_id: u64, failure: &Failure) {
+        self.send(&[("call", call_id_to_js(call_id)), ("error", to_js(failure))]);
     }
 
-    /// Makes the order answer this call, when its run is open or has failed.
-    pub fn answered_with(self: &Rc<Channel>, number: u64, mut order: Order) -> Order {
+    /// Returns `order`, set up to reply to the call `call_id` once its run has opened, failed or been
+    /// replaced.
+    pub fn with_reply(self: &Rc<Channel>, call_id: u64, mut order: Order) -> Order {
         let channel = self.clone();
         order.options.reply = Some(Rc::new(move |outcome| match outcome {
-            Outcome::Open(world) => channel.answer(number, &ReadyEvent::of(world)),
-            Outcome::Replaced => channel.refuse(number, &Failure::plain("superseded by another reset")),
-            Outcome::Failed(problem) => channel.refuse(number, &Failure::from(problem.clone())),
+            Outcome::Open(world) => channel.send_result(call_id, &ReadyEvent::of(world)),
+            Outcome::Replaced => channel.send_error(call_id, &Failure::new("superseded by another reset")),
+            Outcome::Failed(problem) => channel.send_error(call_id, &Failure::from(problem.clone())),
         }));
         order
     }
 
+    /// Sends an event to the host page.
     pub fn emit(&self, event: &str, detail: &impl Serialize) {
-        self.send(&[("event", JsValue::from_str(event)), ("detail", plain(detail))]);
+        self.send(&[("event", JsValue::from_str(event)), ("detail", to_js(detail))]);
     }
 
-    /// Sends an `error` event that says that calls are still answered.
-    pub fn emit_closed(&self, why: &Failure) {
+    /// Sends an `error` event, with a flag that indicates that calls are still answered.
+    pub fn emit_open_error(&self, error: &Failure) {
         self.send(&[
             ("event", JsValue::from_str("error")),
-            ("detail", plain(why)),
+            ("detail", to_js(error)),
             ("answers", JsValue::TRUE),
         ]);
     }
@@ -180,43 +189,44 @@ impl Channel {
     }
 
     pub fn post(&self, message: &JsValue) {
-        // A host that is gone hears nothing.
+        // Ignore errors: the host may be gone.
         self.host.post_message(message, "*").ok();
     }
 }
 
-/// The messages that `www/boot.js` buffered until now.
-fn early(window: &Window) -> Vec<MessageEvent> {
+/// Takes the messages that `www/boot.js` has buffered so far.
+fn take_buffered_messages(window: &Window) -> Vec<MessageEvent> {
     let name = JsValue::from_str("raftglassEarly");
-    let kept = Reflect::get(window, &name).unwrap_or_default();
-    // From now on it is heard here.
+    let buffered = Reflect::get(window, &name).unwrap_or_default();
+    // Stop the buffering: the channel's own listener takes over.
     Reflect::delete_property(window, &name).ok();
-    let kept = kept.dyn_into::<js_sys::Array>().unwrap_or_default();
-    kept.iter().filter_map(|event| event.dyn_into().ok()).collect()
+    let buffered = buffered.dyn_into::<js_sys::Array>().unwrap_or_default();
+    buffered.iter().filter_map(|event| event.dyn_into().ok()).collect()
 }
 
-/// The number of a call: below 2^53, as a host has sent it.
+/// Converts a call id to a JavaScript number. This is exact, because ids received from a host are below 2^53.
 #[allow(clippy::cast_precision_loss)]
-fn call(number: u64) -> JsValue {
-    JsValue::from_f64(number as f64)
+fn call_id_to_js(call_id: u64) -> JsValue {
+    JsValue::from_f64(call_id as f64)
 }
 
+/// Creates a JavaScript object with these fields.
 pub fn object<'a>(fields: impl IntoIterator<Item = &'a (&'a str, JsValue)>) -> JsValue {
     let object = Object::new();
     for (name, value) in fields {
-        // Nothing stands in the way of a field of a plain object.
+        // Setting a field of a plain object cannot fail.
         Reflect::set(&object, &JsValue::from_str(name), value).ok();
     }
     object.into()
 }
 
-/// Plain data: objects, lists, numbers and texts.
-fn plain(value: &impl Serialize) -> JsValue {
-    // All that is sent has a plain form.
+/// Serializes `value` to JSON-compatible JavaScript data.
+fn to_js(value: &impl Serialize) -> JsValue {
+    // All values that are sent can be serialized.
     value.serialize(&Serializer::json_compatible()).unwrap_or(JsValue::NULL)
 }
 
-/// A field of a message. Messages are structured clones, so no getter runs.
+/// Reads a field of a message. Messages are structured clones, so no getter runs.
 fn field(message: &JsValue, name: &str) -> Value {
     let Ok(value) = Reflect::get(message, &JsValue::from_str(name)) else { return Value::Other };
     if value.is_undefined() {
@@ -228,9 +238,9 @@ fn field(message: &JsValue, name: &str) -> Value {
     }
 }
 
-/// The frame's name, as its address has it.
-fn name() -> Option<String> {
+/// Returns the `id` parameter of the URL, if it is a valid frame id.
+fn frame_id() -> Option<String> {
     let id = web_sys::UrlSearchParams::new_with_str(&query()).ok()?.get("id")?;
-    let fits = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
-    (!id.is_empty() && id.len() <= 40 && id.bytes().all(fits)).then_some(id)
+    let is_allowed = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
+    (!id.is_empty() && id.len() <= 40 && id.bytes().all(is_allowed)).then_some(id)
 }

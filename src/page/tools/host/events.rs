@@ -1,8 +1,8 @@
 //! The payloads of the embedding API's events and results.
 
 use super::channel::Channel;
-use crate::page::context::RunState;
 use crate::page::learn::Score;
+use crate::page::run_state::RunState;
 use raftglass_embed::event::{Event, EventKind};
 use raftglass_embed::view::{View, ViolationView, Window, millis};
 use raftglass_sim::{ENGINE, Happening, Violation, World};
@@ -11,6 +11,7 @@ use raftglass_view::shell::event_follower::FollowedEvent;
 use serde::Serialize;
 use std::borrow::Cow;
 
+/// Payload of the `ready` event, and result of `hello` and `reset`.
 #[derive(Serialize)]
 pub struct ReadyEvent {
     version: &'static str,
@@ -40,9 +41,9 @@ pub struct State {
     #[serde(flatten)]
     view: View,
     playing: bool,
-    /// How fast: virtual time by real time.
+    /// Playback speed: virtual time divided by real time.
     speed: f64,
-    /// Whether an earlier moment is shown than the one from which the run goes on.
+    /// Whether the page shows a moment in the past rather than the head of the run.
     past: bool,
 }
 
@@ -57,17 +58,19 @@ impl State {
     }
 }
 
-/// What was reached in a lesson, a challenge or exam questions.
+/// Payload of the `result` event: the score in a lesson, a challenge or exam questions.
 #[derive(Serialize)]
 pub struct ProgressEvent {
     /// `lesson`, `challenge` or `practice`.
     pub kind: &'static str,
-    /// Its name in the list, or which questions were asked for; `null` for one from elsewhere, or any question.
+    /// Name of the built-in lesson or challenge, or the question filter; `null` for an external one or for
+    /// unfiltered questions.
     pub name: Option<Cow<'static, str>>,
     #[serde(flatten)]
     pub marks: Score,
 }
 
+/// Result of calls that return only the current time.
 #[derive(Clone, Copy, Serialize)]
 pub struct MomentEvent {
     /// The virtual time in milliseconds.
@@ -80,44 +83,45 @@ impl MomentEvent {
     }
 }
 
-/// Sends the event, if the API has one of its kind.
+/// Sends `event` to the host page if the API exposes events of its kind.
 pub fn emit(channel: &Channel, event: FollowedEvent<'_>) {
     match event {
         FollowedEvent::Happened(happening) => {
-            let what = EventKind::of(&happening.what);
-            let name = match &what {
+            let kind = EventKind::of(&happening.what);
+            let name = match &kind {
                 EventKind::Leader { .. } => "leader",
                 EventKind::Commit { counted: true, .. } => "commit",
                 EventKind::Crash { .. } => "crash",
                 _ => return,
             };
-            channel.emit(name, &happened(happening, what));
+            channel.emit(name, &happening_event(happening, kind));
         }
-        FollowedEvent::Broken(violation) => channel.emit("violation", &broken(violation)),
+        FollowedEvent::Broken(violation) => channel.emit("violation", &violation_event(violation)),
     }
 }
 
-fn happened(happening: &Happening, what: EventKind) -> Event {
+fn happening_event(happening: &Happening, kind: EventKind) -> Event {
     let sentence = text::happening(&happening.what);
     Event {
         number: happening.number,
         at: millis(happening.at),
         step: happening.event,
-        what,
+        what: kind,
         text: sentence.sentence,
         section: sentence.section,
     }
 }
 
+/// Payload of the `violation` event.
 #[derive(Serialize)]
-struct Broken {
+struct ViolationEvent {
     #[serde(flatten)]
     violation: ViolationView,
     text: String,
     section: &'static str,
 }
 
-fn broken(violation: &Violation) -> Broken {
+fn violation_event(violation: &Violation) -> ViolationEvent {
     let sentence = text::violation(violation);
-    Broken { violation: violation.into(), text: sentence.sentence, section: sentence.section }
+    ViolationEvent { violation: violation.into(), text: sentence.sentence, section: sentence.section }
 }

@@ -6,49 +6,50 @@ use raftglass_text::scripts as words;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// Remembers which were sent, so that each is sent once.
+/// Sends the outcome of each `expect` line of a script to the host page, exactly once.
 #[derive(Default)]
-pub struct Expectations {
-    /// The script that was seen last.
+pub struct ExpectationReporter {
+    /// Lines of the script that was last reported on.
     lines: Option<Arc<[Line]>>,
-    /// How many of its expectations were met.
+    /// Number of met expectations that have been sent.
     met: usize,
-    /// Whether its failure was sent.
+    /// Whether the script's failure has been sent.
     failed: bool,
 }
 
 #[derive(Serialize)]
 struct ExpectationEvent {
-    /// The line, from 1 on.
+    /// Line number (1-based).
     line: usize,
-    /// The condition, as it stands there.
+    /// The condition, in script syntax.
     expected: String,
     met: bool,
-    /// What is so instead, in a sentence.
+    /// Description of the actual state, if the expectation failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
 }
 
-impl Expectations {
-    pub fn see(&mut self, performance: &ScriptPlayer, channel: &Channel) {
-        let lines = performance.lines();
+impl ExpectationReporter {
+    /// Sends the outcomes that are new since the last call, and starts over if the script has changed.
+    pub fn report(&mut self, player: &ScriptPlayer, channel: &Channel) {
+        let lines = player.lines();
         if !self.lines.as_ref().is_some_and(|known| Arc::ptr_eq(known, lines)) {
-            *self = Expectations { lines: Some(lines.clone()), met: 0, failed: false };
+            *self = ExpectationReporter { lines: Some(lines.clone()), met: 0, failed: false };
         }
-        let (met, _) = performance.expectations();
+        let (met, _) = player.expectations();
         for (line, expected) in expectations(lines).take(met).skip(self.met) {
             channel
                 .emit("expectation", &ExpectationEvent { line: line + 1, expected, met: true, text: None });
         }
         self.met = met;
-        if let PlayerState::Failed(failure) = performance.state()
+        if let PlayerState::Failed(failure) = player.state()
             && !std::mem::replace(&mut self.failed, true)
         {
             let text = words::failure(failure);
             match expectations(lines).find(|(line, _)| line + 1 == failure.line) {
                 Some((line, expected)) => {
-                    let verdict = ExpectationEvent { line: line + 1, expected, met: false, text: Some(text) };
-                    channel.emit("expectation", &verdict);
+                    let event = ExpectationEvent { line: line + 1, expected, met: false, text: Some(text) };
+                    channel.emit("expectation", &event);
                 }
                 None => {
                     channel.emit("error", &Failure { message: text, line: Some(failure.line), column: None })
@@ -58,7 +59,7 @@ impl Expectations {
     }
 }
 
-/// The lines that expect something, from 0 on.
+/// Returns the 0-based index and the condition of each `expect` line.
 fn expectations(lines: &[Line]) -> impl Iterator<Item = (usize, String)> {
     lines.iter().enumerate().filter_map(|(number, line)| match line {
         Line::Step { step: Step::Expect(condition), .. } => Some((number, condition.to_string())),

@@ -1,7 +1,8 @@
-//! Automatic height of an embedded frame: the one that it would like to have, for hosts that give it.
+//! Automatic height of an embedded frame: requests the preferred height from hosts that support resizing.
 //!
-//! The stage takes what the other parts leave. So the height that is asked for is the one that there is, with the stage as
-//! high as is good for its width: when it is given, nothing more is asked for.
+//! The stage fills the space that the other parts leave. The requested height is therefore the current one,
+//! with the stage's height replaced by the preferred height for its width. Once the host grants it, no
+//! further request follows.
 
 use super::channel::{Channel, object};
 use crate::page::dom::measure::SizeObserver;
@@ -11,31 +12,39 @@ use wasm_bindgen::JsValue;
 use web_sys::Window;
 use yew::Callback;
 
-/// From this width and height on panels stand beside the stage, in CSS pixels; as in `www/frame.css`.
-const WIDE: f64 = 720.0;
-const HIGH: f64 = 520.0;
+/// Minimum frame width at which panels are beside the stage, in CSS pixels. Must match `www/frame.css`.
+const WIDE_LAYOUT_MIN_WIDTH: f64 = 720.0;
+/// Minimum frame height at which panels are beside the stage, in CSS pixels. Must match `www/frame.css`.
+const WIDE_LAYOUT_MIN_HEIGHT: f64 = 520.0;
 
-/// From this height on a narrow frame has panels, where they are wanted; as in `www/later.css`.
-const WITH_PANELS: f64 = 800.0;
+/// Minimum height at which a narrow frame shows panels, if they are needed, in CSS pixels. Must match
+/// `www/later.css`.
+const NARROW_PANELS_MIN_HEIGHT: f64 = 800.0;
 
-/// Matches if panels are needed: a lesson speaks of the logs, and a host may name panels.
-const WANT_PANELS: &str = ".page.embed:is(.with-panels, :has(.lesson-card:not(.practice))) .dock";
+/// Selector that matches if panels are needed: a lesson refers to the logs, or the host has named panels.
+const PANELS_NEEDED_SELECTOR: &str = ".page.embed:is(.with-panels, :has(.lesson-card:not(.practice))) .dock";
 
-/// How high a stage is, of its width, and between which heights. At 800 pixels that makes 580 for all of the page.
-fn good_height(stage: f64, page: f64) -> f64 {
-    if page < WIDE { (stage * 0.9).clamp(260.0, 400.0) } else { (stage * 0.525).clamp(260.0, 520.0) }
+/// Returns the preferred height of the stage: a clamped fraction of its width. An 800-pixel-wide page is then
+/// 580 pixels high in total.
+fn preferred_stage_height(stage_width: f64, page_width: f64) -> f64 {
+    if page_width < WIDE_LAYOUT_MIN_WIDTH {
+        (stage_width * 0.9).clamp(260.0, 400.0)
+    } else {
+        (stage_width * 0.525).clamp(260.0, 520.0)
+    }
 }
 
 #[derive(Default)]
-pub struct Height(Option<SizeObserver>);
+pub struct AutoHeight(Option<SizeObserver>);
 
 #[derive(Serialize)]
 struct Size {
     height: u32,
 }
 
-impl Height {
-    /// Asks for another height whenever another one is good for the stage, from the moment on in which there is one.
+impl AutoHeight {
+    /// Observes the stage's size and requests a new frame height whenever the preferred one changes. Does
+    /// nothing until the stage is rendered.
     pub fn watch(&mut self, channel: &Rc<Channel>) {
         if self.0.is_some() {
             return;
@@ -44,31 +53,41 @@ impl Height {
         let stage =
             window.document().and_then(|page| page.query_selector(".page.embed .stage").ok().flatten());
         let channel = channel.clone();
-        let ask = Callback::from(move |size| ask(&channel, &window, size));
-        self.0 = stage.and_then(|stage| SizeObserver::new(&stage, ask));
+        let on_resize = Callback::from(move |size| request_height(&channel, &window, size));
+        self.0 = stage.and_then(|stage| SizeObserver::new(&stage, on_resize));
     }
 }
 
-/// Asks for another height, if another one is good for a stage of this size.
-fn ask(channel: &Channel, window: &Window, (width, height): (f64, f64)) {
+/// Requests a new frame height if the preferred one for a stage of this size differs from the last request.
+fn request_height(channel: &Channel, window: &Window, (width, height): (f64, f64)) {
     let length = |length: Result<JsValue, JsValue>| length.ok().and_then(|length| length.as_f64());
-    let (Some(across), Some(down)) = (length(window.inner_width()), length(window.inner_height())) else {
+    let (Some(frame_width), Some(frame_height)) =
+        (length(window.inner_width()), length(window.inner_height()))
+    else {
         return;
     };
-    // A narrow frame has room for panels only while it is higher than is good for it: without them it asks for the same height,
-    // however it came to be narrow. In a wide one, a lower height would have another layout, which would ask for a higher one again.
-    let wants_panels =
-        || window.document()?.query_selector(WANT_PANELS).ok().flatten().map(|_| (0.0, WITH_PANELS));
-    let (panels, least) = if across < WIDE {
+    // A narrow frame shows panels only while it is taller than preferred. Subtracting them gives the same
+    // request however the frame became narrow. A wide frame needs a minimum, because a lower height would
+    // switch the layout, which would then request a greater height again.
+    let wants_panels = || {
+        window
+            .document()?
+            .query_selector(PANELS_NEEDED_SELECTOR)
+            .ok()
+            .flatten()
+            .map(|_| (0.0, NARROW_PANELS_MIN_HEIGHT))
+    };
+    let (panels, min_height) = if frame_width < WIDE_LAYOUT_MIN_WIDTH {
         wants_panels().unwrap_or_else(|| (height_of_panels(window), 0.0))
     } else {
-        (0.0, HIGH)
+        (0.0, WIDE_LAYOUT_MIN_HEIGHT)
     };
-    let wished = (down - height - panels + good_height(width, across)).round().max(least);
-    // No frame is that high.
+    let requested =
+        (frame_height - height - panels + preferred_stage_height(width, frame_width)).round().max(min_height);
+    // The cast is safe after clamping: no frame is that high.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
-    let wished = wished.clamp(0.0, 10_000.0) as u32;
-    if height > 0.0 && channel.height.replace(Some(wished)) != Some(wished) {
+    let requested = requested.clamp(0.0, 10_000.0) as u32;
+    if height > 0.0 && channel.height.replace(Some(requested)) != Some(requested) {
         send_height(channel);
     }
 }
@@ -89,12 +108,12 @@ fn height_of_panels(window: &Window) -> f64 {
     ["side", "bottom"].into_iter().filter_map(panel).sum()
 }
 
-/// The resize messages of Embedly and Canvas, for hosts without `embed.js`.
+/// Sends the resize messages of Embedly and Canvas, for hosts without `embed.js`.
 fn send_to_other_hosts(channel: &Channel, window: &Window, height: u32) {
-    let address = window.location().href().unwrap_or_default();
+    let url = window.location().href().unwrap_or_default();
     let field = |text: &str| JsValue::from_str(text);
     let embedly = object(&[
-        ("src", field(&address)),
+        ("src", field(&url)),
         ("context", field("iframe.resize")),
         ("height", JsValue::from(height)),
     ]);

@@ -7,10 +7,11 @@ use gloo_timers::callback::Timeout;
 use yew::Callback;
 
 /// The interval of the check, in milliseconds.
-const EVERY: u32 = 200;
+const CHECK_INTERVAL_MS: u32 = 200;
 
-/// After so many checks without a frame the page counts as hidden. A slow machine draws one sooner.
-const ENOUGH: u8 = 3;
+/// Number of consecutive checks without an animation frame after which the page counts as hidden. Even a slow
+/// machine draws a frame sooner.
+const CHECKS_UNTIL_HIDDEN: u8 = 3;
 
 #[derive(Default)]
 pub struct HiddenPageCheck {
@@ -21,26 +22,28 @@ pub struct HiddenPageCheck {
 
 impl HiddenPageCheck {
     /// Schedules the next check.
-    pub fn watch(&mut self, on: &Callback<Msg>) {
+    pub fn schedule(&mut self, on: &Callback<Msg>) {
         self.timer.get_or_insert_with(|| {
             let on = on.clone();
-            Timeout::new(EVERY, move || on.emit(HostMsg::Look.into()))
+            Timeout::new(CHECK_INTERVAL_MS, move || on.emit(HostMsg::CheckVisibility.into()))
         });
     }
 
-    pub fn frame(&mut self) {
+    /// Records that an animation frame has occurred.
+    pub fn record_frame(&mut self) {
         self.checks = 0;
     }
 
-    /// Returns whether the page is hidden. A paused page has no frames anyway.
-    pub fn refresh(&mut self, playing: bool) -> bool {
+    /// Performs a check and returns whether the page is hidden. A paused page has no frames anyway, and never
+    /// counts as hidden.
+    pub fn check(&mut self, playing: bool) -> bool {
         self.timer = None;
-        self.checks = if playing { ENOUGH.min(self.checks + 1) } else { 0 };
-        self.checks == ENOUGH
+        self.checks = if playing { CHECKS_UNTIL_HIDDEN.min(self.checks + 1) } else { 0 };
+        self.checks == CHECKS_UNTIL_HIDDEN
     }
 
-    /// Takes back the frames that were only simulated.
-    pub fn still(&mut self) {
-        self.checks = ENOUGH;
+    /// Marks the page as still hidden, undoing the resets caused by simulated frames.
+    pub fn mark_hidden(&mut self) {
+        self.checks = CHECKS_UNTIL_HIDDEN;
     }
 }

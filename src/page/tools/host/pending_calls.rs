@@ -2,185 +2,196 @@
 
 use super::channel::Failure;
 use super::events::MomentEvent;
-use crate::page::context::RunState;
-use crate::page::dom::clock::clock;
+use crate::page::dom::clock::now_ms;
 use crate::page::message::timeline::TimelineMsg;
+use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
-use crate::page::tools::palette::performing::{LineState, RunningLines};
+use crate::page::tools::palette::line_runner::{LineRunner, LineState};
 use raftglass_script::script::{Line, Script, ScriptError, ScriptPlayer};
 use raftglass_sim::Micros;
 use std::collections::VecDeque;
 use std::mem;
 
 /// The virtual time that a seek advances between two checks for violations.
-const STRIDE: Micros = Micros::from_millis(100);
+const SEEK_STEP: Micros = Micros::from_millis(100);
 
-/// How long a seek blocks the page at a time, in milliseconds.
-const SLICE: f64 = 12.0;
+/// Maximum time for which a seek blocks the page at once, in milliseconds.
+const TIME_SLICE_MS: f64 = 12.0;
 
-/// A call's number and its result.
+/// A call's id and its result.
 type CallResult = (u64, Result<MomentEvent, Failure>);
 
-/// A queue: one `run` after the other. A `seek` cancels them.
+/// Queue of the host's long-running calls. `run` calls execute in order, and a `seek` fails all earlier
+/// calls.
 #[derive(Default)]
 pub struct PendingCalls {
     active: Option<ActiveCall>,
     waiting: VecDeque<(u64, Script)>,
-    done: Vec<CallResult>,
-    /// Lines that are all done, until somebody has looked at what they have expected.
-    over: Vec<ScriptPlayer>,
+    results: Vec<CallResult>,
+    /// Finished scripts whose expectations have not been reported yet.
+    finished_scripts: Vec<ScriptPlayer>,
     /// Whether the next slice of a seek is scheduled.
-    asked: bool,
-    /// Whether lines wait for the run's own script.
+    slice_scheduled: bool,
+    /// Whether queued lines are waiting for the run's own script.
     held: bool,
 }
 
 enum ActiveCall {
-    Lines { number: u64, performing: Box<RunningLines> },
-    Seek { number: u64, at: Micros },
+    Lines { call_id: u64, runner: Box<LineRunner> },
+    Seek { call_id: u64, at: Micros },
 }
 
 impl ActiveCall {
-    fn number(&self) -> u64 {
+    fn call_id(&self) -> u64 {
         match self {
-            ActiveCall::Lines { number, .. } | ActiveCall::Seek { number, .. } => *number,
+            ActiveCall::Lines { call_id, .. } | ActiveCall::Seek { call_id, .. } => *call_id,
         }
     }
 }
 
 impl PendingCalls {
-    /// Queues script lines. If `held`, they wait for the run's own script.
-    pub fn run(&mut self, run: &mut RunState, timeline: &mut Timeline, number: u64, lines: &str, held: bool) {
+    /// Queues script lines. If `held`, they wait until `release` is called.
+    pub fn run(
+        &mut self,
+        run: &mut RunState,
+        timeline: &mut Timeline,
+        call_id: u64,
+        lines: &str,
+        held: bool,
+    ) {
         self.held |= held;
-        match read(lines) {
-            Ok(script) => self.waiting.push_back((number, script)),
-            Err(failure) => self.done.push((number, Err(failure))),
+        match parse_lines(lines) {
+            Ok(script) => self.waiting.push_back((call_id, script)),
+            Err(failure) => self.results.push((call_id, Err(failure))),
         }
-        self.begin(run, timeline);
+        self.start_queued(run, timeline);
     }
 
-    /// The run's own script has ended or waits: the held lines start.
+    /// Starts the held lines. Called when the run's own script has ended or is waiting.
     pub fn release(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         if mem::take(&mut self.held) {
-            self.begin(run, timeline);
+            self.start_queued(run, timeline);
         }
     }
 
-    /// Drops a call without an answer, and starts the next.
-    pub fn cancel(&mut self, run: &mut RunState, timeline: &mut Timeline, which: u64) {
-        self.waiting.retain(|(number, _)| *number != which);
-        match self.active.take_if(|active| active.number() == which) {
-            Some(ActiveCall::Lines { performing, .. }) => run.playback.playing &= performing.played(),
+    /// Drops the call `cancelled_id` without replying to it, and starts the next call.
+    pub fn cancel(&mut self, run: &mut RunState, timeline: &mut Timeline, cancelled_id: u64) {
+        self.waiting.retain(|(call_id, _)| *call_id != cancelled_id);
+        match self.active.take_if(|active| active.call_id() == cancelled_id) {
+            Some(ActiveCall::Lines { runner, .. }) => run.playback.playing &= runner.was_playing(),
             Some(ActiveCall::Seek { .. }) => {}
             None => return,
         }
-        self.begin(run, timeline);
+        self.start_queued(run, timeline);
     }
 
-    pub fn seek(&mut self, number: u64, at: Micros) {
+    /// Fails all pending calls and starts a seek to `at`.
+    pub fn seek(&mut self, call_id: u64, at: Micros) {
         self.fail_all("interrupted by a seek");
-        self.active = Some(ActiveCall::Seek { number, at });
+        self.active = Some(ActiveCall::Seek { call_id, at });
     }
 
     /// Fails all calls with this message.
-    pub fn fail_all(&mut self, why: &str) {
+    pub fn fail_all(&mut self, message: &str) {
         self.held = false;
-        let active = self.active.take().map(|active| active.number());
-        let waiting = self.waiting.drain(..).map(|(number, _)| number);
-        self.done.extend(active.into_iter().chain(waiting).map(|number| (number, Err(Failure::plain(why)))));
+        let active = self.active.take().map(|active| active.call_id());
+        let waiting = self.waiting.drain(..).map(|(call_id, _)| call_id);
+        self.results
+            .extend(active.into_iter().chain(waiting).map(|call_id| (call_id, Err(Failure::new(message)))));
     }
 
     /// Takes the results that are not sent yet.
-    pub fn done(&mut self) -> Vec<CallResult> {
-        mem::take(&mut self.done)
+    pub fn take_results(&mut self) -> Vec<CallResult> {
+        mem::take(&mut self.results)
     }
 
-    /// Shows the lines that are under way, and those that have ended since.
-    pub fn performances(&mut self, mut see: impl FnMut(&ScriptPlayer)) {
-        self.over.drain(..).for_each(|performance| see(&performance));
-        if let Some(ActiveCall::Lines { performing, .. }) = &self.active {
-            see(performing.performance());
+    /// Calls `visit` for each script that has finished since the last call, and for the running one.
+    pub fn for_each_script(&mut self, mut visit: impl FnMut(&ScriptPlayer)) {
+        self.finished_scripts.drain(..).for_each(|player| visit(&player));
+        if let Some(ActiveCall::Lines { runner, .. }) = &self.active {
+            visit(runner.player());
         }
     }
 
-    /// Whether lines are under way, or wait for the run's own script.
+    /// Returns whether lines are running or waiting for the run's own script.
     pub fn has_lines(&self) -> bool {
         self.held || matches!(self.active, Some(ActiveCall::Lines { .. }))
     }
 
-    /// Whether the next slice of a seek has to be scheduled; `true` once for each slice.
-    pub fn wants_time(&mut self) -> bool {
+    /// Returns whether the next slice of a seek has to be scheduled. Returns `true` only once for each slice.
+    pub fn needs_seek_slice(&mut self) -> bool {
         let seeking = matches!(self.active, Some(ActiveCall::Seek { .. }));
-        seeking && !mem::replace(&mut self.asked, true)
+        seeking && !mem::replace(&mut self.slice_scheduled, true)
     }
 
-    /// Lets the time of a frame pass as the lines have it; `false` if none are under way.
-    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, passed: f64) -> bool {
-        let Some(ActiveCall::Lines { number, mut performing }) =
+    /// Advances the running lines by one frame of `elapsed_ms` real time. Returns `false` if none are
+    /// running, or if something else has moved the run.
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, elapsed_ms: f64) -> bool {
+        let Some(ActiveCall::Lines { call_id, mut runner }) =
             self.active.take_if(|active| matches!(active, ActiveCall::Lines { .. }))
         else {
             return false;
         };
-        let Some(state) = performing.advance(run, timeline, passed) else {
-            self.done.push((number, Err(Failure::plain("interrupted: the run took a different path"))));
-            self.begin(run, timeline);
+        let Some(state) = runner.advance(run, timeline, elapsed_ms) else {
+            self.results.push((call_id, Err(Failure::new("interrupted: the run took a different path"))));
+            self.start_queued(run, timeline);
             return false;
         };
-        self.take(run, timeline, number, performing, state);
-        self.begin(run, timeline);
+        self.handle_line_state(run, timeline, call_id, runner, state);
+        self.start_queued(run, timeline);
         true
     }
 
-    /// Goes on to the moment that is sought, for some milliseconds. `bound` if the run goes on as a script has it, and not
-    /// further than that has come.
-    pub fn go_on(&mut self, run: &mut RunState, timeline: &mut Timeline, bound: bool) {
-        self.asked = false;
-        let Some(ActiveCall::Seek { number, at }) = self.active else { return };
-        // While the past is still being made, there is none to go to.
-        if timeline.past_access().open().is_none() {
+    /// Runs one time slice of the active seek. If `scripted`, a script drives the run, and the seek stops at
+    /// the position that the script has reached.
+    pub fn continue_seek(&mut self, run: &mut RunState, timeline: &mut Timeline, scripted: bool) {
+        self.slice_scheduled = false;
+        let Some(ActiveCall::Seek { call_id, at }) = self.active else { return };
+        // Seeking has to wait until the history has been rebuilt.
+        if timeline.past_access().travel().is_none() {
             return;
         }
         run.playback.playing = false;
         let head = timeline.past_access().head(run.session).now();
-        if at <= head || bound {
-            timeline.react(run, &TimelineMsg::Moment(at));
-        } else if !pass(run, timeline, at) {
+        if at <= head || scripted {
+            timeline.react(run, &TimelineMsg::SeekTime(at));
+        } else if !advance_towards(run, timeline, at) {
             return;
         }
         self.active = None;
-        self.done.push((number, Ok(MomentEvent::of(run))));
-        self.begin(run, timeline);
+        self.results.push((call_id, Ok(MomentEvent::of(run))));
+        self.start_queued(run, timeline);
     }
 
-    /// Begins what waits, one after the other, as long as it takes no time.
-    fn begin(&mut self, run: &mut RunState, timeline: &mut Timeline) {
+    /// Starts queued calls in order, until one needs virtual time to pass.
+    fn start_queued(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         while self.active.is_none()
             && !self.held
-            && let Some((number, script)) = self.waiting.pop_front()
+            && let Some((call_id, script)) = self.waiting.pop_front()
         {
-            let mut performing = Box::new(RunningLines::new(&script, run));
-            let state = performing.begin(run, timeline);
-            self.take(run, timeline, number, performing, state);
+            let mut runner = Box::new(LineRunner::new(&script, run));
+            let state = runner.start(run, timeline);
+            self.handle_line_state(run, timeline, call_id, runner, state);
         }
     }
 
     /// Continues or finishes a call, by the state of its lines.
-    fn take(
+    fn handle_line_state(
         &mut self,
         run: &mut RunState,
         timeline: &mut Timeline,
-        number: u64,
-        mut performing: Box<RunningLines>,
+        call_id: u64,
+        mut runner: Box<LineRunner>,
         mut state: LineState,
     ) {
-        // What there is to read is not for the host, and what is broken it is told.
-        while matches!(state, LineState::Done) && performing.go_on() {
-            state = performing.begin(run, timeline);
+        // Do not pause at notes or violations: notes are not for the host, and violations reach it as events.
+        while matches!(state, LineState::Done) && runner.resume() {
+            state = runner.start(run, timeline);
         }
         let result = match state {
-            LineState::Going => {
+            LineState::Running => {
                 run.playback.playing = true;
-                self.active = Some(ActiveCall::Lines { number, performing });
+                self.active = Some(ActiveCall::Lines { call_id, runner });
                 return;
             }
             LineState::Failed(failure) => {
@@ -188,25 +199,26 @@ impl PendingCalls {
             }
             LineState::Done => Ok(MomentEvent::of(run)),
         };
-        run.playback.playing &= performing.played();
-        self.over.push(performing.performance().clone());
-        self.done.push((number, result));
+        run.playback.playing &= runner.was_playing();
+        self.finished_scripts.push(runner.player().clone());
+        self.results.push((call_id, result));
     }
 }
 
-/// Lets the run go on to a moment, for some milliseconds; `true` when it is there, or something is broken.
-fn pass(run: &mut RunState, timeline: &mut Timeline, at: Micros) -> bool {
+/// Advances the run towards `at` for one time slice. Returns `true` once it has reached `at` or a safety
+/// property is violated.
+fn advance_towards(run: &mut RunState, timeline: &mut Timeline, at: Micros) -> bool {
     if run.session.is_past() {
         timeline.react(run, &TimelineMsg::Now);
         run.playback.playing = false;
     }
-    let end = clock() + SLICE;
-    while clock() < end {
-        let left = at.since(run.session.now());
-        if left == Micros::ZERO {
+    let deadline = now_ms() + TIME_SLICE_MS;
+    while now_ms() < deadline {
+        let remaining = at.since(run.session.now());
+        if remaining == Micros::ZERO {
             return true;
         }
-        timeline.pass(run, left.min(STRIDE));
+        timeline.advance_by(run, remaining.min(SEEK_STEP));
         if run.session.has_new_violations() {
             return true;
         }
@@ -215,10 +227,10 @@ fn pass(run: &mut RunState, timeline: &mut Timeline, at: Micros) -> bool {
 }
 
 /// Parses lines for the open run: no setup line is allowed.
-fn read(lines: &str) -> Result<Script, Failure> {
+fn parse_lines(lines: &str) -> Result<Script, Failure> {
     let script = parse(lines)?;
-    let begins = |line: &Line| matches!(line, Line::Setup(_));
-    match script.lines.iter().position(begins) {
+    let is_setup = |line: &Line| matches!(line, Line::Setup(_));
+    match script.lines.iter().position(is_setup) {
         None => Ok(script),
         Some(line) => Err(Failure {
             message: "this line starts a new run: pass the script to reset".to_string(),
@@ -231,8 +243,8 @@ fn read(lines: &str) -> Result<Script, Failure> {
 /// Parses a script, and checks that its setup is valid.
 pub fn parse_script(text: &str) -> Result<Script, Failure> {
     let script = parse(text)?;
-    script.world().map_err(|impossible| Failure {
-        message: impossible.why.to_string(),
+    script.world().map_err(|error| Failure {
+        message: error.why.to_string(),
         line: Some(script.setup_line()),
         column: Some(1),
     })?;

@@ -14,13 +14,13 @@ use yew::Callback;
 
 const LONG_PRESS_MS: u32 = 500;
 
-/// How far the finger may move during a long press, in CSS pixels.
+/// Maximum finger movement during a long press, in CSS pixels.
 const MOVE_TOLERANCE: i32 = 10;
 
 /// The side of the square that a link's menu opens beside, in CSS pixels.
-const LINK_BOX: f64 = 24.0;
+const LINK_ANCHOR_SIZE: f64 = 24.0;
 
-/// A finger that rests: its position, and the timer that opens the menu.
+/// A long press in progress: the finger's position, and the timer that opens the menu.
 #[derive(Default)]
 struct LongPress(RefCell<Option<(i32, i32, Timeout)>>);
 
@@ -48,7 +48,9 @@ pub fn listen(on: &Callback<Msg>) -> Option<[EventListener; 6]> {
 impl LongPress {
     fn begin(&self, event: &Event, on: &Callback<Msg>) {
         self.cancel();
-        let Some(pointer) = event.dyn_ref::<PointerEvent>().filter(|it| it.pointer_type() == "touch") else {
+        let Some(pointer) =
+            event.dyn_ref::<PointerEvent>().filter(|pointer| pointer.pointer_type() == "touch")
+        else {
             return;
         };
         let Some(anchor) = event_anchor(event, Some(pointer)) else { return };
@@ -58,9 +60,10 @@ impl LongPress {
     }
 
     fn cancel_if_moved(&self, event: &Event) {
-        let Some(now) = event.dyn_ref::<PointerEvent>() else { return };
-        let distance =
-            |(x, y, _): &(i32, i32, Timeout)| (now.client_x() - x).abs().max((now.client_y() - y).abs());
+        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
+        let distance = |(x, y, _): &(i32, i32, Timeout)| {
+            (pointer.client_x() - x).abs().max((pointer.client_y() - y).abs())
+        };
         if self.0.borrow().as_ref().map(distance) > Some(MOVE_TOLERANCE) {
             self.cancel();
         }
@@ -73,7 +76,7 @@ impl LongPress {
 
 fn event_anchor(event: &Event, pointer: Option<&MouseEvent>) -> Option<MenuAnchor> {
     let target = target(event).filter(|target| !is_in(target, "dialog, .menu"))?;
-    let (subject, element) = super::subject::at(&target)?;
+    let (subject, element) = super::subject::from_element(&target)?;
     let at = pointer.map(|pointer| (f64::from(pointer.client_x()), f64::from(pointer.client_y())));
     Some(element_anchor(subject, element, at))
 }
@@ -82,13 +85,19 @@ pub fn selection_anchor(selection: Selection) -> Option<MenuAnchor> {
     Some(element_anchor(selection, find(&super::subject::selector(selection)?)?, None))
 }
 
-/// A link is a long diagonal line: its anchor is at the pointer, or else at its middle.
+/// Returns the menu anchor for an element. A link is a long diagonal line, so its anchor is at the pointer,
+/// or else at its middle.
 fn element_anchor(subject: Selection, element: Element, at: Option<(f64, f64)>) -> MenuAnchor {
     let bounds = element.get_bounding_client_rect();
     let area = if matches!(subject, Selection::Link(..)) {
         let middle = (bounds.x() + bounds.width() / 2.0, bounds.y() + bounds.height() / 2.0);
         let (x, y) = at.unwrap_or(middle);
-        Area { x: x - LINK_BOX / 2.0, y: y - LINK_BOX / 2.0, width: LINK_BOX, height: LINK_BOX }
+        Area {
+            x: x - LINK_ANCHOR_SIZE / 2.0,
+            y: y - LINK_ANCHOR_SIZE / 2.0,
+            width: LINK_ANCHOR_SIZE,
+            height: LINK_ANCHOR_SIZE,
+        }
     } else {
         Area { x: bounds.x(), y: bounds.y(), width: bounds.width(), height: bounds.height() }
     };
@@ -98,7 +107,7 @@ fn element_anchor(subject: Selection, element: Element, at: Option<(f64, f64)>) 
 
 fn open_by_pointer(event: &Event, on: &Callback<Msg>) {
     let pointer = event.dyn_ref::<MouseEvent>();
-    // With Shift it is the browser's own menu.
+    // With Shift held, let the browser show its own menu.
     if pointer.is_some_and(MouseEvent::shift_key) {
         return;
     }
@@ -112,7 +121,7 @@ fn open_by_pointer(event: &Event, on: &Callback<Msg>) {
 }
 
 fn open_by_key(event: &Event, on: &Callback<Msg>) {
-    let Some(press) = KeyPress::plain(event).filter(|press| !press.repeat) else { return };
+    let Some(press) = KeyPress::without_control(event).filter(|press| !press.repeat) else { return };
     if !(press.key == "ContextMenu" || press.key == "F10" && press.shift) {
         return;
     }

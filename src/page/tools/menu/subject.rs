@@ -15,8 +15,8 @@ use raftglass_view::kit::actions;
 use raftglass_view::kit::views::{LinkView, MessageDetail, ServerView};
 use web_sys::Element;
 
-/// The server, message, link or log entry that `target` belongs to, and the element that draws it.
-pub fn at(target: &Element) -> Option<(Selection, Element)> {
+/// Returns the server, message, link or log entry that `target` belongs to, and the element that draws it.
+pub fn from_element(target: &Element) -> Option<(Selection, Element)> {
     let closest = |attribute: &str| {
         let element = target.closest(&format!("[{attribute}]")).ok()??;
         Some((element.get_attribute(attribute)?, element))
@@ -35,7 +35,7 @@ pub fn at(target: &Element) -> Option<(Selection, Element)> {
     Some((Selection::Entry(parse_server(&name)?, Index(index.parse().ok()?)), element))
 }
 
-/// The CSS selector of the element that draws a subject on the stage.
+/// Returns the CSS selector of the element that draws a subject on the stage.
 pub fn selector(subject: Selection) -> Option<String> {
     match subject {
         Selection::Server(server) => Some(format!("[data-server={server}]")),
@@ -45,7 +45,7 @@ pub fn selector(subject: Selection) -> Option<String> {
     }
 }
 
-/// `None` if the subject no longer exists.
+/// Returns the title and the button groups of a subject's menu, or `None` if the subject no longer exists.
 pub fn title_and_buttons(subject: Selection, world: &World) -> Option<(String, Vec<Group>)> {
     match subject {
         Selection::Nothing => None,
@@ -81,17 +81,17 @@ pub fn title_and_buttons(subject: Selection, world: &World) -> Option<(String, V
             ];
             Some((text::link_title(one, other), groups))
         }
-        Selection::Entry(server, index) => entry(world, server, index),
+        Selection::Entry(server, index) => entry_menu(world, server, index),
     }
 }
 
-fn entry(world: &World, id: ServerId, index: Index) -> Option<(String, Vec<Group>)> {
+fn entry_menu(world: &World, id: ServerId, index: Index) -> Option<(String, Vec<Group>)> {
     let server = world.server(id)?;
     let log = server.raft().map_or(server.disk().durable().log(), |raft| raft.log());
     let entry = log.get(index)?;
     let mut buttons = vec![Button::new(palette::LOOK_INTO, Msg::Select(Selection::Server(id)))];
     if let Payload::Command(bytes) = &entry.payload {
-        // With its client's name and number it would be the same command, which counts once.
+        // Strip the client's name and serial number, or the command would be suppressed as a duplicate.
         let proposal = std::str::from_utf8(bytes).ok().and_then(|text| text.parse::<kv::Proposal>().ok());
         if let Some(proposal) = proposal {
             buttons.push(Button::new(palette::PROPOSE_AGAIN, Msg::Propose(proposal.command.to_string())));

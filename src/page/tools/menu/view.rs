@@ -69,11 +69,12 @@ impl Component for MenuView {
 }
 
 impl MenuView {
-    /// Moves the focus at once, not with the next render: Enter presses the item that has the focus when the key comes.
+    /// Returns the menu's key handler. It moves the focus immediately rather than at the next render, because
+    /// Enter activates the item that is focused at that time.
     fn on_key_down(&self, ctx: &Context<MenuView>) -> Callback<KeyboardEvent> {
         let (root, link, menu) = (self.root.clone(), ctx.link().clone(), ctx.props().menu.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let Some(press) = KeyPress::plain(&event) else { return };
+            let Some(press) = KeyPress::without_control(&event) else { return };
             match press.key.as_str() {
                 // The browser presses the focused item.
                 "Enter" | " " => return,
@@ -91,6 +92,7 @@ impl MenuView {
         })
     }
 
+    /// Positions the menu beside `anchor`, within the viewport.
     fn position(&self, anchor: Area) -> Option<()> {
         let (root, window) = (self.root.cast::<HtmlElement>()?, web_sys::window()?);
         let viewport = (window.inner_width().ok()?.as_f64()?, window.inner_height().ok()?.as_f64()?);
@@ -108,13 +110,13 @@ impl MenuView {
 fn group_view(ctx: &Context<MenuView>, group: &Group) -> Html {
     let item = |button: &Button| {
         let msg = button.msg.clone();
-        // The style sheet draws the key: it is no part of the accessible name.
+        // The style sheet draws the key, so that it is not part of the accessible name.
         let key = Some(button.key).filter(|key| !key.is_empty());
         html! {
             <button type="button" role="menuitem" tabindex="-1" aria-label={button.name.clone()} title={button.tooltip}
                 data-key={key} aria-keyshortcuts={key}
                 onclick={ctx.link().callback(move |_: MouseEvent| Some(msg.clone()))}>
-                <span>{ &button.word }</span>
+                <span>{ &button.label }</span>
             </button>
         }
     };
@@ -132,10 +134,10 @@ fn group_view(ctx: &Context<MenuView>, group: &Group) -> Html {
 fn move_focus(root: &NodeRef, key: &str) {
     let items = items(root);
     let Some(last) = items.len().checked_sub(1) else { return };
-    let here = items.iter().position(|item| Some(&**item) == focused().as_ref());
-    let to = match (key, here) {
-        ("ArrowDown", Some(here)) if here < last => here + 1,
-        ("ArrowUp", Some(here)) if here > 0 => here - 1,
+    let current = items.iter().position(|item| Some(&**item) == focused().as_ref());
+    let to = match (key, current) {
+        ("ArrowDown", Some(current)) if current < last => current + 1,
+        ("ArrowUp", Some(current)) if current > 0 => current - 1,
         ("ArrowDown" | "Home", _) => 0,
         _ => last,
     };
@@ -145,7 +147,7 @@ fn move_focus(root: &NodeRef, key: &str) {
 fn items(root: &NodeRef) -> Vec<HtmlElement> {
     let Some(root) = root.cast::<Element>() else { return Vec::new() };
     let list = root.get_elements_by_tag_name("button");
-    (0..list.length()).filter_map(|place| list.item(place)?.dyn_into().ok()).collect()
+    (0..list.length()).filter_map(|index| list.item(index)?.dyn_into().ok()).collect()
 }
 
 pub fn focused() -> Option<Element> {

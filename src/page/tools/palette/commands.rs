@@ -25,7 +25,7 @@ use raftglass_view::kit::presenter_keys::Press;
 use raftglass_view::shell::palette::CommandName;
 
 pub struct PageCommand {
-    pub named: CommandName,
+    pub name_info: CommandName,
     /// The shortcut as it is shown; empty if there is none.
     pub key: &'static str,
     pub msg: Msg,
@@ -33,44 +33,45 @@ pub struct PageCommand {
 
 impl PageCommand {
     fn synonyms(mut self, words: Label) -> PageCommand {
-        self.named.synonyms = words.say();
+        self.name_info.synonyms = words.say();
         self
     }
 }
 
 fn command(name: impl ToString, key: &'static str, msg: impl Into<Msg>) -> PageCommand {
-    PageCommand { named: CommandName::new(name.to_string()), key, msg: msg.into() }
+    PageCommand { name_info: CommandName::new(name.to_string()), key, msg: msg.into() }
 }
 
-fn learn(named: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
-    PageCommand { named: named.into(), key: "", msg: msg.into() }
+fn learn(name_info: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
+    PageCommand { name_info: name_info.into(), key: "", msg: msg.into() }
 }
 
+/// Returns all page commands. `playing` selects the label of the play/pause command.
 pub fn all(playing: bool) -> Vec<PageCommand> {
-    let key = |name: Label, key: &'static str, does: Command| command(name, key, Msg::Command(does));
+    let key = |name: Label, key: &'static str, shortcut: Command| command(name, key, Msg::Command(shortcut));
     let dialog = |name: Label, key, dialog| command(name, key, Msg::Dialog(Some(dialog)));
-    let back = TimelineMsg::Jump { kind: None, onward: false };
-    let onward = TimelineMsg::Jump { kind: None, onward: true };
+    let back = TimelineMsg::Jump { kind: None, forward: false };
+    let forward = TimelineMsg::Jump { kind: None, forward: true };
     let mut all = vec![
         command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
         command(hints::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
         key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
         command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
-        command(hints::SETTINGS, "", Msg::Show(Panel::Network)).synonyms(synonyms::SETTINGS),
+        command(hints::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
         command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),
         command(names::REDO, "Ctrl Shift Z", TimelineMsg::Redo),
-        command(names::NEXT_MARK, "L", onward),
+        command(names::NEXT_MARK, "L", forward),
         command(names::MARK_BEFORE, "J", back),
         key(events::NEXT_DECISION, ">", Command::NextDecision),
         key(events::DECISION_BEFORE, "<", Command::PreviousDecision),
         command(names::NOW, "End", TimelineMsg::Now),
-        command(names::BRANCHES, "", TimelineMsg::Menu(true)).synonyms(synonyms::PAST),
+        command(names::BRANCHES, "", TimelineMsg::BranchesDialog(true)).synonyms(synonyms::PAST),
         key(names::LEADER, "0", Command::SelectLeader),
         key(names::COMMAND_LINE, "/", Command::CommandLine),
-        command(names::PARTITION, "", NetworkMsg::Mode(true)),
+        command(names::PARTITION, "", NetworkMsg::PartitionMode(true)),
         command(names::HEAL, "", Msg::Act(Action::HealAll)),
         dialog(names::NEW_RUN, "N", Dialog::NewRun).synonyms(synonyms::NEW_RUN),
         dialog(names::SHARE, "", Dialog::Share).synonyms(synonyms::SHARE),
@@ -82,7 +83,7 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
         dialog(LEARN, "", Dialog::Learn).synonyms(synonyms::LEARN),
         dialog(DEBUG, "", Dialog::Debug).synonyms(synonyms::DEBUG),
         dialog(WRITE_RAFT, "", Dialog::WriteRaft).synonyms(synonyms::WRITE_RAFT),
-        command(challenges::TITLE, "", LearnMsg::Show(LearnTab::Challenges)),
+        command(challenges::TITLE, "", LearnMsg::ShowTab(LearnTab::Challenges)),
         command(practising::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
             .synonyms(synonyms::PRACTICE),
         command(AGAIN, "", introduction()).synonyms(synonyms::INTRODUCTION),
@@ -91,11 +92,11 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
             .synonyms(synonyms::FULL_SCREEN),
         dialog(names::KEYS, "?", Dialog::Help).synonyms(synonyms::KEYS),
     ];
-    all.extend(Language::ALL.map(|one| command(text::speak_in(one), "", Msg::Language(one))));
-    all.extend(LESSONS.iter().map(|lesson| learn(lesson, LearnMsg::Open(lesson, 0))));
-    all.extend(QUESTIONS.iter().map(|question| learn(question, LearnMsg::Answer(question))));
+    all.extend(Language::ALL.map(|language| command(text::speak_in(language), "", Msg::Language(language))));
+    all.extend(LESSONS.iter().map(|lesson| learn(lesson, LearnMsg::OpenLesson(lesson, 0))));
+    all.extend(QUESTIONS.iter().map(|question| learn(question, LearnMsg::ShowAnswer(question))));
     all.extend(Panel::EVERY.map(|panel| {
-        let shown = command(text::show_panel(&panel.title()), "", Msg::Show(panel));
+        let shown = command(text::show_panel(&panel.title()), "", Msg::ShowPanel(panel));
         match panel {
             Panel::Promises => shown.synonyms(synonyms::SAFETY),
             Panel::Logs => shown.synonyms(synonyms::LOGS),

@@ -3,7 +3,7 @@
 use super::LineResult;
 use super::commands::PageCommand;
 use crate::page::dom::key_press::KeyPress;
-use crate::page::dom::typed_ahead;
+use crate::page::dom::type_ahead;
 use crate::page::message::Msg;
 use crate::page::message::tools::PaletteMsg;
 use crate::page::widgets::buttons::close_button;
@@ -51,25 +51,25 @@ pub struct PaletteView {
     list: NodeRef,
 }
 
-pub enum Change {
+pub enum PaletteViewMsg {
     /// The new line, and the cursor in UTF-16 units.
     Typed(String, usize),
-    /// A key was pressed: the method that handles it.
+    /// A key was pressed. Holds the `Palette` method that handles it.
     Key(fn(&mut Palette, &CompletionContext) -> KeyResult),
     RowClicked(usize),
 }
 
 impl Component for PaletteView {
-    type Message = Change;
+    type Message = PaletteViewMsg;
     type Properties = Props;
 
     fn create(ctx: &Context<PaletteView>) -> PaletteView {
-        let Props { around, commands, line, result, .. } = ctx.props();
+        let Props { around: surroundings, commands, line, result, .. } = ctx.props();
         let history = HISTORY.with_borrow(Vec::clone);
-        let mut palette = Palette::new(&super::names(commands), history, around);
-        let line = line.to_string() + &typed_ahead::take();
+        let mut palette = Palette::new(&super::names(commands), history, surroundings);
+        let line = line.to_string() + &type_ahead::take();
         let end = line.len();
-        palette.typed(line, end, around);
+        palette.typed(line, end, surroundings);
         PaletteView {
             palette,
             stale_result: result.number,
@@ -83,20 +83,20 @@ impl Component for PaletteView {
         true
     }
 
-    fn update(&mut self, ctx: &Context<PaletteView>, change: Change) -> bool {
-        let Props { around, commands, result, on, .. } = ctx.props();
-        let done = match change {
-            Change::Typed(line, _) if line == self.palette.line().0 => return false,
-            Change::Typed(line, units) => {
+    fn update(&mut self, ctx: &Context<PaletteView>, msg: PaletteViewMsg) -> bool {
+        let Props { around: surroundings, commands, result, on, .. } = ctx.props();
+        let key_result = match msg {
+            PaletteViewMsg::Typed(line, _) if line == self.palette.line().0 => return false,
+            PaletteViewMsg::Typed(line, units) => {
                 let cursor = byte_at(&line, units);
-                self.palette.typed(line, cursor, around);
+                self.palette.typed(line, cursor, surroundings);
                 self.stale_result = result.number;
                 KeyResult::Nothing
             }
-            Change::Key(handle) => handle(&mut self.palette, around),
-            Change::RowClicked(row) => self.palette.take(row, around),
+            PaletteViewMsg::Key(handle) => handle(&mut self.palette, surroundings),
+            PaletteViewMsg::RowClicked(row) => self.palette.take(row, surroundings),
         };
-        match done {
+        match key_result {
             KeyResult::Nothing => {}
             KeyResult::Changed => self.write_input(),
             KeyResult::Run(line) => {
@@ -143,11 +143,11 @@ impl Component for PaletteView {
                 </div>
                 { self.status(ctx) }
                 <ul id="pal-list" role="listbox" aria-label={text::PALETTE_LIST} ref={self.list.clone()}>
-                    { for self.palette.rows().iter().enumerate().map(|(place, row)| self.row(ctx, place, row)) }
+                    { for self.palette.rows().iter().enumerate().map(|(index, row)| self.row(ctx, index, row)) }
                 </ul>
                 <p class="pal-keys" aria-hidden="true">
-                    { for text::PALETTE_KEYS.iter().map(|(key, does)| html! {
-                        <span><kbd>{ *key }</kbd>{ *does }</span>
+                    { for text::PALETTE_KEYS.iter().map(|(key, action)| html! {
+                        <span><kbd>{ *key }</kbd>{ *action }</span>
                     }) }
                 </p>
             </div>
@@ -156,6 +156,7 @@ impl Component for PaletteView {
 }
 
 impl PaletteView {
+    /// Writes the palette's line and cursor to the input element, and focuses it.
     fn write_input(&self) {
         let Some(field) = self.field.cast::<HtmlInputElement>() else { return };
         let (line, cursor) = self.palette.line();
@@ -166,7 +167,7 @@ impl PaletteView {
         field.focus().ok();
     }
 
-    /// The status line: the line's result, its mistake, or what Enter does.
+    /// Renders the status line: the line's result, its parse error, or a hint about Enter.
     fn status(&self, ctx: &Context<PaletteView>) -> Html {
         let result = &ctx.props().result;
         let fresh = result.number > self.stale_result;
@@ -183,13 +184,14 @@ impl PaletteView {
         };
         html! {
             <>
-                { self.marked_mistake() }
+                { self.highlighted_error() }
                 <p id="pal-said" {class} role="status">{ sentence }</p>
             </>
         }
     }
 
-    fn marked_mistake(&self) -> Html {
+    /// Renders the line with the erroneous word highlighted.
+    fn highlighted_error(&self) -> Html {
         let error = self.palette.error().filter(|_| !self.palette.is_search_query());
         let Some(error) = error else { return Html::default() };
         let (line, column) = (self.palette.line().0, error.error.column);
@@ -201,19 +203,21 @@ impl PaletteView {
         html! { <p class="pal-marked" aria-hidden="true">{ before }<mark>{ wrong }</mark>{ after }</p> }
     }
 
-    fn row(&self, ctx: &Context<PaletteView>, place: usize, row: &Row) -> Html {
+    fn row(&self, ctx: &Context<PaletteView>, index: usize, row: &Row) -> Html {
         let (class, name, about, key) = match row {
-            Row::Offer(offer) => ("pal-word", &*offer.text, description(offer), ""),
+            Row::Offer(completion) => ("pal-word", &*completion.text, description(completion), ""),
             Row::Page(number) => match ctx.props().commands.get(*number) {
-                Some(PageCommand { named, key, .. }) => ("pal-page", &*named.name, &*named.about, *key),
+                Some(PageCommand { name_info: named, key, .. }) => {
+                    ("pal-page", &*named.name, &*named.about, *key)
+                }
                 None => return Html::default(),
             },
         };
-        let chosen = self.palette.active() == Some(place);
+        let is_active = self.palette.active() == Some(index);
         let keep_focus = Callback::from(|event: PointerEvent| event.prevent_default());
         html! {
-            <li id={format!("pal-{place}")} role="option" aria-selected={if chosen { "true" } else { "false" }}
-                onpointerdown={keep_focus} onclick={ctx.link().callback(move |_: MouseEvent| Change::RowClicked(place))}>
+            <li id={format!("pal-{index}")} role="option" aria-selected={if is_active { "true" } else { "false" }}
+                onpointerdown={keep_focus} onclick={ctx.link().callback(move |_: MouseEvent| PaletteViewMsg::RowClicked(index))}>
                 <span {class}>{ name }</span>
                 if !key.is_empty() {
                     <kbd>{ key }</kbd>
@@ -226,8 +230,8 @@ impl PaletteView {
     }
 }
 
-fn description(offer: &Offer) -> &'static str {
-    match offer.sort {
+fn description(completion: &Offer) -> &'static str {
+    match completion.sort {
         OfferKind::Command(word) => text::command_explained(word),
         OfferKind::Word(word) => text::word_explained(word),
         OfferKind::Setting(name) => text::setting_explained(name),
@@ -237,16 +241,16 @@ fn description(offer: &Offer) -> &'static str {
     }
 }
 
-fn on_input(event: InputEvent) -> Change {
+fn on_input(event: InputEvent) -> PaletteViewMsg {
     let field = event.target_dyn_into::<HtmlInputElement>();
     let line = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
     let cursor = field.and_then(|field| field.selection_start().ok().flatten());
     let end = line.encode_utf16().count();
-    Change::Typed(line, cursor.map_or(end, |cursor| cursor as usize))
+    PaletteViewMsg::Typed(line, cursor.map_or(end, |cursor| cursor as usize))
 }
 
-fn on_key_down(event: KeyboardEvent) -> Option<Change> {
-    let press = KeyPress::plain(&event)?;
+fn on_key_down(event: KeyboardEvent) -> Option<PaletteViewMsg> {
+    let press = KeyPress::without_control(&event)?;
     let key = match press.key.as_str() {
         "ArrowUp" => Palette::up,
         "ArrowDown" => Palette::down,
@@ -255,5 +259,5 @@ fn on_key_down(event: KeyboardEvent) -> Option<Change> {
         _ => return None,
     };
     event.prevent_default();
-    Some(Change::Key(key))
+    Some(PaletteViewMsg::Key(key))
 }

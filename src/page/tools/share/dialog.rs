@@ -1,7 +1,7 @@
 //! The views of sharing: the share dialog, and the banner of a run from a link or file.
 
 use super::{BannerText, CopyResult, Ready};
-use crate::page::arrivals::choose_file;
+use crate::page::imports::file_picker;
 use crate::page::message::tools::ShareMsg;
 use crate::page::message::{Dialog, Msg};
 use crate::page::widgets::buttons::Button;
@@ -11,30 +11,31 @@ use raftglass_text as text;
 use web_sys::HtmlInputElement;
 use yew::{Callback, FocusEvent, Html, NodeRef, TargetCast as _, html};
 
-/// Mail and chat programs cut links with more characters.
-const LONG_LINK: usize = 8_000;
+/// Link length in characters above which mail and chat programs truncate links.
+const LONG_LINK_CHARS: usize = 8_000;
 
-/// The progress bar, while the run is prepared.
-pub fn gathering((done, all): (u64, u64), on: &Callback<Msg>) -> Html {
+/// Renders the share dialog with a progress bar, while the run is being exported.
+pub fn progress_view((done, total): (u64, u64), on: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
             <p role="status">{ text::GATHERING }</p>
-            <progress max={all.to_string()} value={done.to_string()} aria-label={text::GATHERING}></progress>
+            <progress max={total.to_string()} value={done.to_string()} aria-label={text::GATHERING}></progress>
         </div>
     }
 }
 
+/// Renders the share dialog with the finished link and file.
 pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Callback<Msg>) -> Html {
     let Ready { run, link, too_large, .. } = ready;
     let length = link.chars().count();
-    let long = length > LONG_LINK;
+    let long = length > LONG_LINK_CHARS;
     let end = run.branches.first().map_or(0, |branch| branch.end.at.0);
-    let (copy, save) = if long { ("", "main") } else { ("main", "") };
-    let word = if copied == Some(CopyResult::Yes) { text::COPIED_LINK } else { text::COPY_LINK };
+    let (copy_class, save_class) = if long { ("", "main") } else { ("main", "") };
+    let copy_label = if copied == Some(CopyResult::Copied) { text::COPIED_LINK } else { text::COPY_LINK };
     let status = copied.map(|copied| match copied {
-        CopyResult::Yes => text::LINK_IS_COPIED,
-        CopyResult::ByHand => text::COPY_BY_HAND,
+        CopyResult::Copied => text::LINK_IS_COPIED,
+        CopyResult::Selected => text::COPY_BY_HAND,
     });
     let select_all = |event: FocusEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
@@ -52,15 +53,15 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
             <div class="share-link">
                 <input ref={field} type="text" readonly=true value={link} aria-label={text::LINK}
                     aria-describedby="link-length" onfocus={select_all} />
-                { Button { class: copy, ..Button::new(word, ShareMsg::Copy.into()) }.view(on) }
+                { Button { class: copy_class, ..Button::new(copy_label, ShareMsg::Copy.into()) }.view(on) }
             </div>
             <p id="link-length" class={if long { "hint long" } else { "hint" }}>{ text::link_length(length, long) }</p>
             <p class="hint said" role="status">{ status }</p>
             <h3>{ text::FILE }</h3>
             <p class="hint">{ text::FILE_ABOUT }</p>
             <div class="share-file">
-                { Button { class: save, ..Button::new(text::SAVE_FILE, ShareMsg::Save.into()) }.view(on) }
-                { choose_file(text::OPEN_FILE, on) }
+                { Button { class: save_class, ..Button::new(text::SAVE_FILE, ShareMsg::Save.into()) }.view(on) }
+                { file_picker(text::OPEN_FILE, on) }
                 { Button::new(text::debugging::DEBUG, Msg::Dialog(Some(Dialog::Debug))).view(on) }
             </div>
             <h3>{ text::picture::MOVING }</h3>
@@ -77,15 +78,15 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
     }
 }
 
-pub fn banner(label: &BannerText, on: &Callback<Msg>) -> Html {
+pub fn banner(banner_text: &BannerText, on: &Callback<Msg>) -> Html {
     let keep = Button { tooltip: text::KEEP_ABOUT.say(), ..Button::new(text::KEEP, ShareMsg::Keep.into()) };
     html! {
         <div class="notice arrived" role="status">
             <p>
-                <span>{ label.sentence.clone() }</span>
-                // Beside a difference, which the sentence names, there is nothing more to say.
-                if !label.sentence.contains(&*label.replay) {
-                    <span class="replay" aria-hidden="true">{ label.replay.clone() }</span>
+                <span>{ banner_text.sentence.clone() }</span>
+                // If the replay differed, the sentence already includes this text.
+                if !banner_text.sentence.contains(&*banner_text.replay) {
+                    <span class="replay" aria-hidden="true">{ banner_text.replay.clone() }</span>
                 }
             </p>
             { keep.view(on) }

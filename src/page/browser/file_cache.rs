@@ -1,0 +1,85 @@
+//! Stores the open file in the Cache API so that it survives a reload. The cache holds one file: the last
+//! that any tab opened.
+
+use super::page_session::last_run_of_tab;
+use super::web_storage::{Area, WebStorage};
+use super::{random, wait};
+use js_sys::{Array, Function, Promise, Reflect, Uint8Array, global};
+use raftglass_node::store::Storage as _;
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{File, Response};
+
+/// The sessionStorage key that identifies the tab's file. Its value is a random ID, a space, and the file's
+/// name.
+const SESSION_KEY: &str = "raftglass/file";
+const CACHE_NAME: &str = "raftglass/file";
+
+/// Returns the cache key and the name of the tab's file, from sessionStorage.
+fn cached_entry() -> Option<(String, String)> {
+    let value = WebStorage::open(Area::Session).ok()?.get(SESSION_KEY)?;
+    let (id, name) = value.split_once(' ')?;
+    Some((cache_key(id), name.to_owned()))
+}
+
+fn cache_key(id: &str) -> String {
+    format!("file-{id}")
+}
+
+/// Calls a method of the Cache API and awaits it. web-sys bindings would add to the first download.
+async fn call_async(target: &JsValue, method: &str, key: &str, value: &JsValue) -> Option<JsValue> {
+    let method: Function = Reflect::get(target, &method.into()).ok()?.dyn_into().ok()?;
+    let promise: Promise = method.call2(target, &key.into(), value).ok()?.dyn_into().ok()?;
+    JsFuture::from(promise).await.ok()
+}
+
+fn caches() -> JsValue {
+    Reflect::get(&global(), &"caches".into()).unwrap_or_default()
+}
+
+async fn cache() -> Option<JsValue> {
+    call_async(&caches(), "open", CACHE_NAME, &JsValue::UNDEFINED).await
+}
+
+/// Caches the open file so that it can be restored after a reload. Has no effect if the Cache API is
+/// unavailable.
+pub fn keep_file(file: &File) {
+    let (file, id) = (file.clone(), random::bits().unwrap_or_else(wait::now).to_string());
+    if let Ok(mut storage) = WebStorage::open(Area::Session) {
+        storage.set(SESSION_KEY, &format!("{id} {}", file.name()).into()).ok();
+    }
+    spawn_local(async move {
+        call_async(&caches(), "delete", CACHE_NAME, &JsValue::UNDEFINED).await;
+        if let (Some(cache), Ok(response)) = (cache().await, Response::new_with_opt_blob(Some(&file))) {
+            call_async(&cache, "put", &cache_key(&id), &response).await;
+        }
+    });
+}
+
+/// Returns whether the tab had a file open before the reload.
+#[must_use]
+pub fn has_kept_file() -> bool {
+    last_run_of_tab().is_some() && cached_entry().is_some()
+}
+
+/// Returns the file that the tab had open before the reload, if it is still cached.
+pub async fn kept_file() -> Option<File> {
+    let (key, name) = cached_entry()?;
+    let response = call_async(&cache().await?, "match", &key, &JsValue::UNDEFINED).await?;
+    let response: Response = response.dyn_into().ok()?;
+    let bytes = Uint8Array::new(&JsFuture::from(response.array_buffer().ok()?).await.ok()?);
+    File::new_with_buffer_source_sequence(&Array::of1(&bytes), &name).ok()
+}
+
+/// Removes the tab's file from the cache.
+pub fn forget_file() {
+    let Some((key, _)) = cached_entry() else { return };
+    if let Ok(mut storage) = WebStorage::open(Area::Session) {
+        storage.remove(SESSION_KEY).ok();
+    }
+    spawn_local(async move {
+        if let Some(cache) = cache().await {
+            call_async(&cache, "delete", &key, &JsValue::UNDEFINED).await;
+        }
+    });
+}

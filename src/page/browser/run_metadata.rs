@@ -1,0 +1,51 @@
+//! Metadata of stored runs: when each was last open, and its learning task.
+
+use super::wait;
+use super::web_storage::{Area, WebStorage};
+use js_sys::{Date, Object, Reflect};
+use raftglass_node::store::Storage as _;
+use raftglass_run::RunId;
+use wasm_bindgen::JsValue;
+
+/// Stores a metadata value for a run, in the storage that holds the run.
+pub fn set_run_note(run: &RunId, key: &str, value: &str) {
+    if let Some(mut storage) = storage_of(run) {
+        // If the storage is full, the run simply lacks this value.
+        let _ = storage.set(&run.note_key(key), &value.into());
+    }
+}
+
+/// Returns a metadata value that [`set_run_note`] has stored for a run.
+#[must_use]
+pub fn run_note(run: &RunId, key: &str) -> Option<String> {
+    Some(storage_of(run)?.get(&run.note_key(key))?.to_string())
+}
+
+fn storage_of(run: &RunId) -> Option<WebStorage> {
+    let storages = [Area::Local, Area::Session].into_iter().filter_map(|area| WebStorage::open(area).ok());
+    storages.into_iter().find(|storage| storage.get(&run.header_key()).is_some())
+}
+
+const LAST_USED_KEY: &str = "used";
+
+/// Sets the run's last-used time to now.
+pub fn record_use(run: &RunId) {
+    set_run_note(run, LAST_USED_KEY, &wait::now().to_string());
+}
+
+/// Returns the time at which a run was last open, in milliseconds since the Unix epoch, if known.
+#[must_use]
+pub fn last_used(run: &RunId) -> Option<f64> {
+    run_note(run, LAST_USED_KEY)?.parse().ok()
+}
+
+/// Formats a time in milliseconds since the Unix epoch as a date and time for a locale.
+#[must_use]
+pub fn format_date_time(milliseconds: f64, language: &str) -> String {
+    let style = Object::new();
+    for (part, length) in [("dateStyle", "medium"), ("timeStyle", "short")] {
+        // If this fails, the browser uses its default format.
+        let _ = Reflect::set(&style, &part.into(), &length.into());
+    }
+    Date::new(&JsValue::from_f64(milliseconds)).to_locale_string(language, &style).into()
+}

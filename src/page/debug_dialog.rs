@@ -1,0 +1,40 @@
+//! The dialog for debugging a user's own Raft: an example, the commands that record a trace, and a file picker.
+
+use super::imports::file_picker;
+use crate::page::dom::url;
+use crate::page::message::Msg;
+use crate::page::message::imports::ImportMsg;
+use crate::page::widgets::buttons::Button;
+use crate::page::widgets::copy_field::CopyField;
+use crate::page::widgets::dialog::dialog_header;
+use raftglass_text::{debugging as words, embedding as code};
+use yew::{Callback, Html, html};
+
+pub fn view(on: &Callback<Msg>) -> Html {
+    html! {
+        <section class="debugging" aria-labelledby="dialog-title">
+            { dialog_header(words::DEBUG, on) }
+            <p>{ words::DEBUG_ABOUT }</p>
+            <div class="share-file">
+                { Button::new(words::OPEN_EXAMPLE, ImportMsg::OpenExample.into()).primary().view(on) }
+                { file_picker(words::OPEN_TRACE, on) }
+            </div>
+            <h3>{ words::RECORD }</h3>
+            <p class="hint">{ words::RECORD_ABOUT }</p>
+            <CopyField label={words::RECORD} text={commands()} rows=7 copy={code::COPY} copied={code::COPIED} />
+            <p class="hint">{ words::THEN_OPEN }</p>
+        </section>
+    }
+}
+
+/// Returns the shell commands that record a trace of the 6.5840 lab. The hook's files are served beside the
+/// page.
+fn commands() -> String {
+    let page = url::page_url();
+    let folder = page.rfind('/').map_or("", |end| &page[..=end]);
+    format!(
+        "curl -fO \"{folder}hook/raftglass{{.sh,.go,_hang.go}}\"\n\
+     sh raftglass.sh 6.5840/src\n\
+     (cd 6.5840/src && RAFTGLASS=/tmp/trace make RUN=\"-run 3B\" raft1)"
+    )
+}

@@ -1,0 +1,69 @@
+//! The result of a task: its score, and the result code with which a teacher can check it.
+
+use raftglass_practice::Series;
+use raftglass_run::result_code::{code_of_lesson, code_of_run, code_of_series};
+use raftglass_script::script::Judgement;
+use raftglass_sim::World;
+use raftglass_text::lessons as words;
+use serde::Serialize;
+use web_sys::{FocusEvent, HtmlInputElement};
+use yew::{Html, TargetCast as _, html};
+
+/// The score of a lesson, challenge or series of exam questions. It is serialized into the host page's
+/// `result` event.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Score {
+    /// The number of correct answers or reached goals.
+    points: usize,
+    /// The maximum number of points.
+    of: usize,
+    /// The number of actions with which a challenge was solved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    actions: Option<usize>,
+    /// The result code with which a teacher can verify the score.
+    code: String,
+}
+
+impl Score {
+    /// Returns the score of a challenge, or `None` unless it was solved.
+    pub fn of_challenge(judgement: &Judgement, goals: usize, world: &World) -> Option<Score> {
+        let code = code_of_run(world.record(), judgement.solved?);
+        Some(Score { points: goals, of: goals, actions: Some(judgement.actions), code })
+    }
+
+    /// Returns the score of a series of exam questions, or `None` until all are answered.
+    pub fn of_series(series: &Series, length: usize) -> Option<Score> {
+        if series.answered() < length {
+            return None;
+        }
+        let (points, of) = series.marks();
+        Some(Score { points, of, actions: None, code: code_of_series(series) })
+    }
+
+    pub fn of_lesson(name: Option<&str>, choices: &[usize], points: usize) -> Score {
+        Score { points, of: choices.len(), actions: None, code: code_of_lesson(name, choices) }
+    }
+
+    pub fn code(&self) -> &str {
+        &self.code
+    }
+
+    pub fn view_points(&self) -> Html {
+        html! { <p>{ words::questions_right(self.points, self.of) }</p> }
+    }
+
+    pub fn view(&self) -> Html {
+        let select_all =
+            |event: FocusEvent| event.target_dyn_into().iter().for_each(HtmlInputElement::select);
+        html! {
+            <>
+            if self.actions.is_none() { { self.view_points() } }
+            <details class="result-code">
+                <summary>{ words::RESULT_CODE }</summary>
+                <p>{ words::RESULT_CODE_ABOUT }</p>
+                <input readonly=true value={self.code.clone()} aria-label={words::RESULT_CODE} onfocus={select_all} />
+            </details>
+            </>
+        }
+    }
+}

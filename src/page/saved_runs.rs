@@ -1,0 +1,213 @@
+//! The *New run* dialog with its list of saved runs, and the cleanup of runs that need not be kept.
+
+use crate::page::browser::{self, WebStorage};
+use crate::page::learn::progress_storage;
+use crate::page::message::Msg;
+use crate::page::message::order::{Order, RunSource};
+use crate::page::widgets::buttons::Button;
+use crate::page::widgets::part::{Part, on_enter, on_event};
+use raftglass_embed::{MAX_SEED, MAX_SERVERS};
+use raftglass_node::store::Storage as _;
+use raftglass_run::{Header, RunId, StoredRun, run_names};
+use raftglass_sim::Setup;
+use raftglass_text as text;
+use std::cmp::Ordering;
+use std::rc::Rc;
+use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
+use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _, html};
+
+/// A row in the list of saved runs.
+#[derive(Clone, PartialEq)]
+pub struct SavedRun {
+    id: RunId,
+    name: AttrValue,
+    /// The run's length, its size, and the time when it was last open.
+    details: AttrValue,
+    open: bool,
+}
+
+/// Returns the saved runs, most recently used first. `open` is the ID of the open run.
+pub fn list(open: Option<&RunId>) -> Rc<[SavedRun]> {
+    let Ok(storage) = WebStorage::local() else { return Rc::default() };
+    let mut runs: Vec<(Option<f64>, SavedRun)> = browser::runs()
+        .into_iter()
+        .map(|run| (header(&storage, &run.id), run))
+        .filter(|(header, run)| Some(&run.id) == open || !is_disposable(&run.id, header.as_ref(), true))
+        .map(|(header, run)| {
+            let last_used = browser::last_used(&run.id);
+            (last_used, describe(run, header, last_used, open))
+        })
+        .collect();
+    runs.sort_by(|(one, _), (other, _)| other.partial_cmp(one).unwrap_or(Ordering::Equal));
+    runs.into_iter().map(|(_, run)| run).collect()
+}
+
+fn describe(
+    run: StoredRun,
+    header: Option<Header>,
+    last_used: Option<f64>,
+    open: Option<&RunId>,
+) -> SavedRun {
+    let (name, mut details) = match header {
+        Some(header) => (
+            progress_storage::title_of(&run.id)
+                .unwrap_or_else(|| text::run_name(header.setup.seed, header.setup.servers.into())),
+            text::stored_run(header.place.at, run.characters),
+        ),
+        None => (run.id.to_string(), text::unreadable_run(run.characters)),
+    };
+    if let Some(last_used) = last_used {
+        details = text::run_used(&details, &browser::format_date_time(last_used, text::language().tag()));
+    }
+    SavedRun { name: name.into(), details: details.into(), open: Some(&run.id) == open, id: run.id }
+}
+
+fn header(storage: &WebStorage, run: &RunId) -> Option<Header> {
+    Header::parse(&storage.get(&run.header_key())?).ok()
+}
+
+/// Returns whether a run can be deleted without asking: an exam question, which its URL reproduces, or, if
+/// `untouched` is set, a cluster without any actions. A run without a last-used time was stored by an earlier
+/// version, and is kept.
+fn is_disposable(run: &RunId, header: Option<&Header>, untouched: bool) -> bool {
+    let is_untouched =
+        |header: &Header| header.actions == 0 && header.incarnations.iter().all(|starts| *starts == 1);
+    let untouched =
+        || untouched && run.is_generated() && !run.is_of_script() && header.is_some_and(is_untouched);
+    browser::last_used(run).is_some() && (progress_storage::questions_in(run).is_some() || untouched())
+}
+
+/// Deletes the saved runs that need not be kept, except the open one.
+pub fn delete_disposable(open: &RunId) {
+    let Ok(storage) = WebStorage::local() else { return };
+    // The end of a script links back to the previous run, so keep untouched runs then.
+    let untouched = !open.is_of_script();
+    for run in run_names(&storage) {
+        if run != *open && is_disposable(&run, header(&storage, &run).as_ref(), untouched) {
+            // A run that another tab has open is not deleted.
+            spawn_local(async move { drop(browser::delete_run(&run).await) });
+        }
+    }
+}
+
+/// The dialog that starts a new run or opens a saved one. It renders again only when these values change,
+/// since rendering resets its fields.
+#[derive(PartialEq)]
+pub struct NewRunDialog {
+    /// The number of servers that is suggested.
+    pub servers: u8,
+    /// The seed that is suggested.
+    pub seed: u64,
+    pub saved_runs: Rc<[SavedRun]>,
+    /// The `select` for the number of servers, and the `input` for the seed.
+    pub fields: (NodeRef, NodeRef),
+    pub on: Callback<Msg>,
+}
+
+impl Part for NewRunDialog {
+    fn view(&self) -> Html {
+        let NewRunDialog { servers, seed, saved_runs, fields: (servers_field, seed_field), on } = self;
+        let on_start = start_callback(servers_field, seed_field, on);
+        html! {
+            <>
+                <div class="new-run">
+                    <h2 id="dialog-title">{ text::NEW_RUN }</h2>
+                    <p>{ text::NEW_RUN_ABOUT }</p>
+                    <label class="field">
+                        <span>{ text::SERVERS }</span>
+                        <select ref={servers_field}>
+                            { for (1..=MAX_SERVERS).map(|number| html! {
+                                <option value={number.to_string()} selected={number == *servers}>{ number.to_string() }</option>
+                            }) }
+                        </select>
+                    </label>
+                    <label class="field">
+                        <span>{ text::SEED }</span>
+                        <input ref={seed_field} type="text" inputmode="numeric" pattern="[0-9]{1,16}" required=true
+                            value={seed.to_string()} title={text::fits_seed(MAX_SEED)} onkeydown={on_enter(&on_start)} />
+                    </label>
+                    <footer>
+                        { Button::new(text::CANCEL, Msg::Dialog(None)).view(on) }
+                        <button type="button" class="main" onclick={on_start.reform(|_: MouseEvent| ())}>{ text::BEGIN }</button>
+                    </footer>
+                </div>
+                if !saved_runs.is_empty() {
+                    { saved_list(saved_runs, on) }
+                }
+            </>
+        }
+    }
+}
+
+/// Returns the callback that validates the fields and starts a new run.
+fn start_callback(servers_field: &NodeRef, seed_field: &NodeRef, on: &Callback<Msg>) -> Callback<()> {
+    let (on, servers_field, seed_field) = (on.clone(), servers_field.clone(), seed_field.clone());
+    Callback::from(move |()| {
+        let servers = servers_field.cast::<HtmlSelectElement>().and_then(|list| list.value().parse().ok());
+        let seed_field = seed_field.cast::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
+        let seed = seed_field.and_then(|field| field.value().parse().ok());
+        if let (Some(servers), Some(seed)) = (servers, seed.filter(|seed| *seed <= MAX_SEED)) {
+            on.emit(Order::new(RunSource::New(Rc::new(Setup::new(seed, servers)))).into());
+        }
+    })
+}
+
+fn saved_list(saved_runs: &[SavedRun], on: &Callback<Msg>) -> Html {
+    let several = saved_runs.iter().filter(|run| !run.open).count() > 1;
+    html! {
+        <section class="saved">
+            <h3>{ text::SAVED_RUNS }</h3>
+            <ul class="runs">{ for saved_runs.iter().map(|run| saved_run_row(run, on)) }</ul>
+            // The key resets *Select all* after a deletion.
+            <footer key={saved_runs.len()}>
+                if several {
+                    <label class="check">
+                        <input type="checkbox" onchange={Callback::from(select_all)} />{ text::SELECT_ALL }
+                    </label>
+                }
+                <button type="button" onclick={on_event(on, delete_selected)}>{ text::DELETE_SELECTED }</button>
+            </footer>
+        </section>
+    }
+}
+
+fn saved_run_row(run: &SavedRun, on: &Callback<Msg>) -> Html {
+    let open = Button {
+        name: text::run_button(text::OPEN, &run.name).into(),
+        ..Button::new(text::OPEN, Order::new(RunSource::Saved(run.id.clone())).into())
+    };
+    html! {
+        <li key={run.id.to_string()}>
+            <label>
+                <input type="checkbox" value={run.id.to_string()} disabled={run.open} />
+                <span><b>{ &run.name }</b><small>{ &run.details }</small></span>
+            </label>
+            if run.open {
+                <span class="hint">{ text::IS_OPEN }</span>
+            } else {
+                { open.view(on) }
+            }
+        </li>
+    }
+}
+
+/// Returns the checkboxes that match `pseudo_class`, in the list of saved runs around `element`.
+fn checkboxes(element: &Element, pseudo_class: &str) -> Vec<HtmlInputElement> {
+    let list = element.closest(".saved").ok().flatten();
+    let found = list.and_then(|list| list.query_selector_all(&format!(".runs input{pseudo_class}")).ok());
+    let nodes = found.iter().flat_map(|found| (0..found.length()).filter_map(|index| found.get(index)));
+    nodes.filter_map(|node| node.dyn_into().ok()).collect()
+}
+
+fn select_all(event: Event) {
+    let Some(all) = event.target_dyn_into::<HtmlInputElement>() else { return };
+    checkboxes(&all, ":enabled").iter().for_each(|checkbox| checkbox.set_checked(all.checked()));
+}
+
+fn delete_selected(event: MouseEvent) -> Option<Msg> {
+    let chosen = checkboxes(&event.target_dyn_into::<Element>()?, ":checked");
+    let runs: Vec<RunId> = chosen.iter().filter_map(|checkbox| RunId::new(&checkbox.value())).collect();
+    (!runs.is_empty()).then(|| Msg::DeleteRuns(runs))
+}
