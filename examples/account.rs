@@ -1,4 +1,5 @@
-//! A service with its own types for commands and replies: one server and its client, in one process.
+//! A bank account service with typed commands and replies. Runs one server and its client in a single
+//! process.
 //!
 //! `cargo run --example account --no-default-features --features json`
 
@@ -15,6 +16,7 @@ enum Command {
     Withdraw { cents: u64 },
 }
 
+/// The replicated state: the balance in cents.
 struct Account(u64);
 
 impl TypedStateMachine for Account {

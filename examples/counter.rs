@@ -1,6 +1,9 @@
-//! A replicated counter: three servers in one process, with their logs in files. Start it again, and it goes on.
+//! A replicated counter that drives three nodes by hand in one process.
+//!
+//! Each run adds one to the counter. The logs are files in the temporary directory, so the value survives a
+//! restart.
 
-// A browser has no files.
+// This example needs files, which browsers do not have.
 #![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -10,6 +13,7 @@ use raftglass::store::LogFile;
 use std::time::{Duration, UNIX_EPOCH};
 use std::{env, error::Error, mem};
 
+/// The replicated state: the number of commands applied.
 struct Counter(u64);
 
 impl Service for Counter {
@@ -22,6 +26,7 @@ impl Service for Counter {
 
 type Server = Node<ManualHost<LogFile>, Sessions<Counter>, ()>;
 
+/// Starts a node from its log file. Each node gets a different election timeout, so that S1 times out first.
 fn start(id: ServerId) -> Result<Server, Box<dyn Error>> {
     let file = LogFile::open(&env::temp_dir().join("raftglass-counter").join(id.to_string()))?;
     let durable = file.recover()?;
@@ -35,18 +40,18 @@ fn main() -> Result<(), Box<dyn Error>> {
     let client = ClientId(UNIX_EPOCH.elapsed()?.as_micros().try_into()?);
     let request = RequestTag { client, serial: 1 }.tag(b"add one");
     for millisecond in 0.. {
-        for at in 0..nodes.len() {
-            nodes[at].host().now = Duration::from_millis(millisecond);
+        for i in 0..nodes.len() {
+            nodes[i].host().now = Duration::from_millis(millisecond);
             if millisecond % 10 == 0 {
-                nodes[at].propose(request.clone(), ()); // Again and again: it counts once.
+                nodes[i].propose(request.clone(), ()); // Retrying is safe: the request's tag ensures that it is applied once.
             }
-            for (_, reply) in nodes[at].turn()? {
+            for (_, reply) in nodes[i].turn()? {
                 if let Reply::Done(count) = reply {
                     println!("The counter is {}.", count?);
                     return Ok(());
                 }
             }
-            for packet in mem::take(&mut nodes[at].host().sent) {
+            for packet in mem::take(&mut nodes[i].host().sent) {
                 nodes[packet.to().position()].receive(packet);
             }
         }

@@ -1,14 +1,15 @@
-//! The running digests of many troubled runs, event by event, on this target. Native and wasm32 have to agree:
-//! `tests/digest` compares them.
+//! Computes the running digests of runs with random faults. `tests/digest` checks that native and wasm32
+//! builds agree.
 //!
-//! Natively it is a command, `digest FILE SEEDS SECONDS`, that writes a run after the other: its seed, the number of
-//! pairs, then a pair for each event and action and one for the end: events so far, digest. All numbers have 64
-//! bits, the lowest byte first. On wasm32 it is a module with the functions `run` and `pairs`.
+//! Natively, `digest FILE SEEDS SECONDS` writes for each run its seed, the number of pairs, and the pairs. A
+//! pair is an event count and a digest. There is one for each event and action, and one for the final state.
+//! All numbers are little-endian `u64`s. On wasm32, the module exports the functions `run` and `pairs`
+//! instead.
 
 use raftglass::sim::chaos::{self, Chaos};
 use raftglass::sim::{ClientSettings, Micros, Setup, World};
 
-/// The pairs of one run.
+/// Simulates the run for `seed` and returns its pairs of event count and digest.
 fn digests(seed: u64, seconds: u64) -> Vec<[u64; 2]> {
     let mut pairs = Vec::new();
     let clients = ClientSettings { count: (seed % 4) as u8, ..ClientSettings::default() };
@@ -43,25 +44,25 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 fn main() {}
 
 #[cfg(target_arch = "wasm32")]
-mod module {
+mod exports {
     use std::cell::RefCell;
 
     thread_local! {
         static PAIRS: RefCell<Vec<[u64; 2]>> = const { RefCell::new(Vec::new()) };
     }
 
-    /// Makes a run and keeps its pairs; how many there are.
+    /// Simulates a run, stores its pairs, and returns their number.
     #[unsafe(no_mangle)]
     pub extern "C" fn run(seed: u32, seconds: u32) -> u32 {
         let pairs = super::digests(u64::from(seed), u64::from(seconds));
         let count = u32::try_from(pairs.len()).unwrap_or(u32::MAX);
-        PAIRS.with_borrow_mut(|kept| *kept = pairs);
+        PAIRS.with_borrow_mut(|stored| *stored = pairs);
         count
     }
 
-    /// Where the pairs of the last run are; valid until the next.
+    /// Returns a pointer to the pairs of the last run. It is valid until the next call of `run`.
     #[unsafe(no_mangle)]
     pub extern "C" fn pairs() -> *const [u64; 2] {
-        PAIRS.with_borrow(|kept| kept.as_ptr())
+        PAIRS.with_borrow(|stored| stored.as_ptr())
     }
 }

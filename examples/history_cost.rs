@@ -1,9 +1,8 @@
-//! What a run's past costs, on this target: five servers that are asked twice a second, for so long. `./dev bench
-//! history` prints it, natively and in Chromium.
+//! Measures the memory use and seek time of a run's history, for five servers with two requests per second.
 //!
-//! Natively it is a command, `history_cost SECONDS…`, that prints a line for each length: what `Costs` says, then the
-//! milliseconds of each seek and of each step backwards. On wasm32 it is a module with a function for each part, whose
-//! host measures the time.
+//! `./dev bench history` runs it natively and in Chromium. Natively, `history_cost SECONDS…` prints one line
+//! for each run length: the fields of `Costs`, then the milliseconds of each seek and of each backward step.
+//! On wasm32, the module exports one function per operation, and the host measures the time.
 
 use raftglass::raft::{Role, ServerId};
 use raftglass::run::travel::{HistoryRebuild, Stride};
@@ -14,107 +13,109 @@ use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::RefCell;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Counts the bytes that are in use.
-struct Counting;
+/// Wrapper around the system allocator that tracks the number of bytes in use.
+struct CountingAllocator;
 
 static IN_USE: AtomicUsize = AtomicUsize::new(0);
 
-// SAFETY: all is done by the system's allocator; only sizes are counted.
-unsafe impl GlobalAlloc for Counting {
+// SAFETY: every call is forwarded unchanged to the system allocator.
+unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         IN_USE.fetch_add(layout.size(), Ordering::Relaxed);
-        // SAFETY: as our caller promises.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         unsafe { System.alloc(layout) }
     }
 
-    unsafe fn dealloc(&self, at: *mut u8, layout: Layout) {
+    unsafe fn dealloc(&self, ptr: *mut u8, layout: Layout) {
         IN_USE.fetch_sub(layout.size(), Ordering::Relaxed);
-        // SAFETY: as our caller promises.
-        unsafe { System.dealloc(at, layout) }
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
+        unsafe { System.dealloc(ptr, layout) }
     }
 }
 
 #[global_allocator]
-static ALLOCATOR: Counting = Counting;
+static ALLOCATOR: CountingAllocator = CountingAllocator;
 
 fn in_use() -> usize {
     IN_USE.load(Ordering::Relaxed)
 }
 
-/// Requests in a virtual second.
-const REQUESTS: u64 = 2;
+/// Number of requests per second of virtual time.
+const REQUESTS_PER_SECOND: u64 = 2;
 
-/// The run that is open, as a page has it that cannot save: the browser's storage is not the program's memory.
-struct Lived {
+/// The measured run and its history. The session is not saved, because browser storage does not count as the
+/// program's memory.
+struct Benchmark {
     session: Session<KeyValues>,
     travel: Travel,
-    /// Which place is next.
-    drawn: u64,
+    /// Number of random seeks so far, from which the seek target is derived.
+    seek_count: u64,
 }
 
-/// What is in use after a run.
+/// Size and memory use of a run.
 #[derive(Clone, Copy, Default)]
 struct Costs {
     actions: usize,
     entries: u64,
     events: u64,
     keyframes: usize,
-    /// By all of it.
+    /// Total bytes in use.
     bytes: usize,
-    /// By a world alone that has come as far, its record included.
+    /// Bytes used by a simulated cluster in the same state, with its record but without a history.
     world: usize,
-    /// By a record alone.
+    /// Bytes used by the record alone.
     record: usize,
-    /// By the record's text.
+    /// Length of the record as text, in bytes.
     text: usize,
 }
 
-impl Lived {
-    fn begin() -> Option<Lived> {
+impl Benchmark {
+    fn new() -> Option<Benchmark> {
         let mut session = Session::in_memory(Setup::new(1, 5), MemoryOnlyReason::Asked).ok()?;
         session.pass(Micros::from_millis(2_000));
         let travel = HistoryRebuild::begin(&session).ok()?.finish(&mut session).ok()?;
-        Some(Lived { session, travel, drawn: 0 })
+        Some(Benchmark { session, travel, seek_count: 0 })
     }
 
-    /// Goes on until so many seconds have passed since the beginning.
-    fn live(&mut self, seconds: u64) -> Option<()> {
+    /// Proposes commands until the virtual time reaches `seconds`. Returns `None` on a failure or an
+    /// invariant violation.
+    fn run_until(&mut self, seconds: u64) -> Option<()> {
         let end = Micros::from_millis(seconds * 1000);
         while self.session.now() < end {
             let server = leader(self.session.world())?;
             let command = format!("set k{} {}", self.session.now().0 % 16, self.session.now().0);
             self.travel.act(&mut self.session, Action::Propose { server, command }).ok()?;
-            self.travel.pass(&mut self.session, Micros(1_000_000 / REQUESTS));
+            self.travel.pass(&mut self.session, Micros(1_000_000 / REQUESTS_PER_SECOND));
         }
         self.session.world().violations().is_empty().then_some(())
     }
 
-    /// Goes to the next of the random places.
-    fn seek(&mut self) -> Option<()> {
-        self.drawn += 1;
-        self.again()
+    /// Seeks to the next pseudo-random position.
+    fn seek_next(&mut self) -> Option<()> {
+        self.seek_count += 1;
+        self.repeat_seek()
     }
 
-    /// Goes to the same place again, which costs the same.
-    fn again(&mut self) -> Option<()> {
-        // Anywhere, forwards and backwards in turn.
-        let share = self.drawn.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 33;
+    /// Seeks to the current target. Repeating the seek costs the same each time.
+    fn repeat_seek(&mut self) -> Option<()> {
+        // Fibonacci hashing spreads the targets over the whole run, alternating forward and backward.
+        let fraction = self.seek_count.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 33;
         let head = self.travel.history().branch(self.travel.active())?.head();
-        let events = (head.events() * share) >> 31;
+        let events = (head.events() * fraction) >> 31;
         let until = ReplayEnd::Steps { events, actions: usize::MAX };
         self.travel.seek(&mut self.session, self.travel.active(), until).then_some(())
     }
 
-    fn back(&mut self) -> Option<()> {
+    fn step_back(&mut self) -> Option<()> {
         self.travel.back(&mut self.session, Stride::Event).then_some(())
     }
 
-    fn forth(&mut self) -> Option<()> {
+    fn step_forward(&mut self) -> Option<()> {
         self.travel.forward(&mut self.session, Stride::Event);
         Some(())
     }
 
-    fn settle(&mut self) -> Option<()> {
+    fn seek_to_head(&mut self) -> Option<()> {
         self.travel.to_head(&mut self.session);
         Some(())
     }
@@ -124,20 +125,20 @@ impl Lived {
         let (world, history) = (self.session.world(), self.travel.history());
         let (bytes, record) = (in_use() - before, world.record().clone());
         let text = self.session.record_text().read()?.len();
-        let begin = in_use();
+        let baseline = in_use();
         let copy = Record::new(record.setup().clone(), record.actions().iter().cloned().collect());
-        let alone = in_use() - begin;
-        let begin = in_use();
-        let again = copy.replay(Place::of(world)).ok()?;
-        let again_bytes = in_use() - begin + alone;
-        (again.digest() == world.digest()).then_some(Costs {
+        let record_bytes = in_use() - baseline;
+        let baseline = in_use();
+        let replayed = copy.replay(Place::of(world)).ok()?;
+        let world_bytes = in_use() - baseline + record_bytes;
+        (replayed.digest() == world.digest()).then_some(Costs {
             actions: record.actions().len(),
             entries: world.server(leader(world)?)?.raft()?.log().last_index().0,
             events: world.events(),
             keyframes: history.branch(history.active())?.keyframes(),
             bytes,
-            world: again_bytes,
-            record: alone,
+            world: world_bytes,
+            record: record_bytes,
             text,
         })
     }
@@ -158,50 +159,56 @@ impl Costs {
 }
 
 thread_local! {
-    static LIVED: RefCell<Option<Lived>> = const { RefCell::new(None) };
+    static BENCHMARK: RefCell<Option<Benchmark>> = const { RefCell::new(None) };
     static COSTS: RefCell<[u64; 8]> = const { RefCell::new([0; 8]) };
 }
 
-/// Does something with the run, which is begun if there is none.
-fn with<T>(act: impl FnOnce(&mut Lived) -> Option<T>) -> Option<T> {
-    LIVED.with_borrow_mut(|lived| {
-        if lived.is_none() {
-            *lived = Lived::begin();
+/// Calls `f` with the global run, which is created on first use.
+fn with_benchmark<T>(f: impl FnOnce(&mut Benchmark) -> Option<T>) -> Option<T> {
+    BENCHMARK.with_borrow_mut(|benchmark| {
+        if benchmark.is_none() {
+            *benchmark = Benchmark::new();
         }
-        act(lived.as_mut()?)
+        f(benchmark.as_mut()?)
     })
 }
 
 #[cfg(not(target_arch = "wasm32"))]
 #[expect(clippy::disallowed_methods, reason = "real time is what is measured")]
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    const TIMES: usize = 100;
-    let timed = |act: fn(&mut Lived) -> Option<()>| {
-        let begin = std::time::Instant::now();
-        with(act).map(|()| begin.elapsed().as_secs_f64() * 1000.0)
+    const SAMPLES: usize = 100;
+    let timed = |f: fn(&mut Benchmark) -> Option<()>| {
+        let start = std::time::Instant::now();
+        with_benchmark(f).map(|()| start.elapsed().as_secs_f64() * 1000.0)
     };
-    // The fastest of three: what it costs, and not what else the machine does.
-    let seek = |_| Some(timed(Lived::seek)?.min(timed(Lived::again)?).min(timed(Lived::again)?));
-    let forth = || with(Lived::forth);
+    // Take the fastest of three attempts, to reduce noise from other processes.
+    let seek = |_| {
+        Some(
+            timed(Benchmark::seek_next)?
+                .min(timed(Benchmark::repeat_seek)?)
+                .min(timed(Benchmark::repeat_seek)?),
+        )
+    };
+    let forward = || with_benchmark(Benchmark::step_forward);
     let back = |_| {
-        let mut fastest = timed(Lived::back)?;
+        let mut fastest = timed(Benchmark::step_back)?;
         for _ in 0..2 {
-            forth()?;
-            fastest = fastest.min(timed(Lived::back)?);
+            forward()?;
+            fastest = fastest.min(timed(Benchmark::step_back)?);
         }
         Some(fastest)
     };
     let before = in_use();
     for seconds in std::env::args().skip(1) {
         let seconds: u64 = seconds.parse()?;
-        let wrong = "the run failed";
-        with(|lived| lived.live(seconds)).ok_or(wrong)?;
-        let costs = with(|lived| lived.costs(before)).ok_or(wrong)?;
-        let seeks: Option<Vec<f64>> = (0..TIMES).map(seek).collect();
-        let backs: Option<Vec<f64>> = (0..TIMES).map(back).collect();
-        with(Lived::settle);
+        let failed = "the run failed";
+        with_benchmark(|benchmark| benchmark.run_until(seconds)).ok_or(failed)?;
+        let costs = with_benchmark(|benchmark| benchmark.costs(before)).ok_or(failed)?;
+        let seeks: Option<Vec<f64>> = (0..SAMPLES).map(seek).collect();
+        let backs: Option<Vec<f64>> = (0..SAMPLES).map(back).collect();
+        with_benchmark(Benchmark::seek_to_head);
         let numbers = costs.numbers();
-        println!("{numbers:?} {:?} {:?}", seeks.ok_or(wrong)?, backs.ok_or(wrong)?);
+        println!("{numbers:?} {:?} {:?}", seeks.ok_or(failed)?, backs.ok_or(failed)?);
     }
     Ok(())
 }
@@ -210,54 +217,54 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 fn main() {}
 
 #[cfg(target_arch = "wasm32")]
-mod module {
+mod exports {
     use super::*;
 
-    /// As `Lived::live`; 0 if something went wrong.
+    /// Calls `Benchmark::run_until`. Returns 0 on failure.
     #[unsafe(no_mangle)]
     pub extern "C" fn live(seconds: u32) -> u32 {
-        u32::from(with(|lived| lived.live(u64::from(seconds))).is_some())
+        u32::from(with_benchmark(|benchmark| benchmark.run_until(u64::from(seconds))).is_some())
     }
 
-    /// As `Lived::seek`; 0 if something went wrong.
+    /// Calls `Benchmark::seek_next`. Returns 0 on failure.
     #[unsafe(no_mangle)]
     pub extern "C" fn seek() -> u32 {
-        u32::from(with(Lived::seek).is_some())
+        u32::from(with_benchmark(Benchmark::seek_next).is_some())
     }
 
-    /// As `Lived::again`; 0 if something went wrong.
+    /// Calls `Benchmark::repeat_seek`. Returns 0 on failure.
     #[unsafe(no_mangle)]
     pub extern "C" fn again() -> u32 {
-        u32::from(with(Lived::again).is_some())
+        u32::from(with_benchmark(Benchmark::repeat_seek).is_some())
     }
 
-    /// As `Lived::forth`.
+    /// Steps forward by one event.
     #[unsafe(no_mangle)]
     pub extern "C" fn forth() {
-        with(Lived::forth);
+        with_benchmark(Benchmark::step_forward);
     }
 
-    /// As `Lived::back`; 0 if something went wrong.
+    /// Steps back by one event. Returns 0 on failure.
     #[unsafe(no_mangle)]
     pub extern "C" fn back() -> u32 {
-        u32::from(with(Lived::back).is_some())
+        u32::from(with_benchmark(Benchmark::step_back).is_some())
     }
 
-    /// Goes back to the head.
+    /// Seeks to the end of the run.
     #[unsafe(no_mangle)]
     pub extern "C" fn head() {
-        with(Lived::settle);
+        with_benchmark(Benchmark::seek_to_head);
     }
 
-    /// Counts; the numbers are read by `cost`. 0 if something went wrong.
+    /// Measures the costs, which `cost` then returns. Returns 0 on failure.
     #[unsafe(no_mangle)]
     pub extern "C" fn count() -> u32 {
-        let costs = with(|lived| lived.costs(0));
+        let costs = with_benchmark(|benchmark| benchmark.costs(0));
         COSTS.set(costs.unwrap_or_default().numbers());
         u32::from(costs.is_some())
     }
 
-    /// One of the numbers of `Costs`.
+    /// Returns the field of `Costs` with the given position, or 0 if there is none.
     #[unsafe(no_mangle)]
     pub extern "C" fn cost(number: usize) -> f64 {
         COSTS.with_borrow(|costs| costs.get(number).map_or(0.0, |cost| *cost as f64))

@@ -1,11 +1,13 @@
-//! A lock service over TCP, from the state machine to the client. Three servers, each in a terminal of its own:
+//! A complete lock service over TCP: state machine, server and client.
+//!
+//! Start servers 1, 2 and 3 in separate terminals, each with its own directory. Then send a command:
 //!
 //! ```sh
 //! cargo run --example lock_server -- serve 1 127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003 /tmp/lock1
 //! cargo run --example lock_server -- ask 127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003 lock printer anna
 //! ```
 
-// A browser has neither files nor sockets.
+// This example needs files and sockets, which browsers do not have.
 #![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -16,7 +18,7 @@ use std::collections::BTreeMap;
 use std::error::Error;
 use std::time::Duration;
 
-/// Who holds each lock.
+/// The replicated state: a map from the name of each lock to its holder.
 #[derive(Default)]
 struct Locks(BTreeMap<String, String>);
 
@@ -26,11 +28,11 @@ impl StateMachine for Locks {
     fn run(&mut self, command: &[u8]) -> String {
         let command = String::from_utf8_lossy(command);
         match command.split(' ').collect::<Vec<_>>()[..] {
-            ["lock", lock, who] => {
-                let holder = self.0.entry(lock.into()).or_insert_with(|| who.into());
-                if holder == who { "yours".into() } else { format!("held by {holder}") }
+            ["lock", lock, owner] => {
+                let holder = self.0.entry(lock.into()).or_insert_with(|| owner.into());
+                if holder == owner { "yours".into() } else { format!("held by {holder}") }
             }
-            ["unlock", lock, who] if self.0.get(lock).is_some_and(|holder| holder == who) => {
+            ["unlock", lock, owner] if self.0.get(lock).is_some_and(|holder| holder == owner) => {
                 self.0.remove(lock);
                 "free".into()
             }
@@ -45,17 +47,17 @@ impl StateMachine for Locks {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let words: Vec<String> = std::env::args().skip(1).collect();
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    match words[..] {
-        ["serve", number, servers, folder] => {
-            let me = ServerId::new(number.parse()?).ok_or("servers are numbered from 1")?;
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match args[..] {
+        ["serve", number, servers, data_dir] => {
+            let id = ServerId::new(number.parse()?).ok_or("servers are numbered from 1")?;
             let mut servers: BTreeMap<ServerId, String> =
                 (1..=u8::MAX).filter_map(ServerId::new).zip(servers.split(',').map(String::from)).collect();
-            let listen = servers.remove(&me).ok_or("the list has no address for this server")?;
-            let settings = Settings::new(me, listen, servers, folder);
+            let listen = servers.remove(&id).ok_or("the list has no address for this server")?;
+            let settings = Settings::new(id, listen, servers, data_dir);
             let server = Server::start(settings, Replicated::new(Locks::default()))?;
-            println!("{me} listens at {}", server.address());
+            println!("{id} listens at {}", server.address());
             Err(server.run().into())
         }
         ["ask", servers, ref command @ ..] => {

@@ -1,13 +1,13 @@
-//! Replays a run natively: reads the record that the page saves as text, and says what it leads to and which invariants
-//! it breaks.
+//! Replays a record saved by the page, and prints the final state of the cluster and any invariant
+//! violations.
 //!
 //! ```sh
 //! cargo run --example replay < raftglass-run.txt
 //! cargo run --example replay -- @1234567 '#890' < raftglass-run.txt
 //! ```
 //!
-//! Without a place it stops after the last action. The place is a virtual time in microseconds and the number of
-//! events before it, as a run's header in the browser's storage has it.
+//! By default, the replay stops after the last action. The optional arguments give another position: a
+//! virtual time in microseconds and the number of events before it, as in a run's header in browser storage.
 
 use raftglass::raft::Role;
 use raftglass::script;
@@ -18,11 +18,11 @@ use std::io::Read;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let complain = |error| {
+    let report_error = |error| {
         eprintln!("{error}");
         ExitCode::FAILURE
     };
-    run().map_or_else(complain, |()| ExitCode::SUCCESS)
+    run().map_or_else(report_error, |()| ExitCode::SUCCESS)
 }
 
 fn run() -> Result<(), Box<dyn Error>> {
@@ -31,30 +31,30 @@ fn run() -> Result<(), Box<dyn Error>> {
     let record = script::parse(&text)?;
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let until = match arguments.as_slice() {
-        [] => end_of(&record),
-        [at, events] => Place { at: Micros(number(at, '@')?), events: number(events, '#')? },
+        [] => last_position(&record),
+        [at, events] => Place { at: Micros(parse_number(at, '@')?), events: parse_number(events, '#')? },
         _ => return Err("expected no arguments, or a position like @1234567 '#890'".into()),
     };
-    print(&record.replay(until)?);
+    print_state(&record.replay(until)?);
     Ok(())
 }
 
-fn number(argument: &str, before: char) -> Result<u64, String> {
-    let digits = argument.strip_prefix(before).and_then(|digits| digits.parse().ok());
-    digits.ok_or_else(|| format!("found `{argument}`, expected {before} and a number"))
+fn parse_number(argument: &str, prefix: char) -> Result<u64, String> {
+    let digits = argument.strip_prefix(prefix).and_then(|digits| digits.parse().ok());
+    digits.ok_or_else(|| format!("found `{argument}`, expected {prefix} and a number"))
 }
 
-/// The place of the last action.
-fn end_of(record: &Record) -> Place {
+/// Returns the position of the last action.
+fn last_position(record: &Record) -> Place {
     record.actions().last().map(Placed::place).unwrap_or_default()
 }
 
-fn print(world: &World) {
+fn print_state(world: &World) {
     println!("place {}", Place::of(world));
     println!("digest {}", world.digest());
     println!("running digest {}", world.running_digest());
     for server in world.servers() {
-        println!("{}", line(server));
+        println!("{}", server_summary(server));
     }
     for violation in world.violations() {
         let Told { sentence, section } = text::violation(violation);
@@ -62,7 +62,7 @@ fn print(world: &World) {
     }
 }
 
-fn line(server: &Server) -> String {
+fn server_summary(server: &Server) -> String {
     let id = server.id();
     let Some(raft) = server.raft() else { return format!("{id} stopped") };
     let role = match raft.role() {

@@ -1,11 +1,12 @@
-//! Makes a run whose logs hold many entries, and prints what the page would have left of it in the browser's storage,
-//! as a JSON object of keys and values.
+//! Generates a run with long logs, and prints the browser storage that the page would save for it, as a JSON
+//! object.
 //!
 //! ```sh
 //! cargo run --example saved_run -- 10000 > run.json
 //! ```
 //!
-//! Nothing of it is made up: a cluster runs, a client proposes, and the same mirror as in the page writes the disks.
+//! The data is real: commands are proposed to a simulated cluster, and the page's own storage code writes the
+//! disks.
 
 use raftglass::raft::{Role, ServerId};
 use raftglass::run::{AlwaysPermit, Opening, RunId, Session, remember};
@@ -20,80 +21,80 @@ use std::sync::Arc;
 
 const SEED: u64 = 1;
 const SERVERS: u8 = 5;
-/// How many commands a client has under way at once.
-const AT_ONCE: u64 = 20;
-/// How long it waits after them: longer than they take.
-const WAIT: Micros = Micros::from_millis(60);
+/// Number of commands proposed at a time.
+const BATCH_SIZE: u64 = 20;
+/// Virtual time to wait after each batch, long enough to commit it.
+const BATCH_INTERVAL: Micros = Micros::from_millis(60);
 
 fn main() -> ExitCode {
-    let complain = |error| {
+    let report_error = |error| {
         eprintln!("{error}");
         ExitCode::FAILURE
     };
-    run().map_or_else(complain, |()| ExitCode::SUCCESS)
+    run().map_or_else(report_error, |()| ExitCode::SUCCESS)
 }
 
 fn run() -> Result<(), Box<dyn Error>> {
     let argument = std::env::args().nth(1).ok_or("missing argument: number of commands in the log")?;
-    let storage = Shared::default();
+    let storage = SharedStorage::default();
     let run = RunId::new("bench").ok_or("invalid run name")?;
     remember(&mut storage.clone(), &run);
     let setup = Setup::new(SEED, SERVERS);
     let mut session = Opening::begin(storage.clone(), run, setup, Box::new(AlwaysPermit))
         .and_then(|progress| progress.finish())
         .map_err(|error| format!("{error:?}"))?;
-    fill(&mut session, argument.parse()?)?;
+    commit_commands(&mut session, argument.parse()?)?;
     session.save();
-    println!("{}", json(&storage));
+    println!("{}", to_json(&storage));
     Ok(())
 }
 
-/// Has this many commands committed on all servers.
-fn fill(session: &mut Session<Shared>, commands: u64) -> Result<(), Box<dyn Error>> {
-    let mut leader = elected(session)?;
+/// Commits `commands` commands on all servers.
+fn commit_commands(session: &mut Session<SharedStorage>, commands: u64) -> Result<(), Box<dyn Error>> {
+    let mut leader = wait_for_leader(session)?;
     for number in 1..=commands {
         let command = format!("set k{} {number}", number % 10);
         while session.act(Action::Propose { server: leader, command: command.clone() }).is_err() {
-            leader = elected(session)?;
+            leader = wait_for_leader(session)?;
         }
-        if number % AT_ONCE == 0 || number == commands {
-            pass(session, WAIT);
+        if number % BATCH_SIZE == 0 || number == commands {
+            advance(session, BATCH_INTERVAL);
         }
     }
-    // The followers learn from a heartbeat that the last ones are committed.
-    pass(session, Micros::from_millis(90));
-    pass(session, Micros::from_millis(90));
+    // Wait for a heartbeat, from which the followers learn the final commit index.
+    advance(session, Micros::from_millis(90));
+    advance(session, Micros::from_millis(90));
     Ok(())
 }
 
-fn elected(session: &mut Session<Shared>) -> Result<ServerId, &'static str> {
+fn wait_for_leader(session: &mut Session<SharedStorage>) -> Result<ServerId, &'static str> {
     for _ in 0..1000 {
-        let leads = |server: &&raftglass::sim::Server| {
+        let is_leader = |server: &&raftglass::sim::Server| {
             server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)))
         };
-        if let Some(leader) = session.world().servers().find(leads) {
+        if let Some(leader) = session.world().servers().find(is_leader) {
             return Ok(leader.id());
         }
-        pass(session, Micros::from_millis(10));
+        advance(session, Micros::from_millis(10));
     }
     Err("no leader was elected within ten seconds of virtual time")
 }
 
-fn pass(session: &mut Session<Shared>, time: Micros) {
-    // A millisecond of wall time at its own speed is one of virtual time.
+fn advance(session: &mut Session<SharedStorage>, time: Micros) {
+    // At this speed, one millisecond of wall time is one millisecond of virtual time.
     session.advance(time.0 as f64 / 1000.0, 1_000_000);
     session.flush();
 }
 
-fn json(storage: &Shared) -> String {
+fn to_json(storage: &SharedStorage) -> String {
     let members = storage.keys().into_iter().map(|key| {
         let value = storage.get(&key).unwrap_or_default();
-        format!("{}: {}", quoted(&key), quoted(&value))
+        format!("{}: {}", json_string(&key), json_string(&value))
     });
     format!("{{\n{}\n}}", members.collect::<Vec<_>>().join(",\n"))
 }
 
-fn quoted(text: &str) -> String {
+fn json_string(text: &str) -> String {
     let mut quoted = String::from('"');
     for character in text.chars() {
         match character {
@@ -109,11 +110,11 @@ fn quoted(text: &str) -> String {
     quoted
 }
 
-/// Cells that can still be read when a session owns them.
+/// In-memory storage that remains readable while a session owns a clone of it.
 #[derive(Clone, Debug, Default)]
-struct Shared(Rc<RefCell<KeyValues>>);
+struct SharedStorage(Rc<RefCell<KeyValues>>);
 
-impl Storage for Shared {
+impl Storage for SharedStorage {
     fn get(&self, key: &str) -> Option<Arc<str>> {
         self.0.borrow().get(key)
     }

@@ -1,9 +1,11 @@
-//! The JavaScript API: a cluster without a page, as the class `Cluster` of an ES module and npm package; `readTrace`,
-//! which judges what other Rafts did; and `searchRuns`, which looks for a run that breaks.
+//! The JavaScript API, published as an ES module and an npm package.
 //!
-//! What the class does stands in [`Run`] and [`setup`], which know nothing of JavaScript and are tested natively; in
-//! `class.rs` and its neighbours stands what JavaScript sees of them. `docs/api.md` is for those who use it, and
-//! `www/api/` has its types.
+//! The class `Cluster` is a simulated cluster without a page, `readTrace` checks traces of other Raft
+//! implementations, and `searchRuns` searches for a run that violates a safety property.
+//!
+//! The logic is in [`Run`] and [`setup`], which are independent of JavaScript and tested natively.
+//! `bindings.rs` and its helper modules expose it to JavaScript. The user documentation is `docs/api.md`, and
+//! the type declarations are in `www/api/`.
 
 mod open;
 mod options;
@@ -15,15 +17,19 @@ pub mod trace;
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
 mod arguments;
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
-mod class;
+mod bindings;
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
 mod errors;
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
 mod listeners;
 
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
-pub use class::{Cluster, check_result, read_trace, search_runs};
-pub use open::{CannotOpen, open};
+pub use bindings::{Cluster, check_result, read_trace, search_runs};
+pub use open::{OpenError, open};
 pub use options::{BadOption, OptionValue, setup};
 pub use result::ResultView;
-pub use run::{Backwards, MOST_EVENTS, Run};
+pub use run::{MAX_EVENTS_PER_CALL, RewindError, Run};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{MAX_EVENTS_PER_CALL as MOST_EVENTS, OpenError as CannotOpen, RewindError as Backwards};

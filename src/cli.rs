@@ -1,20 +1,22 @@
-//! The program `raftglass` in a terminal: does scripts and says what they expect and find, judges traces of other Rafts,
-//! looks for runs that break, draws moving pictures, and serves the page. It also checks what students have reached in lessons and challenges, and
-//! packs these for learning platforms.
+//! The `raftglass` command-line interface.
 //!
-//! There are two of it, the one that cargo installs (`terminal.rs`) and the command of the npm package (`node.rs`, with
-//! `www/api/cli.js`). What they are told and what they answer is the same: a [`Host`] reads and prints for it.
+//! It runs scripts and checks their expectations, checks traces of other Raft implementations, runs the lab's
+//! tests, searches for runs that violate a safety property, draws animated pictures and serves the page. For
+//! teachers, it generates exams, verifies students' result codes and builds packages for learning platforms.
+//!
+//! The native binary (`terminal.rs`) and the npm package (`npm.rs`, with `www/api/cli.js`) share this code,
+//! and do their I/O through a [`Host`].
 
 mod arguments;
-mod check;
 mod exam;
 mod host;
 mod lab;
-mod listed;
+mod lesson_names;
 mod messages;
 mod outcome;
 mod picture;
 mod result;
+mod run_script;
 #[cfg(any(feature = "api", feature = "serve"))]
 mod scorm;
 mod search;
@@ -22,58 +24,59 @@ mod site;
 mod trace;
 
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
-mod node;
+mod npm;
 #[cfg(all(not(target_arch = "wasm32"), feature = "serve"))]
 mod server;
 #[cfg(not(target_arch = "wasm32"))]
 mod terminal;
 
-pub use host::{Host, LONGEST_SCRIPT, Unread};
+pub use host::{Host, MAX_SCRIPT_BYTES, ReadError};
 pub use outcome::Outcome;
 pub use site::{file_of, headers, ports, trace_fragment, trace_headers};
 #[cfg(not(target_arch = "wasm32"))]
 pub use terminal::main;
 
-use arguments::Request;
-use check::Run;
+use arguments::Subcommand;
 use raftglass_text::cli as text;
+use run_script::RunArgs;
 
-/// Does what the words after the program's name say.
+/// Runs the CLI with the arguments that follow the program name.
 pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
-    match Request::parse(arguments) {
-        Ok(Request::Help) => host.say(text::HELP.trim_end()),
-        Ok(Request::Version) => host.say(concat!("raftglass ", env!("CARGO_PKG_VERSION"))),
-        Ok(Request::Run(run)) => return check_all(&run, host),
-        Ok(Request::Check(check)) => return trace::check(&check, host),
-        Ok(Request::Result(codes)) => return result::check(&codes, host),
+    match Subcommand::parse(arguments) {
+        Ok(Subcommand::Help) => host.say(text::HELP.trim_end()),
+        Ok(Subcommand::Version) => host.say(concat!("raftglass ", env!("CARGO_PKG_VERSION"))),
+        Ok(Subcommand::Run(args)) => return run_scripts(&args, host),
+        Ok(Subcommand::Check(check)) => return trace::run(&check, host),
+        Ok(Subcommand::Result(codes)) => return result::check(&codes, host),
         #[cfg(any(feature = "api", feature = "serve"))]
-        Ok(Request::Scorm(package)) => return scorm::make(&package, host),
+        Ok(Subcommand::Scorm(package)) => return scorm::run(&package, host),
         #[cfg(not(any(feature = "api", feature = "serve")))]
-        Ok(Request::Scorm(_)) => {
+        Ok(Subcommand::Scorm(_)) => {
             host.complain(&text::NO_PAGE);
             return Outcome::Mistaken;
         }
-        Ok(Request::Exam(exam)) => return exam.carry_out(host),
-        Ok(Request::Picture(picture)) => return picture.carry_out(host),
-        Ok(Request::Search(search)) => return search.run(host),
-        Ok(Request::Lab(lab)) => return lab.carry_out(host),
-        Ok(Request::Serve(port)) => {
+        Ok(Subcommand::Exam(exam)) => return exam.run(host),
+        Ok(Subcommand::Picture(picture)) => return picture.run(host),
+        Ok(Subcommand::Search(search)) => return search.run(host),
+        Ok(Subcommand::Lab(lab)) => return lab.run(host),
+        Ok(Subcommand::Serve(port)) => {
             return host.serve(port).unwrap_or_else(|| {
                 host.complain(&text::NO_PAGE);
                 Outcome::Mistaken
             });
         }
-        Err(mistake) => {
-            host.complain(&mistake);
+        Err(error) => {
+            host.complain(&error);
             return Outcome::Mistaken;
         }
     }
     Outcome::Passed
 }
 
-/// Does each script, and sums up where there are several. The outcome is the worst of theirs.
-fn check_all(run: &Run, host: &mut dyn Host) -> Outcome {
-    let outcomes: Vec<Outcome> = run.files.iter().map(|file| check::check(file, run, host)).collect();
+/// Runs each script, prints a summary if there are several, and returns the worst outcome.
+fn run_scripts(args: &RunArgs, host: &mut dyn Host) -> Outcome {
+    let outcomes: Vec<Outcome> =
+        args.files.iter().map(|file| run_script::run_file(file, args, host)).collect();
     if outcomes.len() > 1 {
         let count = |wanted| outcomes.iter().filter(|outcome| **outcome == wanted).count();
         let counts = [Outcome::Passed, Outcome::Failed, Outcome::Mistaken].map(count);
@@ -81,3 +84,7 @@ fn check_all(run: &Run, host: &mut dyn Host) -> Outcome {
     }
     outcomes.into_iter().max().unwrap_or(Outcome::Passed)
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{MAX_SCRIPT_BYTES as LONGEST_SCRIPT, ReadError as Unread};

@@ -1,4 +1,4 @@
-//! The lessons and challenges of the page, for programs that have no page: by the names that addresses have for them.
+//! The built-in lessons and challenges, by their URL names, for the CLI and the JavaScript API.
 
 #![allow(
     clippy::result_large_err,
@@ -10,18 +10,20 @@ use raftglass_script::script::Script;
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// What a code says that was given for the lesson or challenge of this name; `None` if there is none.
+/// Verifies a result code for the built-in lesson or challenge `name`. Returns `None` if there is none of
+/// that name.
 ///
 /// # Errors
-/// [`Uncheckable`].
+/// Returns [`Uncheckable`] if the code is damaged or belongs to another script.
 #[must_use]
 pub fn check(name: &str, code: &str) -> Option<Result<Reached, Uncheckable>> {
-    // A lesson and a challenge may have the same name: one takes answers, the other a run.
+    // A lesson and a challenge may have the same name. A lesson's code holds answers, a challenge's code a
+    // run.
     let checked = scripts(name).map(|script| check_named(Some(name), &script, code));
     checked.reduce(|lesson, challenge| lesson.or(challenge))
 }
 
-/// Whether there is a lesson or challenge of this name.
+/// Returns whether there is a built-in lesson or challenge named `name`.
 #[must_use]
 pub fn has(name: &str) -> bool {
     scripts(name).next().is_some()

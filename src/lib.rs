@@ -1,16 +1,19 @@
-//! A real [Raft](https://raft.github.io/), and a simulated cluster around it that a web page shows at work.
+//! An implementation of [Raft](https://raft.github.io/), with a simulated cluster and a web page that
+//! visualizes it.
 //!
-//! The algorithm is the one of *In Search of an Understandable Consensus Algorithm (Extended Version)* by
-//! Ongaro and Ousterhout, without membership changes (§6) and log compaction (§7).
+//! The algorithm follows *In Search of an Understandable Consensus Algorithm (Extended Version)* by Ongaro
+//! and Ousterhout, without membership changes (§6) and log compaction (§7).
 //!
 //! # Where to start
 //!
-//! * **To build a service**: `node::tcp` makes servers and clients of a [`node::StateMachine`] of your own, as in
-//!   `examples/lock_server.rs`. [`node::Node`] is the loop behind it, for your own network, disk and clock. [`raft::Raft`]
-//!   is the algorithm, an object that does no I/O and returns what has to be done ([`raft::Output`]). [`store`] and
-//!   [`wire`] have the bytes of disks and messages, and [`kv`] is a service to start from.
-//! * **To read Raft as code**: [`raftglass_raft`] walks through Figure 2 of the paper, from each line to the function that
-//!   implements it and the test that checks it. [`raft::Rules`] says what each rule is for.
+//! * **To build a service**: `node::tcp` provides servers and clients for your own [`node::StateMachine`], as
+//!   in `examples/lock_server.rs`. [`node::Node`] is the underlying event loop, for use with your own
+//!   network, disk and clock. [`raft::Raft`] is the algorithm: it performs no I/O and returns the effects to
+//!   execute ([`raft::Output`]). [`store`] and [`wire`] define the disk and message formats, and [`kv`] is a
+//!   key-value service to start from.
+//! * **To read Raft as code**: [`raftglass_raft`] walks through Figure 2 of the paper, and links each line to
+//!   the function that implements it and the test that checks it. [`raft::Rules`] explains the purpose of
+//!   each rule.
 #![cfg_attr(
     feature = "simulator",
     doc = "\
@@ -20,9 +23,9 @@
 //!
 //! # Crates
 //!
-//! The library is a workspace of layered crates, `raftglass-raft` at the bottom. This package re-exports them, and adds the
-//! CLI, the JavaScript API and the page. Depend on this package: its paths are the public API, and the borders between the
-//! crates may move. It must never contain Raft logic.
+//! The library is a workspace of layered crates, with `raftglass-raft` at the bottom. This package re-exports
+//! them, and adds the CLI, the JavaScript API and the page. Depend on this package: its paths are the public
+//! API, whereas items may move between the crates. This package must never contain Raft logic.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
@@ -54,7 +57,7 @@ pub use {
 #[doc(inline)]
 pub use {raftglass_lab as lab, raftglass_sim as sim};
 
-/// Runs the examples of the package's README as tests.
+/// Runs the examples in the package's README as doctests.
 #[cfg(all(doctest, feature = "simulator"))]
 #[doc = include_str!("../docs/crate.md")]
-pub struct Described;
+pub struct ReadmeDoctests;

@@ -1,11 +1,11 @@
-//! The program `raftglass`: in a browser the page, as trunk builds it, and in a terminal the command.
+//! Entry point of `raftglass`: the page when trunk builds it for wasm32, and the CLI otherwise.
 
 #[cfg(all(target_arch = "wasm32", feature = "page"))]
 fn main() {
     raftglass::ui::page::mount();
 }
 
-/// A library for wasm32 is built beside it, which needs none of the page.
+/// Does nothing: this target is also built for wasm32 without the page, alongside the library.
 #[cfg(all(target_arch = "wasm32", not(feature = "page")))]
 fn main() {}
 

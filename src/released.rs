@@ -19,7 +19,7 @@ pub mod raft {
     pub use raftglass_raft::*;
 }
 
-/// An open run: its copy in a storage, its past and branches, and how it is shared. See [`raftglass_run`].
+/// An open run: its storage, history and branches, and its links and files. See [`raftglass_run`].
 #[cfg(feature = "simulator")]
 pub mod run {
     pub use raftglass_run::*;

@@ -1,11 +1,11 @@
-//! The program `raftglass`, as people use it in a terminal. `tests/api/command.test.mjs` holds the one of the npm package
+//! Tests of the `raftglass` binary.
 
-//! against the same cases.
+//! `tests/api/command.test.mjs` runs the same cases against the npm package's CLI.
 
 mod cases;
 mod exam;
-mod files;
+mod grading;
+mod harness;
 mod lab;
-mod marks;
 mod package;
-mod program;
+mod script_files;

@@ -1,4 +1,5 @@
-//! The documentation: each link leads to a file and a heading that exist, and the README has the figures of `docs/speed.md`.
+//! Tests that the documentation's links lead to existing files and headings, and that its figures match the
+//! measurements.
 
 mod lists;
 
@@ -8,7 +9,7 @@ use std::path::{Component, Path, PathBuf};
 
 const FOLDERS: [&str; 5] = ["docs", "docs/dev", "examples/kv_server", "benches", "tests/released"];
 
-/// The pages without their blocks of code.
+/// Returns the text of each Markdown page, without code blocks.
 fn pages() -> BTreeMap<PathBuf, String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let files = FOLDERS.iter().flat_map(|folder| fs::read_dir(root.join(folder)).expect("the folder"));
@@ -34,7 +35,7 @@ fn prose(text: &str) -> String {
     prose
 }
 
-/// The names by which GitHub links to the headings of a page.
+/// Returns the anchors that GitHub generates for the headings of a page.
 fn anchors(page: &str) -> BTreeSet<String> {
     let headings = page.lines().filter(|line| line.starts_with('#')).map(|line| line.trim_start_matches('#'));
     let anchor = |heading: &str| -> String {
@@ -44,20 +45,20 @@ fn anchors(page: &str) -> BTreeSet<String> {
     headings.map(anchor).collect()
 }
 
-/// `docs/dev/../page.md` as `docs/page.md`.
-fn plain(path: &Path) -> PathBuf {
-    path.components().fold(PathBuf::new(), |mut plain, part| {
+/// Resolves `..` components, so that `docs/dev/../page.md` becomes `docs/page.md`.
+fn normalize(path: &Path) -> PathBuf {
+    path.components().fold(PathBuf::new(), |mut normalized, part| {
         if part == Component::ParentDir {
-            plain.pop();
+            normalized.pop();
         } else {
-            plain.push(part);
+            normalized.push(part);
         }
-        plain
+        normalized
     })
 }
 
 #[test]
-fn each_link_leads_somewhere() {
+fn all_links_resolve() {
     let pages = pages();
     assert!(pages.len() > 18, "{} pages", pages.len());
     for (path, text) in &pages {
@@ -65,11 +66,11 @@ fn each_link_leads_somewhere() {
         for link in links.filter(|link| !link.contains("://")) {
             let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
             let target =
-                if file.is_empty() { path.clone() } else { plain(&path.parent().unwrap().join(file)) };
+                if file.is_empty() { path.clone() } else { normalize(&path.parent().unwrap().join(file)) };
             assert!(target.exists(), "{}: {link} is not there", path.display());
-            let heads = pages.get(&target).map(|page| anchors(page));
+            let headings = pages.get(&target).map(|page| anchors(page));
             assert!(
-                anchor.is_empty() || heads.is_some_and(|heads| heads.contains(anchor)),
+                anchor.is_empty() || headings.is_some_and(|headings| headings.contains(anchor)),
                 "{}: {link} has no such heading",
                 path.display()
             );
@@ -89,17 +90,18 @@ fn the_readme_has_the_measured_figures() {
         format!("{:.1} to {:.1} times", values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max))
     };
     let readme = include_str!("../README.md").split_whitespace().collect::<Vec<_>>().join(" ");
-    for said in [
+    for stated in [
         format!("{} as many commands per second as the crate `raft`", range(3)),
         format!("{} as many as `raft-io`", range(2)),
     ] {
-        assert!(readme.contains(&said), "README.md does not say “{said}”");
+        assert!(readme.contains(&stated), "README.md does not say “{stated}”");
     }
 }
 
-/// The days in which a log fills 4 GB, from what five million commands take.
+/// Checks the number of days until a log fills 4 GB, extrapolated from the memory use of five million
+/// commands.
 #[test]
-fn the_crate_s_page_has_the_figures_of_the_example_server() {
+fn crate_docs_match_kv_server_measurements() {
     let cells = |page: &str, row: &str| -> Vec<String> {
         let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).expect("a page");
         let row = text.lines().find(|line| line.trim_start().starts_with(row)).expect("the row");
@@ -108,11 +110,11 @@ fn the_crate_s_page_has_the_figures_of_the_example_server() {
     let measured = cells("examples/kv_server/README.md", "| 5 million, of 1,000 clients |");
     let megabytes: f64 = measured[3].strip_suffix(" MB").expect("memory").parse().expect("a number");
     let days = 5e6 * 4000.0 / megabytes / 86_400.0;
-    for (said, rate) in cells("docs/crate.md", "| days |")[2..6].iter().zip([1.0, 10.0, 100.0, 1000.0]) {
-        let said: f64 = said.parse().expect("a number");
+    for (stated, rate) in cells("docs/crate.md", "| days |")[2..6].iter().zip([1.0, 10.0, 100.0, 1000.0]) {
+        let stated: f64 = stated.parse().expect("a number");
         assert!(
-            (said * rate / days - 1.0).abs() < 0.05,
-            "{said} days at {rate} a second, not {}",
+            (stated * rate / days - 1.0).abs() < 0.05,
+            "{stated} days at {rate} a second, not {}",
             days / rate
         );
     }

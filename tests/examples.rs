@@ -1,9 +1,9 @@
-//! The small examples, as programs. `kv_server` has tests of its own.
+//! Runs the `counter` example. `kv_server` has its own tests.
 
 use std::process::Command;
 
 #[test]
-fn the_example_counts_on_after_a_restart() {
+fn counter_persists_across_restarts() {
     let folder = env!("CARGO_TARGET_TMPDIR");
     let data = format!("{folder}/raftglass-counter");
     let _ = std::fs::remove_dir_all(&data);

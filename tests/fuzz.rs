@@ -1,23 +1,24 @@
-//! Whatever comes from outside is damaged or made up: what decodes it answers with an error that says where, or
-//! with exactly what was meant, and a server that is sent it keeps what it has promised.
+//! Fuzz tests for all external input.
 //!
-//! Every target starts from what is valid and damages it, and also takes any bytes. A test run tries the same cases
-//! each time; `RAFTGLASS_FUZZ=100` tries a hundred times as many. A failing case is made as small as it gets and
-//! printed with the command that runs it alone. `./dev fuzz` runs a target under libFuzzer, which looks for inputs that
-//! reach new code.
+//! A decoder must return either exactly the encoded value or an error with a location. A server must keep its
+//! invariants whatever messages it receives.
+//!
+//! Each target mutates valid input, and also accepts arbitrary bytes. `cargo test` runs the same cases every
+//! time, and `RAFTGLASS_FUZZ=100` runs 100 times as many. A failing case is shrunk, and printed with the
+//! command that reruns it. `./dev fuzz` runs a target under coverage-guided libFuzzer.
 
-mod damage;
 mod disk;
 mod engine;
 mod files;
 mod frames;
+mod invariants;
 mod links;
 mod messages;
+mod mutation;
 mod node;
 mod runs;
 mod scripts;
 mod server;
 mod texts;
 mod traces;
-mod watch;
 mod wire;

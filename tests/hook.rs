@@ -1,4 +1,5 @@
-//! The hook in a lab, of which only those lines are here that it looks for.
+//! Tests the installer of the Go hook on a minimal lab, which has only the lines that the installer looks
+//! for.
 
 use std::path::Path;
 use std::process::Command;
@@ -20,7 +21,7 @@ const LAB: [(&str, &str); 4] = [
     ("raft/test_test.go", "package raft\n\nfunc TestBasicAgree2B(t *testing.T) {\n}\n"),
 ];
 
-fn hook(lab: &Path, words: &[&str]) -> String {
+fn run_installer(lab: &Path, words: &[&str]) -> String {
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("hook/raftglass.sh");
     let output = Command::new("sh").arg(script).arg(lab).args(words).output().expect("a shell");
     assert!(output.status.success(), "{output:?}");
@@ -28,19 +29,19 @@ fn hook(lab: &Path, words: &[&str]) -> String {
 }
 
 #[test]
-fn the_hook_goes_in_with_one_command_and_out_with_another() {
+fn hook_installs_and_uninstalls() {
     let lab = env::temp_dir().join(format!("raftglass-hook-{}", process::id()));
     for (file, text) in LAB {
         fs::create_dir_all(lab.join(file).parent().expect("a folder")).expect("a folder");
         fs::write(lab.join(file), text).expect("a file");
     }
     let read = |file: &str| fs::read_to_string(lab.join(file)).expect("a file");
-    // Twice changes no more than once.
-    let said = hook(&lab, &[]);
+    // Installing is idempotent.
+    let output = run_installer(&lab, &[]);
     let command = |then: &str| format!("  (cd {}{then})\n", lab.display());
-    assert!(said.contains(&command("/raft && RAFTGLASS=/tmp/trace go test -run 2B")), "{said}");
+    assert!(output.contains(&command("/raft && RAFTGLASS=/tmp/trace go test -run 2B")), "{output}");
     let once = LAB.map(|(file, _)| read(file));
-    hook(&lab, &[]);
+    run_installer(&lab, &[]);
     assert_eq!(LAB.map(|(file, _)| read(file)), once);
     assert!(
         read("labrpc/labrpc.go")
@@ -51,20 +52,23 @@ fn the_hook_goes_in_with_one_command_and_out_with_another() {
     assert!(read("raft/persister.go").contains("import \"6.5840/labrpc\" // raftglass"));
     let added = ["labrpc/raftglass.go", "labrpc/raftglass_hang.go"];
     assert!(added.iter().all(|file| lab.join(file).exists()));
-    // Tests of other universities have other names, and since 2026 make builds the servers.
+    // Other universities name their tests differently, and since 2026 the lab builds its servers with make.
     fs::write(
         lab.join("raft/test_test.go"),
         "package raft\n\nfunc TestElection(t *testing.T) {\n}\nfunc TestAgree(t *testing.T) {\n}\n",
     )
     .expect("a file");
-    let said = hook(&lab, &[]);
-    assert!(said.contains(&command("/raft && RAFTGLASS=/tmp/trace go test -run TestAgree")), "{said}");
+    let output = run_installer(&lab, &[]);
+    assert!(output.contains(&command("/raft && RAFTGLASS=/tmp/trace go test -run TestAgree")), "{output}");
     fs::create_dir_all(lab.join("main")).expect("a folder");
     fs::write(lab.join("main/raft1d.go"), "package main\n").expect("a file");
-    let said = hook(&lab, &[]);
-    assert!(said.contains(&command(" && RAFTGLASS=/tmp/trace make RUN=\"-run TestAgree\" raft1")), "{said}");
+    let output = run_installer(&lab, &[]);
+    assert!(
+        output.contains(&command(" && RAFTGLASS=/tmp/trace make RUN=\"-run TestAgree\" raft1")),
+        "{output}"
+    );
     fs::write(lab.join("raft/test_test.go"), LAB[3].1).expect("a file");
-    hook(&lab, &["undo"]);
+    run_installer(&lab, &["undo"]);
     assert_eq!(LAB.map(|(file, _)| read(file)), LAB.map(|(_, text)| text.to_owned()));
     assert!(!added.iter().any(|file| lab.join(file).exists()));
     fs::remove_dir_all(lab).expect("a folder that can go");

@@ -1,21 +1,21 @@
-//! The example server as its users have it: processes, sockets, files, SIGKILL.
+//! End-to-end tests of the `kv_server` example, with real processes, sockets, files and SIGKILL.
 
+mod chaos;
 #[path = "../examples/kv_server/client.rs"]
 mod client;
 mod cluster;
-mod clusters;
+mod cluster_identity;
 mod command_line;
 mod faults;
+mod invalid_connections;
 mod load;
-mod lost;
+mod lost_disks;
 mod process;
 #[path = "../crates/node/tests/node/proxy.rs"]
 mod proxy;
 #[path = "released/server.rs"]
 mod released;
-mod starting;
-mod strangers;
-mod trouble;
+mod startup;
 mod waiting;
 mod wire;
 

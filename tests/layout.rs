@@ -51,7 +51,7 @@ fn the_core_has_no_dependencies() {
 
 /// A package cannot include files from outside its folder, so the run crate has copies.
 #[test]
-fn the_scripts_that_links_name_equal_the_tested_ones() {
+fn shipped_scripts_equal_the_tested_ones() {
     for shipped in raftglass::run::share::SHIPPED {
         let tested = root().join("tests/scripts").join(shipped.id).with_extension("raft");
         assert_eq!(shipped.text, fs::read_to_string(tested).expect("a script"), "{}", shipped.id);

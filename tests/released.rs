@@ -1,7 +1,6 @@
-//! A program that uses the public names of what was released: what is removed, renamed or called otherwise does not
-//! compile.
+//! Uses the public names of all releases, so that removing, renaming or changing one fails to compile.
 
-// For the compiler alone: nobody calls any of it.
+// This code is only compiled, never called.
 #![allow(
     clippy::all,
     dead_code,
@@ -14,10 +13,10 @@
 
 mod service;
 
-/// Holds the type of a value.
+/// Asserts at compile time that a value has type `T`.
 fn is<T>(_: T) {}
 
-/// Holds the traits of a type.
+/// Asserts at compile time that a type implements the given traits.
 macro_rules! has {
     ($type:ty: $($traits:tt)+) => {{
         const fn has<T: $($traits)+>() {}
@@ -25,8 +24,8 @@ macro_rules! has {
     }};
 }
 
-/// What uses each of these rooms.
-macro_rules! rooms {
+/// Defines one module per name, which includes the file of that name in `released/names`.
+macro_rules! include_name_checks {
     ($($room:ident)+) => {$(
         mod $room {
             use super::is;
@@ -36,4 +35,4 @@ macro_rules! rooms {
     )+};
 }
 
-rooms!(added browser embed kv node paths raft script sim store text ui wire);
+include_name_checks!(added browser embed kv node paths raft script sim store text ui wire);

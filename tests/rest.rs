@@ -1,4 +1,4 @@
-//! The native tests of the root package, and those that span crates, in one program, which links faster than many.
+//! The native tests of the root package and the tests that span crates, in one binary to save linking time.
 
 #![cfg(not(target_arch = "wasm32"))]
 

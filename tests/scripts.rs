@@ -1,8 +1,8 @@
-//! The one language: what is printed can be read again, mistakes are named, and scripts do what they say.
+//! Tests of the shipped scripts, lessons and challenges, and of their result codes.
 
 mod challenges;
 mod golden;
 mod lessons;
-mod played;
-mod results;
+mod playback;
+mod result_codes;
 mod wrong_answers;

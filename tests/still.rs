@@ -1,6 +1,7 @@
-//! The still picture that stands on the page until the program runs: `www/still.html`, which trunk puts into `index.html`.
+//! Checks `www/still.html`, the static picture that trunk inlines into `index.html` and that is shown until
+//! the program runs.
 //!
-//! `UPDATE_EXPECT=1 cargo test still::` draws it anew. The program takes its place in `www/boot.js`.
+//! `UPDATE_EXPECT=1 cargo test still::` regenerates it. `www/boot.js` replaces it with the live page.
 
 use expect_test::expect_file;
 use raftglass::sim::{Setup, World};
@@ -13,12 +14,12 @@ use raftglass::ui::kit::views::{self, ServerView};
 use raftglass::ui::stage::lines;
 use raftglass::ui::stage::server_shape::{SHADES, ServerShape};
 
-/// The stage on a wide page, on a small one, and on a phone.
+/// Name, width and height of the stage on a wide screen, a small screen and a phone.
 const STAGES: [(&str, f64, f64); 3] =
     [("wide", 1_050.0, 490.0), ("small", 524.0, 231.0), ("narrow", 390.0, 320.0)];
 
 #[test]
-fn the_still_picture_is_what_a_first_visit_begins_with() {
+fn still_picture_matches_first_frame() {
     let world = World::new(Setup::new(1, 5)).expect("five servers");
     let servers: Vec<ServerView> = views::on_the_ring(&world).collect();
     let rings: String =
@@ -33,7 +34,7 @@ fn the_still_picture_is_what_a_first_visit_begins_with() {
             )
         })
         .collect();
-    let says = Moment::NoLeader;
+    let moment = Moment::NoLeader;
     let still = format!(
         "<div id=\"still\" class=\"page introducing\">\n\
          <header class=\"head\"><h1>{}</h1></header>\n\
@@ -46,8 +47,8 @@ fn the_still_picture_is_what_a_first_visit_begins_with() {
          <div class=\"logs rows-38\"><div class=\"log-names\"><div class=\"log-head\"></div>{logs}</div></div></aside>\n\
          </main>\n<section class=\"strip\"></section><section class=\"deck\"><div class=\"transport\"></div></section>\n</div>\n",
         escaped(&NAME.to_string()),
-        progress(says.step(), Moment::STEPS),
-        escaped(&says.says()),
+        progress(moment.step(), Moment::STEPS),
+        escaped(&moment.says()),
         BACK,
         NEXT,
         escaped(&PITCH.to_string()),
@@ -58,7 +59,7 @@ fn the_still_picture_is_what_a_first_visit_begins_with() {
 
 fn ring(servers: &[ServerView], name: &str, width: f64, height: f64) -> String {
     let ring = Ring::new(servers.len(), width, height);
-    let together = |shapes: &[Shape]| shapes.iter().map(Shape::to_string).collect::<String>();
+    let concat = |shapes: &[Shape]| shapes.iter().map(Shape::to_string).collect::<String>();
     let server = |((view, at), caption): ((&ServerView, &Point), &Caption)| {
         let names = Names::default();
         let shape =
@@ -68,13 +69,13 @@ fn ring(servers: &[ServerView], name: &str, width: f64, height: f64) -> String {
             shape.class(),
             at.x,
             at.y,
-            together(&shape.disc()),
-            together(&shape.words())
+            concat(&shape.disc()),
+            concat(&shape.words())
         )
     };
     let drawn: String = servers.iter().zip(&ring.servers).zip(&ring.captions).map(server).collect();
     format!(
         "<svg class=\"ring {name}\" viewBox=\"0 0 {width} {height}\">\n<g class=\"links\">{}</g>\n{drawn}</svg>\n",
-        together(&lines::links(&ring, servers))
+        concat(&lines::links(&ring, servers))
     )
 }

@@ -1,4 +1,5 @@
-//! The page's head says which version and engine it is, even when the program itself does not come to run.
+//! Checks that `index.html` states the version and the engine, so that both are known even if the program
+//! fails to start.
 
 #[test]
 fn the_page_names_the_version_and_the_engine() {

@@ -1,12 +1,14 @@
-//! The walk through the paper, `paper.md` in the raft crate and `promises.md` in the sim crate, leads to what is there: functions
-//! whose comments cite the line of the paper that they carry out, and tests that hold it.
+//! Checks the guide to the paper (`paper.md` in the raft crate and `promises.md` in the sim crate).
+//!
+//! The functions and tests that it names must exist, and the functions' comments must cite the lines of the
+//! paper that they implement.
 
 use crate::layout::{self, crates, root};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The tables of Figure 2, and how many lines the paper has in each.
+/// The tables of Figure 2, each with its number of lines in the paper.
 const FIGURE_2: [(&str, usize); 7] = [
     ("State", 8),
     ("AppendEntries RPC", 5),
@@ -17,20 +19,20 @@ const FIGURE_2: [(&str, usize); 7] = [
     ("Rules for Servers: Leaders", 7),
 ];
 
-/// What the names of source files in the tables link to.
+/// Prefix of the links to source files in the tables.
 const SOURCES: &str = "(../src/raftglass_";
 
 #[test]
-fn every_line_of_figure_2_is_cited_by_what_carries_it_out() {
+fn every_line_of_figure_2_is_cited_by_its_implementation() {
     let tables = tables();
     for (title, lines) in FIGURE_2 {
         let rows = tables.get(title).unwrap_or_else(|| panic!("there is no table {title:?}"));
         assert_eq!(rows.len(), lines, "the lines of Figure 2, {title}");
         for row in rows {
             let line =
-                plain(row[0].trim_start_matches(|c: char| c.is_ascii_digit() || c == '\\' || c == '.'));
+                normalize(row[0].trim_start_matches(|c: char| c.is_ascii_digit() || c == '\\' || c == '.'));
             let cited = |comment: &String| {
-                plain(comment).contains(&line)
+                normalize(comment).contains(&line)
                     && (comment.contains("Step") || comment.contains("step") || comment.contains("Figure 2"))
             };
             assert!(comments(&row[1]).iter().any(cited), "{} does not cite {:?}", row[1], row[0]);
@@ -41,20 +43,20 @@ fn every_line_of_figure_2_is_cited_by_what_carries_it_out() {
 #[test]
 fn every_line_of_figure_2_is_at_most_three_calls_away() {
     let sources: Vec<String> = rust_files(&root().join("crates/raft/src")).map(|file| read(&file)).collect();
-    let (tables, mut ways) = (tables(), 0);
+    let (tables, mut checked_calls) = (tables(), 0);
     for row in FIGURE_2.iter().skip(1).flat_map(|(title, _)| &tables[*title]) {
-        let way: Vec<&str> =
+        let call_path: Vec<&str> =
             row[1].split(" → ").map(|step| step.split('`').nth(1).expect("a name")).collect();
-        assert!(way[0].starts_with("Raft::"), "{} begins at no call of a host's", row[1]);
-        assert!(way.len() <= 4, "{} is far away", row[0]);
-        for step in way.windows(2) {
+        assert!(call_path[0].starts_with("Raft::"), "{} begins at no call of a host's", row[1]);
+        assert!(call_path.len() <= 4, "{} is far away", row[0]);
+        for step in call_path.windows(2) {
             let [from, to] = [step[0].trim_start_matches("Raft::"), step[1]];
             let calls = |text: &String| body(text, from).contains(&format!("self.{to}("));
             assert!(sources.iter().any(calls), "{from} does not call {to}");
-            ways += 1;
+            checked_calls += 1;
         }
     }
-    assert!(ways > 20, "only {ways} calls were looked for");
+    assert!(checked_calls > 20, "only {checked_calls} calls were looked for");
 }
 
 #[test]
@@ -72,7 +74,7 @@ fn every_function_named_is_in_the_file_named() {
 }
 
 #[test]
-fn every_test_named_is_there() {
+fn every_test_named_exists() {
     let mut named = 0;
     for row in tables().values().flatten() {
         let cell = row.get(2).expect("each table says what holds its lines");
@@ -106,11 +108,11 @@ fn every_section_is_cited_in_the_sources() {
 }
 
 #[test]
-fn citations_and_names_are_told_from_others() {
+fn helpers_parse_citations_and_names() {
     let text = "/// \"Set currentTerm\n    /// = T, log\\[i\\]\" (Figure 2).\n    #[must_use]\n    pub fn adopt(&self) {}\n\nterm: Term,";
     assert_eq!(
-        plain(&declaration(text, "adopt").expect("it is there")),
-        plain("set currentTerm = T, log[i] (Figure 2)")
+        normalize(&declaration(text, "adopt").expect("it is there")),
+        normalize("set currentTerm = T, log[i] (Figure 2)")
     );
     assert_eq!(declaration(text, "adop"), None);
     assert_eq!(declaration(text, "term").as_deref(), Some(""));
@@ -122,7 +124,8 @@ fn read(file: &Path) -> String {
     fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()))
 }
 
-/// The rows of each table of the walk, by its first title; the cells of each row.
+/// Returns the rows of each table in the guide, keyed by its first column header. Each row is a list of
+/// cells.
 fn tables() -> BTreeMap<String, Vec<Vec<String>>> {
     let text = ["raft/src/paper.md", "sim/src/promises.md"]
         .map(|file| read(&root().join("crates").join(file)))
@@ -143,21 +146,21 @@ fn tables() -> BTreeMap<String, Vec<Vec<String>>> {
     tables
 }
 
-/// The source files that a cell links to.
+/// Returns the source files that a cell links to.
 fn files(cell: &str) -> Vec<PathBuf> {
     let links = cell.split(SOURCES).skip(1);
     let paths = links.map(|link| link.split(".html)").next().expect("a link's end"));
     paths.map(|path| root().join("crates").join(path.replacen('/', "/src/", 1))).collect()
 }
 
-/// What stands in code style and is no link: what rustdoc does not look for.
+/// Returns the names in backticks that are not links, and that rustdoc therefore does not check.
 fn private_names(cell: &str) -> Vec<String> {
     let parts: Vec<&str> = cell.split('`').collect();
-    let names = (1..parts.len()).step_by(2).filter(|place| !parts[place - 1].ends_with('['));
-    names.map(|place| parts[place].to_owned()).collect()
+    let names = (1..parts.len()).step_by(2).filter(|index| !parts[index - 1].ends_with('['));
+    names.map(|index| parts[index].to_owned()).collect()
 }
 
-/// The comments of all that a cell names, in the files that it names.
+/// Returns the comments of all items that a cell names, from the files that it links to.
 fn comments(cell: &str) -> Vec<String> {
     let files: Vec<String> = files(cell).iter().map(|file| read(file)).collect();
     let names = cell.split('`').skip(1).step_by(2).filter_map(|name| name.rsplit("::").next());
@@ -166,38 +169,40 @@ fn comments(cell: &str) -> Vec<String> {
         .collect()
 }
 
-/// The comment of a function or a field, if it is declared in this text.
+/// Returns the doc comment and inner comments of a function or field, or `None` if `text` does not declare
+/// it.
 fn declaration(text: &str, name: &str) -> Option<String> {
     let lines: Vec<&str> = text.lines().map(str::trim).collect();
     let declares = |line: &&str| {
         let [function, field] = [format!("fn {name}("), format!("{name}: ")];
-        !line.starts_with("//") && (line.contains(&function) || bare(line).starts_with(&field))
+        !line.starts_with("//") && (line.contains(&function) || strip_visibility(line).starts_with(&field))
     };
-    let place = lines.iter().position(declares)?;
-    let above = lines[..place].iter().rev().skip_while(|line| line.starts_with("#["));
+    let index = lines.iter().position(declares)?;
+    let above = lines[..index].iter().rev().skip_while(|line| line.starts_with("#["));
     let comment: Vec<&str> = above.map_while(|line| line.strip_prefix("///")).collect();
     let within = body(text, name).lines().filter_map(|line| line.trim().strip_prefix("//"));
     Some(comment.into_iter().rev().chain(within).collect())
 }
 
-/// What a function does, if it is in this text; else nothing.
+/// Returns the body of a function, or an empty string if `text` does not declare it.
 fn body<'a>(text: &'a str, name: &str) -> &'a str {
     let found = text.split_once(&format!("fn {name}("));
     found.map_or("", |(_, rest)| rest.split("\n    }\n").next().unwrap_or(rest))
 }
 
-/// A declaration without who may see it.
-fn bare(line: &str) -> &str {
+/// Strips the visibility from a declaration.
+fn strip_visibility(line: &str) -> &str {
     line.strip_prefix("pub").map_or(line, |rest| rest.trim_start_matches("(super)").trim_start())
 }
 
-/// Words and signs, without what quotes and escapes them.
-fn plain(text: &str) -> String {
+/// Normalizes text for comparison: lowercase, with single spaces, and without quotes, backslashes and
+/// periods.
+fn normalize(text: &str) -> String {
     let text: String = text.chars().filter(|c| !matches!(c, '"' | '\\' | '.')).collect();
     text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase()
 }
 
-/// The tests of a cell: the file below `tests/`, and the sentence that the test is named after.
+/// Returns the tests that a cell names, each as a file below `tests/` and the test's name with spaces.
 fn tests(cell: &str) -> Vec<(String, String)> {
     let mut file = String::new();
     let mut tests = Vec::new();

@@ -1,4 +1,4 @@
-//! What needs a browser, in one program that each browser runs.
+//! The tests that need a browser, in one binary that runs in each browser.
 
 #![cfg(target_arch = "wasm32")]
 

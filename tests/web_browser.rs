@@ -1,11 +1,11 @@
-//! The browser room in a browser: its storage, its locks, its frames.
+//! Tests of the page's `browser` module: storage, locks and animation frames.
 
 mod animation;
 mod harness;
 mod lock;
-mod mirror;
+mod panic_report;
+mod persistence;
 mod quota;
-mod rescue;
 mod storage;
 mod tabs;
-mod travel;
+mod time_travel;

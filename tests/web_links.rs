@@ -1,4 +1,4 @@
-//! The links of `tests/links` in a browser: each opens to what it opens to natively.
+//! Tests that each link in `tests/links` opens the same run in a browser as natively.
 
 use crate::links::outcome;
 use include_dir::{Dir, File, include_dir};

@@ -1,4 +1,4 @@
-//! The scripts of `tests/scripts/` in a browser: each leaves the trace that it leaves natively, byte for byte.
+//! Tests that each script in `tests/scripts/` produces exactly the same trace in a browser as natively.
 
 use include_dir::{Dir, File, include_dir};
 use raftglass::script::{self, Script};

@@ -1,4 +1,4 @@
-//! The page in a browser, by what it promises to tests and assistive technology.
+//! Tests of the page in a browser, through its data attributes and accessible names.
 
 use raftglass::ui::page::{Mounted, mount_at};
 use wasm_bindgen::JsCast as _;
@@ -6,9 +6,9 @@ use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent, KeyboardEventInit, Window};
 
-/// A page with a new run, for a test; gone with it.
+/// A mounted page with a new run, which is removed when dropped.
 struct Page {
-    place: Element,
+    root: Element,
     style: Element,
     mounted: Option<Mounted>,
 }
@@ -16,27 +16,27 @@ struct Page {
 impl Page {
     async fn open() -> Page {
         window().local_storage().unwrap().unwrap().clear().unwrap();
-        let place = document().create_element("div").unwrap();
-        // What is scrolled and how is the style sheet's business.
+        let root = document().create_element("div").unwrap();
+        // Scrolling depends on the style sheets.
         let style = document().create_element("style").unwrap();
         style.set_text_content(Some(concat!(
             include_str!("../www/base.css"),
             include_str!("../www/cluster.css")
         )));
         document().head().unwrap().append_child(&style).unwrap();
-        document().body().unwrap().append_child(&place).unwrap();
-        let page = Page { mounted: Some(mount_at(place.clone())), place, style };
-        page.until("the cluster to be drawn", |page| page.all("[data-server]").len() == 5).await;
+        document().body().unwrap().append_child(&root).unwrap();
+        let page = Page { mounted: Some(mount_at(root.clone())), root, style };
+        page.wait_until("the cluster to be drawn", |page| page.all("[data-server]").len() == 5).await;
         page
     }
 
     fn all(&self, selector: &str) -> Vec<Element> {
-        let found = self.place.query_selector_all(selector).unwrap();
-        (0..found.length()).filter_map(|place| found.get(place)?.dyn_into().ok()).collect()
+        let found = self.root.query_selector_all(selector).unwrap();
+        (0..found.length()).filter_map(|index| found.get(index)?.dyn_into().ok()).collect()
     }
 
     fn one(&self, selector: &str) -> Element {
-        self.place.query_selector(selector).unwrap().unwrap_or_else(|| panic!("there is no {selector}"))
+        self.root.query_selector(selector).unwrap().unwrap_or_else(|| panic!("there is no {selector}"))
     }
 
     fn numbers(&self, attribute: &str) -> Vec<u64> {
@@ -44,25 +44,25 @@ impl Page {
         self.all("[data-server]").iter().map(number).collect()
     }
 
-    async fn until(&self, what: &str, holds: impl Fn(&Page) -> bool) {
+    async fn wait_until(&self, description: &str, condition: impl Fn(&Page) -> bool) {
         for _ in 0..6000 {
-            if holds(self) {
+            if condition(self) {
                 return;
             }
             sleep(10).await;
         }
-        panic!("waited a minute for {what}");
+        panic!("waited a minute for {description}");
     }
 
-    /// Plays as fast as the dial goes.
-    fn hurry(&self) {
+    /// Sets the maximum playback speed.
+    fn set_max_speed(&self) {
         for _ in 0..40 {
             press("+");
         }
     }
 
-    async fn leader(&self) {
-        self.until("a leader", |page| page.all("[data-role=leader]").len() == 1).await;
+    async fn wait_for_leader(&self) {
+        self.wait_until("a leader", |page| page.all("[data-role=leader]").len() == 1).await;
     }
 
     fn propose(&self, command: &str) {
@@ -70,14 +70,14 @@ impl Page {
         self.one(".command button").unchecked_into::<HtmlElement>().click();
     }
 
-    /// Proposes so many commands to a leader, and waits until all servers have them.
-    async fn fill(&self, count: u64) {
-        self.hurry();
-        self.leader().await;
+    /// Proposes `count` commands to the leader, and waits until all servers have committed them.
+    async fn commit_commands(&self, count: u64) {
+        self.set_max_speed();
+        self.wait_for_leader().await;
         for number in 0..count {
             self.propose(&format!("set x {number}"));
         }
-        self.until("all entries to be committed everywhere", |page| {
+        self.wait_until("all entries to be committed everywhere", |page| {
             page.numbers("data-commit-index").iter().all(|index| *index >= count)
         })
         .await;
@@ -89,7 +89,7 @@ impl Drop for Page {
         if let Some(mounted) = self.mounted.take() {
             mounted.unmount();
         }
-        self.place.remove();
+        self.root.remove();
         self.style.remove();
     }
 }
@@ -120,7 +120,7 @@ fn press(key: &str) {
 #[wasm_bindgen_test]
 async fn five_servers_elect_a_leader_and_commit_what_is_proposed() {
     let page = Page::open().await;
-    page.fill(3).await;
+    page.commit_commands(3).await;
     for server in page.all("[data-server]") {
         let role = server.get_attribute("data-role").unwrap();
         assert!(["follower", "leader"].contains(&role.as_str()), "{role}");
@@ -131,7 +131,7 @@ async fn five_servers_elect_a_leader_and_commit_what_is_proposed() {
         assert!(server.get_attribute("data-term").unwrap().parse::<u64>().unwrap() >= 1);
     }
     assert!(page.numbers("data-last-index").iter().all(|index| *index >= 3));
-    page.until("the states", |page| {
+    page.wait_until("the states", |page| {
         page.all(".log-state").iter().all(|state| state.text_content().unwrap() == "x=2")
     })
     .await;
@@ -140,25 +140,25 @@ async fn five_servers_elect_a_leader_and_commit_what_is_proposed() {
 #[wasm_bindgen_test]
 async fn every_control_has_a_name() {
     let page = Page::open().await;
-    // The introduction ends, in which nothing can be looked into.
+    // Close the introduction, during which nothing can be inspected.
     press("Escape");
     sleep(100).await;
     press("1");
-    page.until("the inspector", |page| !page.all(".inspector button").is_empty()).await;
+    page.wait_until("the inspector", |page| !page.all(".inspector button").is_empty()).await;
     for control in page.all("button, input, select, [role=button]") {
         let labelled =
             !control.id().is_empty() && !page.all(&format!("label[for='{}']", control.id())).is_empty();
-        let spoken = control.get_attribute("aria-label").filter(|name| !name.is_empty()).is_some();
-        let written = !control.text_content().unwrap_or_default().trim().is_empty();
-        assert!(labelled || spoken || written, "{} has no name", control.outer_html());
+        let has_aria_label = control.get_attribute("aria-label").filter(|name| !name.is_empty()).is_some();
+        let has_text = !control.text_content().unwrap_or_default().trim().is_empty();
+        assert!(labelled || has_aria_label || has_text, "{} has no name", control.outer_html());
     }
 }
 
 #[wasm_bindgen_test]
-async fn messages_come_and_go_with_their_elements() {
+async fn message_elements_are_labelled_and_removed() {
     let page = Page::open().await;
-    page.hurry();
-    page.leader().await;
+    page.set_max_speed();
+    page.wait_for_leader().await;
     for _ in 0..50 {
         let messages = page.all("[data-message]");
         assert!(messages.len() < 100, "{} messages at once", messages.len());
@@ -174,13 +174,13 @@ async fn messages_come_and_go_with_their_elements() {
 
 #[wasm_bindgen_test]
 async fn a_long_log_has_no_more_elements_than_a_short_one() {
-    // Some of the messages that carried the entries may be on their way still, and the timeline marks what was done.
+    // Exclude messages that may still be in flight, and the timeline, which has a mark for each action.
     const ELEMENTS: &str = "*:not(.flights *, .strip *)";
     let page = Page::open().await;
-    page.fill(30).await;
-    page.until("what is fetched later", |page| !page.all(".strip *").is_empty()).await;
+    page.commit_commands(30).await;
+    page.wait_until("what is fetched later", |page| !page.all(".strip *").is_empty()).await;
     let (few, all_of_few) = (page.all(".entry").len(), page.all(ELEMENTS).len());
-    page.fill(400).await;
+    page.commit_commands(400).await;
     let (many, all_of_many) = (page.all(".entry").len(), page.all(ELEMENTS).len());
     assert!(many <= few + 10, "{few} entries were drawn, and then {many}");
     assert!(all_of_many < all_of_few + 200, "{all_of_few} elements, and then {all_of_many}");
@@ -189,24 +189,24 @@ async fn a_long_log_has_no_more_elements_than_a_short_one() {
 #[wasm_bindgen_test]
 async fn the_logs_follow_the_newest_entry_until_scrolled_back() {
     let page = Page::open().await;
-    page.fill(200).await;
+    page.commit_commands(200).await;
     let last = |page: &Page| -> u64 {
-        // The last text is a ruler, all zeros.
+        // The last text element is a ruler that consists of zeros.
         let index = |text: &Element| text.text_content()?.parse().ok();
         page.all(".log-indexes text").iter().filter_map(index).max().unwrap()
     };
-    page.until("the newest entry in sight", |page| last(page) > 200).await;
-    page.until("the scroll bar at its end", |page| {
+    page.wait_until("the newest entry in sight", |page| last(page) > 200).await;
+    page.wait_until("the scroll bar at its end", |page| {
         let logs = page.one(".log-scroller");
         logs.scroll_left() > 1000 && logs.scroll_left() + logs.client_width() >= logs.scroll_width() - 1
     })
     .await;
     page.one(".log-scroller").set_scroll_left(0);
-    page.until("the oldest entry in sight", |page| last(page) < 50).await;
-    page.fill(10).await;
+    page.wait_until("the oldest entry in sight", |page| last(page) < 50).await;
+    page.commit_commands(10).await;
     sleep(100).await;
     assert!(last(&page) < 50, "new entries have scrolled the logs");
     page.one(".follow").unchecked_into::<HtmlElement>().click();
-    page.until("the newest entry in sight again", |page| last(page) > 200).await;
+    page.wait_until("the newest entry in sight again", |page| last(page) > 200).await;
     assert!(page.all(".follow").is_empty());
 }

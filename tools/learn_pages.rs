@@ -1,5 +1,8 @@
-//! What the program knows about each lesson, challenge, rule and short answer, for the pages that tools/learn-pages.mjs makes:
-//! `learn_pages FOLDER` writes their texts into `pages.json` there, and the moving pictures beside it.
+//! Exports the lessons, challenges, rules and short answers for the static pages that tools/learn-pages.mjs
+//! builds.
+//!
+//! `learn_pages FOLDER` writes their texts to `pages.json` in that folder, together with the animated
+//! pictures.
 
 use raftglass::embed::Speed;
 use raftglass::script::{Challenge, Line, Script, run};
@@ -18,8 +21,8 @@ use std::{env, fs};
 
 type Fallible<T> = Result<T, Box<dyn Error>>;
 
-/// The run that shows what a rule is for: a script in tests/scripts with this rule off.
-const WITHOUT: [(&str, &str); RULES.len()] = [
+/// For each rule, the script in tests/scripts that shows what goes wrong without it.
+const RULE_SCRIPTS: [(&str, &str); RULES.len()] = [
     ("adopt-higher-term", "higher_term_not_adopted"),
     ("ignore-old-replies", "old_reply_counts"),
     ("randomize-timeout", "split_votes_without_randomness"),
@@ -35,16 +38,24 @@ const WITHOUT: [(&str, &str); RULES.len()] = [
     ("commit-only-current-term", "figure_8_without_its_rule"),
 ];
 
-/// The shortest part of a run that is drawn.
-const SHORTEST: Micros = Micros(100_000);
+/// Minimum virtual time covered by a picture.
+const MIN_DURATION: Micros = Micros(100_000);
 
 fn main() -> Fallible<()> {
     let folder = PathBuf::from(env::args_os().nth(1).ok_or("learn_pages needs the folder to write to")?);
     let sections = json!([
-        section("lessons", lessons::LESSONS_TITLE.say(), LESSONS.iter().map(|it| lesson(it, &folder)))?,
-        section("challenges", challenges::TITLE.say(), CHALLENGES.iter().map(|it| challenge(it, &folder)))?,
-        section("rules", rules::TITLE.say(), RULES.iter().map(|it| rule(it, &folder)))?,
-        section("answers", SHORT_ANSWERS.say(), QUESTIONS.iter().map(|it| Ok(answer(it))))?,
+        section(
+            "lessons",
+            lessons::LESSONS_TITLE.say(),
+            LESSONS.iter().map(|item| lesson_page(item, &folder))
+        )?,
+        section(
+            "challenges",
+            challenges::TITLE.say(),
+            CHALLENGES.iter().map(|item| challenge_page(item, &folder))
+        )?,
+        section("rules", rules::TITLE.say(), RULES.iter().map(|item| rule_page(item, &folder)))?,
+        section("answers", SHORT_ANSWERS.say(), QUESTIONS.iter().map(|item| Ok(answer_page(item))))?,
     ]);
     fs::write(folder.join("pages.json"), sections.to_string())?;
     Ok(())
@@ -54,20 +65,20 @@ fn section(name: &str, title: &str, pages: impl Iterator<Item = Fallible<Value>>
     Ok(json!({ "name": name, "title": title, "pages": pages.collect::<Fallible<Vec<Value>>>()? }))
 }
 
-fn lesson(lesson: &Lesson, folder: &Path) -> Fallible<Value> {
-    let script = read(&format!("www/{}", lessons::address_of(lesson.name)))?;
+fn lesson_page(lesson_page: &Lesson, folder: &Path) -> Fallible<Value> {
+    let script = read_script(&format!("www/{}", lessons::address_of(lesson_page.name)))?;
     Ok(json!({
-        "picture": draw(&script, lesson.title.say(), folder, &format!("lessons/{}", lesson.name))?,
-        "name": lesson.name,
-        "title": lesson.title.say(),
-        "about": lesson.about.say(),
-        "minutes": lesson.minutes,
+        "picture": draw(&script, lesson_page.title.say(), folder, &format!("lessons/{}", lesson_page.name))?,
+        "name": lesson_page.name,
+        "title": lesson_page.title.say(),
+        "about": lesson_page.about.say(),
+        "minutes": lesson_page.minutes,
         "steps": steps(&script)?,
     }))
 }
 
-fn challenge(card: &ChallengeCard, folder: &Path) -> Fallible<Value> {
-    let script = read(&format!("www/{}", challenges::address_of(card.name)))?;
+fn challenge_page(card: &ChallengeCard, folder: &Path) -> Fallible<Value> {
+    let script = read_script(&format!("www/{}", challenges::address_of(card.name)))?;
     let challenge = Challenge::of(&script).ok_or("a challenge has a goal")?;
     let path = format!("challenges/{}", card.name);
     let after = script.lines.iter().skip_while(|line| !matches!(line, Line::Goal { .. }));
@@ -85,51 +96,53 @@ fn challenge(card: &ChallengeCard, folder: &Path) -> Fallible<Value> {
     }))
 }
 
-fn rule(rule: &Rule, folder: &Path) -> Fallible<Value> {
-    let (_, name) =
-        WITHOUT.iter().find(|(setting, _)| *setting == rule.setting).ok_or("a run without the rule")?;
+fn rule_page(rule_page: &Rule, folder: &Path) -> Fallible<Value> {
+    let (_, name) = RULE_SCRIPTS
+        .iter()
+        .find(|(setting, _)| *setting == rule_page.setting)
+        .ok_or("a run without the rule")?;
     let source = format!("tests/scripts/{name}.raft");
-    let script = read(&source)?;
-    // What it breaks, behind what is different.
-    let (_, broken) = script.title().and_then(|title| title.split_once(": ")).ok_or("what breaks")?;
-    let path = format!("rules/{}", rule.setting);
-    let picture = draw(&script, rule.sentence.say(), folder, &path)?;
+    let script = read_script(&source)?;
+    // The script's title names the violation after a colon.
+    let (_, violation) = script.title().and_then(|title| title.split_once(": ")).ok_or("what breaks")?;
+    let path = format!("rules/{}", rule_page.setting);
+    let picture = draw(&script, rule_page.sentence.say(), folder, &path)?;
     fs::copy(source, folder.join(format!("{path}.raft")))?;
     Ok(json!({
-        "name": rule.setting,
-        "title": rule.sentence.say().trim_end_matches('.'),
-        "about": format!("Without this rule, {broken}."),
+        "name": rule_page.setting,
+        "title": rule_page.sentence.say().trim_end_matches('.'),
+        "about": format!("Without this rule, {violation}."),
         "picture": picture,
-        "paper": cited(rule.section()),
+        "paper": citations(rule_page.section()),
         "steps": steps(&script)?,
     }))
 }
 
-fn answer(question: &Question) -> Value {
+fn answer_page(question: &Question) -> Value {
     let asked = question.asked.say();
     let words = asked.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     json!({
         "name": words.collect::<Vec<_>>().join("-").to_lowercase(),
         "title": asked,
         "about": question.answer.say(),
-        "paper": cited(question.section),
+        "paper": citations(question.section),
         "lesson": question.lesson,
     })
 }
 
-/// A reference to the paper in parts, each with its address if it has one.
-fn cited(section: &str) -> Value {
+/// Splits a citation of the paper into parts, each with its URL if it has one.
+fn citations(section: &str) -> Value {
     references(section).map(|(text, address)| json!({ "text": text, "address": address })).collect()
 }
 
-/// What a script says to its readers: notes, and questions with their answers.
+/// Returns the notes of a script, and its questions with their answers.
 fn steps(script: &Script) -> Fallible<Vec<Value>> {
     let mut asked = script.questions().map_err(|failure| scripts::failure(&failure))?.into_iter();
     let mut steps: Vec<Value> = Vec::new();
-    let mut before = &Line::Empty;
+    let mut previous = &Line::Empty;
     for line in &script.lines {
         match (line, steps.last_mut()) {
-            (Line::Prose(more), Some(step)) if matches!(before, Line::Prose(_)) => {
+            (Line::Prose(more), Some(step)) if matches!(previous, Line::Prose(_)) => {
                 step["note"] = format!("{} {more}", step["note"].as_str().unwrap_or_default()).into();
             }
             (Line::Prose(note), _) => steps.push(json!({ "note": note })),
@@ -142,7 +155,7 @@ fn steps(script: &Script) -> Fallible<Vec<Value>> {
             }
             _ => {}
         }
-        before = line;
+        previous = line;
     }
     for step in steps.iter_mut().filter(|step| step["question"].is_string()) {
         let right = asked.next().ok_or("a question without answers")?.right;
@@ -153,21 +166,22 @@ fn steps(script: &Script) -> Fallible<Vec<Value>> {
     Ok(steps)
 }
 
-fn read(path: &str) -> Fallible<Script> {
+fn read_script(path: &str) -> Fallible<Script> {
     let script = Script::parse(&fs::read_to_string(path)?);
     Ok(script.map_err(|errors| format!("{path}: {}", scripts::mistake(&errors[0])))?)
 }
 
-/// Draws a whole run, as slowly as the page plays it unless that takes too long. Gives the file's name and size.
+/// Draws a whole run at the page's default speed, or faster if that would take too long. Returns the
+/// picture's file name and dimensions.
 fn draw(script: &Script, title: &str, folder: &Path, path: &str) -> Fallible<Value> {
     let failed = |failure| scripts::failure(&failure);
     let end = run(script).map_err(failed)?;
-    let to = end.now().max(SHORTEST);
-    let quick = u32::try_from(to.0.div_ceil(MAX_SECONDS))?;
-    let speed = Speed::from_millionths(quick).unwrap_or(Speed::START).max(Speed::START);
-    let cut = Clip { from: Micros::ZERO, to, speed, title: Some(title.to_owned()) };
-    let drawn = picture(script.world().map_err(failed)?, end.record(), &cut);
-    let svg = drawn.map_err(|refusal| refusal.message())?.svg;
+    let to = end.now().max(MIN_DURATION);
+    let min_speed = u32::try_from(to.0.div_ceil(MAX_SECONDS))?;
+    let speed = Speed::from_millionths(min_speed).unwrap_or(Speed::START).max(Speed::START);
+    let clip = Clip { from: Micros::ZERO, to, speed, title: Some(title.to_owned()) };
+    let drawn = picture(script.world().map_err(failed)?, end.record(), &clip);
+    let svg = drawn.map_err(|error| error.message())?.svg;
     let file = format!("{path}.svg");
     fs::create_dir_all(folder.join(&file).parent().unwrap_or(folder))?;
     fs::write(folder.join(&file), &svg)?;

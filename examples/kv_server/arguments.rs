@@ -1,4 +1,4 @@
-//! The command line.
+//! Parses the command line of `kv_server`.
 
 use raftglass::kv::Command;
 use raftglass::node::tcp::Settings;
@@ -10,7 +10,7 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::time::Duration;
 
-/// What `--help` prints.
+/// Usage text printed by `--help`.
 pub const HELP: &str = "\
 A key-value store on Raft. Each server is a process.
 
@@ -40,120 +40,127 @@ kv_server copy --data DIRECTORY --servers ADDRESS,... [--timeout SECONDS]
     Copies all key-value pairs of a stopped server to another cluster, which then has a short log.
 ";
 
-/// What is to be done.
+/// A parsed command line.
 #[derive(Debug)]
 pub enum Arguments {
     /// Print [`HELP`].
     Help,
     /// Run a server.
-    Serve(Box<Serve>),
-    /// Ask the servers to do a command.
-    Ask { servers: Vec<String>, timeout: Duration, command: Command },
-    /// Ask each server how it is.
+    Serve(Box<ServerOptions>),
+    /// Send a command to the cluster.
+    Request { servers: Vec<String>, timeout: Duration, command: Command },
+    /// Print the status of each server.
     Status { servers: Vec<String> },
-    /// Store what a stopped server holds in another cluster.
+    /// Copy the key-value pairs of a stopped server into another cluster.
     Copy { data: PathBuf, servers: Vec<String>, timeout: Duration },
 }
 
-/// A server, and what it writes down.
+/// Options for running a server.
 #[derive(Clone, Debug)]
-pub struct Serve {
+pub struct ServerOptions {
     pub settings: Settings,
+    /// Path of the trace file, if `--trace` was given.
     pub trace: Option<PathBuf>,
 }
 
-/// A mistake on the command line.
+/// An invalid command line.
 #[derive(Debug)]
-pub struct Mistake(String);
+pub struct UsageError(String);
 
-impl fmt::Display for Mistake {
+impl fmt::Display for UsageError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}. See `kv_server --help`.", self.0)
     }
 }
 
-impl std::error::Error for Mistake {}
+impl std::error::Error for UsageError {}
 
-fn mistake<T>(what: impl Into<String>) -> Result<T, Mistake> {
-    Err(Mistake(what.into()))
+fn usage_error<T>(message: impl Into<String>) -> Result<T, UsageError> {
+    Err(UsageError(message.into()))
 }
 
-/// Reads what stands after the program's name.
-pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Arguments, Mistake> {
-    let text = |word: OsString| {
-        word.into_string().or_else(|word| mistake(format!("`{}` is not UTF-8", word.to_string_lossy())))
+/// Parses the arguments that follow the program name.
+pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Arguments, UsageError> {
+    let text = |arg: OsString| {
+        arg.into_string().or_else(|arg| usage_error(format!("`{}` is not UTF-8", arg.to_string_lossy())))
     };
-    let words = words.into_iter().map(text).collect::<Result<Vec<String>, Mistake>>()?;
-    let (verb, flags) = match words.split_first() {
-        None => return mistake("no arguments given"),
+    let args = args.into_iter().map(text).collect::<Result<Vec<String>, UsageError>>()?;
+    let (subcommand, flags) = match args.split_first() {
+        None => return usage_error("no arguments given"),
         Some((first, rest)) if ["client", "copy"].contains(&first.as_str()) => (first.as_str(), rest),
-        Some(_) => ("", &*words),
+        Some(_) => ("", &*args),
     };
-    if asks_for_help(flags) {
+    if has_help_flag(flags) {
         return Ok(Arguments::Help);
     }
-    match verb {
-        "client" => client(flags),
-        "copy" => copy(flags),
-        _ => serve(flags).map(|serve| Arguments::Serve(Box::new(serve))),
+    match subcommand {
+        "client" => parse_client(flags),
+        "copy" => parse_copy(flags),
+        _ => parse_server(flags).map(|options| Arguments::Serve(Box::new(options))),
     }
 }
 
-/// Whether one of the flags does. What follows on them is a command, whose value may be anything.
-fn asks_for_help(mut words: &[String]) -> bool {
-    while let Some((first, rest)) = words.split_first().filter(|(first, _)| first.starts_with('-')) {
+/// Returns whether the leading flags include `--help` or `-h`. The command after the flags is ignored,
+/// because its values can be any text.
+fn has_help_flag(mut args: &[String]) -> bool {
+    while let Some((first, rest)) = args.split_first().filter(|(first, _)| first.starts_with('-')) {
         if first == "--help" || first == "-h" {
             return true;
         }
         let values = usize::from(!SWITCHES.contains(&first.as_str()));
-        words = rest.get(values..).unwrap_or_default();
+        args = rest.get(values..).unwrap_or_default();
     }
     false
 }
 
-/// The flags that have no value.
+/// Flags that take no value.
 const SWITCHES: [&str; 2] = [EXISTING, REPLACE];
 const EXISTING: &str = "--existing";
 const REPLACE: &str = "--replace";
 
-/// `--name value` pairs, and where they end.
+/// The leading `--name value` pairs of a command line, and the remaining arguments.
 struct Flags<'a> {
     values: BTreeMap<&'a str, &'a str>,
     rest: &'a [String],
 }
 
 impl<'a> Flags<'a> {
-    fn take(words: &'a [String], known: &[&str]) -> Result<Flags<'a>, Mistake> {
-        let mut flags = Flags { values: BTreeMap::new(), rest: words };
+    fn parse(args: &'a [String], known: &[&str]) -> Result<Flags<'a>, UsageError> {
+        let mut flags = Flags { values: BTreeMap::new(), rest: args };
         while let Some((name, rest)) = flags.rest.split_first().filter(|(name, _)| name.starts_with("--")) {
             if !known.contains(&name.as_str()) {
-                return mistake(format!("unknown option {name}"));
+                return usage_error(format!("unknown option {name}"));
             }
             let (value, rest) = match rest.split_first() {
                 _ if SWITCHES.contains(&name.as_str()) => ("", rest),
                 Some((value, rest)) => (value.as_str(), rest),
-                None => return mistake(format!("{name} requires a value")),
+                None => return usage_error(format!("{name} requires a value")),
             };
             if flags.values.insert(name, value).is_some() {
-                return mistake(format!("{name} is given twice"));
+                return usage_error(format!("{name} is given twice"));
             }
             flags.rest = rest;
         }
         Ok(flags)
     }
 
-    fn needed(&self, name: &str) -> Result<&'a str, Mistake> {
-        self.values.get(name).copied().map_or_else(|| mistake(format!("{name} is missing")), Ok)
+    fn required(&self, name: &str) -> Result<&'a str, UsageError> {
+        self.values.get(name).copied().map_or_else(|| usage_error(format!("{name} is missing")), Ok)
     }
 
-    /// A flag's value, read; or what it is without the flag.
-    fn or<T>(&self, name: &str, default: T, read: impl Fn(&str) -> Option<T>) -> Result<T, Mistake> {
+    /// Parses the value of the flag `name`, or returns `default` if the flag is absent.
+    fn optional<T>(
+        &self,
+        name: &str,
+        default: T,
+        parse_value: impl Fn(&str) -> Option<T>,
+    ) -> Result<T, UsageError> {
         let Some(text) = self.values.get(name) else { return Ok(default) };
-        read(text).map_or_else(|| mistake(format!("invalid value `{text}` for {name}")), Ok)
+        parse_value(text).map_or_else(|| usage_error(format!("invalid value `{text}` for {name}")), Ok)
     }
 }
 
-fn serve(words: &[String]) -> Result<Serve, Mistake> {
+fn parse_server(args: &[String]) -> Result<ServerOptions, UsageError> {
     let known = [
         "--id",
         "--listen",
@@ -165,101 +172,103 @@ fn serve(words: &[String]) -> Result<Serve, Mistake> {
         "--heartbeat",
         "--trace",
     ];
-    let flags = Flags::take(words, &known)?;
-    if let Some(word) = flags.rest.first() {
-        return mistake(format!("unexpected argument `{word}`"));
+    let flags = Flags::parse(args, &known)?;
+    if let Some(arg) = flags.rest.first() {
+        return usage_error(format!("unexpected argument `{arg}`"));
     }
-    let id = flags.needed("--id")?;
-    let Some(id) = server_id(id) else { return mistake(format!("invalid value `{id}` for --id")) };
-    let listen = flags.needed("--listen")?;
-    let timeout = flags.or("--election-timeout", 500..=1000, range)?;
-    let Some(listen) = address(listen) else {
-        return mistake(format!("invalid value `{listen}` for --listen"));
+    let id = flags.required("--id")?;
+    let Some(id) = parse_server_id(id) else { return usage_error(format!("invalid value `{id}` for --id")) };
+    let listen = flags.required("--listen")?;
+    let timeout = flags.optional("--election-timeout", 500..=1000, parse_range)?;
+    let Some(listen) = parse_address(listen) else {
+        return usage_error(format!("invalid value `{listen}` for --listen"));
     };
-    let peers = flags.or("--peers", BTreeMap::new(), peers)?;
+    let peers = flags.optional("--peers", BTreeMap::new(), parse_peers)?;
     if peers.contains_key(&id) {
-        return mistake(format!("{id} is this server: --peers must list only the others"));
+        return usage_error(format!("{id} is this server: --peers must list only the others"));
     }
-    let heartbeat = flags.or("--heartbeat", 100.min(timeout.start() / 2).max(1), positive)?;
+    let heartbeat = flags.optional("--heartbeat", 100.min(timeout.start() / 2).max(1), parse_positive)?;
     if heartbeat >= *timeout.start() {
-        return mistake(
+        return usage_error(
             "--heartbeat must be shorter than --election-timeout, or followers would replace a healthy leader",
         );
     }
-    let mut settings = Settings::new(id, listen, peers, flags.needed("--data")?);
+    let mut settings = Settings::new(id, listen, peers, flags.required("--data")?);
     settings.existing = flags.values.contains_key(EXISTING);
     settings.replace = flags.values.contains_key(REPLACE);
     settings.heartbeat = Duration::from_millis(heartbeat);
     settings.election_timeout =
         Duration::from_millis(*timeout.start())..=Duration::from_millis(*timeout.end());
-    Ok(Serve { settings, trace: flags.values.get("--trace").map(PathBuf::from) })
+    Ok(ServerOptions { settings, trace: flags.values.get("--trace").map(PathBuf::from) })
 }
 
-/// Whom a client asks, and for how long.
-fn asked(flags: &Flags) -> Result<(Vec<String>, Duration), Mistake> {
-    let servers = flags.needed("--servers")?;
-    let Some(servers) = servers.split(',').map(address).collect() else {
-        return mistake(format!("invalid value `{servers}` for --servers"));
+/// Parses `--servers` and `--timeout`.
+fn parse_client_flags(flags: &Flags) -> Result<(Vec<String>, Duration), UsageError> {
+    let servers = flags.required("--servers")?;
+    let Some(servers) = servers.split(',').map(parse_address).collect() else {
+        return usage_error(format!("invalid value `{servers}` for --servers"));
     };
-    Ok((servers, Duration::from_secs(flags.or("--timeout", 10, positive)?)))
+    Ok((servers, Duration::from_secs(flags.optional("--timeout", 10, parse_positive)?)))
 }
 
-fn copy(words: &[String]) -> Result<Arguments, Mistake> {
-    let flags = Flags::take(words, &["--data", "--servers", "--timeout"])?;
-    if let Some(word) = flags.rest.first() {
-        return mistake(format!("unexpected argument `{word}`"));
+fn parse_copy(args: &[String]) -> Result<Arguments, UsageError> {
+    let flags = Flags::parse(args, &["--data", "--servers", "--timeout"])?;
+    if let Some(arg) = flags.rest.first() {
+        return usage_error(format!("unexpected argument `{arg}`"));
     }
-    let (servers, timeout) = asked(&flags)?;
-    Ok(Arguments::Copy { data: flags.needed("--data")?.into(), servers, timeout })
+    let (servers, timeout) = parse_client_flags(&flags)?;
+    Ok(Arguments::Copy { data: flags.required("--data")?.into(), servers, timeout })
 }
 
-fn client(words: &[String]) -> Result<Arguments, Mistake> {
-    let flags = Flags::take(words, &["--servers", "--timeout"])?;
-    let (servers, timeout) = asked(&flags)?;
+fn parse_client(args: &[String]) -> Result<Arguments, UsageError> {
+    let flags = Flags::parse(args, &["--servers", "--timeout"])?;
+    let (servers, timeout) = parse_client_flags(&flags)?;
     if flags.rest == ["status"] {
         return Ok(Arguments::Status { servers });
     }
-    // The shell has taken the quotation marks away.
-    let text: Vec<String> = flags.rest.iter().map(|word| quoted(word)).collect();
+    // Restore the quotes that the shell removed.
+    let text: Vec<String> = flags.rest.iter().map(|arg| quote_if_needed(arg)).collect();
     match text.join(" ").parse() {
-        Ok(command) => Ok(Arguments::Ask { servers, timeout, command }),
-        Err(error) => mistake(error.to_string()),
+        Ok(command) => Ok(Arguments::Request { servers, timeout, command }),
+        Err(error) => usage_error(error.to_string()),
     }
 }
 
-fn quoted(word: &str) -> String {
-    let plain = !word.is_empty() && !word.contains(|c: char| c.is_whitespace() || c == '"');
-    if plain { word.into() } else { format!("\"{}\"", word.replace('\\', "\\\\").replace('"', "\\\"")) }
+fn quote_if_needed(arg: &str) -> String {
+    let plain = !arg.is_empty() && !arg.contains(|c: char| c.is_whitespace() || c == '"');
+    if plain { arg.into() } else { format!("\"{}\"", arg.replace('\\', "\\\\").replace('"', "\\\"")) }
 }
 
-fn server_id(text: &str) -> Option<ServerId> {
+fn parse_server_id(text: &str) -> Option<ServerId> {
     ServerId::new(text.parse().ok()?)
 }
 
-fn peers(text: &str) -> Option<BTreeMap<ServerId, String>> {
+fn parse_peers(text: &str) -> Option<BTreeMap<ServerId, String>> {
     let mut peers = BTreeMap::new();
     for peer in text.split(',') {
-        let (id, at) = peer.split_once('=')?;
-        if peers.insert(server_id(id)?, address(at)?).is_some() {
+        let (id, address) = peer.split_once('=')?;
+        if peers.insert(parse_server_id(id)?, parse_address(address)?).is_some() {
             return None;
         }
     }
     Some(peers)
 }
 
-/// `HOST:PORT`; `:4001` is a port of this machine.
-fn address(text: &str) -> Option<String> {
+/// Parses `HOST:PORT`. An empty host, as in `:4001`, means 127.0.0.1.
+fn parse_address(text: &str) -> Option<String> {
     let (host, port) = text.rsplit_once(':')?;
     port.parse::<u16>().ok()?;
     Some(if host.is_empty() { format!("127.0.0.1{text}") } else { text.into() })
 }
 
-fn range(text: &str) -> Option<RangeInclusive<u64>> {
-    let (least, most) = text.split_once("..")?;
-    let (least, most) = (positive(least)?, positive(most)?);
-    (least <= most).then_some(least..=most)
+/// Parses `MIN..MAX` as an inclusive range.
+fn parse_range(text: &str) -> Option<RangeInclusive<u64>> {
+    let (min, max) = text.split_once("..")?;
+    let (min, max) = (parse_positive(min)?, parse_positive(max)?);
+    (min <= max).then_some(min..=max)
 }
 
-fn positive(text: &str) -> Option<u64> {
+/// Parses a number from 1 to 86,400,000, which is one day in milliseconds.
+fn parse_positive(text: &str) -> Option<u64> {
     text.parse().ok().filter(|number| (1..=86_400_000).contains(number))
 }

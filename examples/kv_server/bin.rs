@@ -1,4 +1,7 @@
-//! The same program as `main.rs`, for the package: it is built with what it needs, where an example takes all that tests do.
+//! Entry point of the `kv_server` binary, which is the same program as the example in `main.rs`.
+//!
+//! A binary target builds only the dependencies that it needs, whereas an example also builds all
+//! dev-dependencies.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod arguments;
@@ -18,6 +21,6 @@ fn main() -> std::process::ExitCode {
     program::run(std::env::args_os().skip(1))
 }
 
-/// A browser has neither files nor sockets.
+/// Does nothing: browsers have neither files nor sockets.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

@@ -1,39 +1,41 @@
-//! A client of the store: it gives each command a number, so that it is done once however often it is asked for (§8).
+//! A client of the key-value store.
+//!
+//! Each command gets a serial number, so that it is executed once however often it is retried (§8).
 
 use raftglass::kv::{ClientId, Command, Proposal, RequestTag};
 use raftglass::node::tcp::{LineClient, NoAnswer};
 use std::io;
 use std::time::Duration;
 
-/// A client of the cluster. It asks for one command at a time.
+/// A client that sends one command at a time to the cluster.
 pub struct Client {
     id: ClientId,
-    /// The newest command's number.
+    /// Serial number of the latest command.
     serial: u64,
-    lines: LineClient,
+    line_client: LineClient,
 }
 
 impl Client {
-    /// A client of this name, which no other has or has had.
+    /// Creates a client. No other client may use, or ever have used, the same `id`.
     pub fn new(id: ClientId, servers: Vec<String>) -> Client {
-        Client { id, serial: 0, lines: LineClient::new(servers) }
+        Client { id, serial: 0, line_client: LineClient::new(servers) }
     }
 
-    /// Asks until there is an answer. Each attempt carries the same number.
+    /// Sends a command and returns the reply. Retries with the same serial number until `timeout` expires.
     ///
     /// # Errors
-    /// [`NoAnswer`].
+    /// Returns [`NoAnswer`] if the cluster does not reply in time.
     pub fn ask(&mut self, command: Command, timeout: Duration) -> Result<String, NoAnswer> {
         self.serial += 1;
         let tag = Some(RequestTag { client: self.id, serial: self.serial });
-        self.lines.ask(&Proposal { tag, command }.to_string(), timeout)
+        self.line_client.ask(&Proposal { tag, command }.to_string(), timeout)
     }
 
-    /// What the next server in turn says of itself.
+    /// Returns the status line of the server that the client would contact next.
     ///
     /// # Errors
-    /// Those of the connection.
+    /// Returns an error if the connection fails.
     pub fn status(&mut self) -> io::Result<String> {
-        self.lines.status()
+        self.line_client.status()
     }
 }

@@ -1,4 +1,4 @@
-//! Copies the pairs of a server that is stopped into another cluster, whose log is short then.
+//! The `copy` subcommand, which copies the data of a stopped server into another cluster with a short log.
 
 use crate::client::Client;
 use raftglass::kv::{ClientId, Command, KvStore};
@@ -9,12 +9,13 @@ use std::error::Error;
 use std::path::Path;
 use std::time::Duration;
 
-/// Returns how many pairs there are.
+/// Replays the log in the directory `data`, and stores each resulting key-value pair in the cluster at
+/// `servers`. Returns the number of pairs.
 ///
 /// # Errors
-/// Why the directory cannot be read, or the cluster does not answer.
+/// Returns an error if the log cannot be read or the cluster does not reply.
 pub fn copy(data: &Path, servers: Vec<String>, timeout: Duration) -> Result<usize, Box<dyn Error>> {
-    // It would be made otherwise.
+    // `LogFile::open` would create a missing log.
     if !data.join("log").exists() {
         return Err(format!("{} contains no log", data.display()).into());
     }

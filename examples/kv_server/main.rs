@@ -1,9 +1,9 @@
-//! A key-value store over TCP, a process a server: a service on `raftglass::node::tcp`.
+//! A replicated key-value store built on `raftglass::node::tcp`, with one process per server.
 //!
-//! `store.rs` is the service, and says what its clients' lines mean; `program.rs` starts a server or asks one. All else, from
-//! sockets to disks, is the module's.
+//! `store.rs` implements the service and parses client requests. `program.rs` starts a server or runs a
+//! client. The library handles everything else, including sockets and storage.
 //!
-//! `cargo run --release --example kv_server -- --help` says how it is used.
+//! For usage, run `cargo run --release --example kv_server -- --help`.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod arguments;
@@ -23,6 +23,6 @@ fn main() -> std::process::ExitCode {
     program::run(std::env::args_os().skip(1))
 }
 
-/// A browser has neither files nor sockets.
+/// Does nothing: browsers have neither files nor sockets.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

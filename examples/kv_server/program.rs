@@ -1,10 +1,10 @@
-//! From the command line to a running server or an answered client.
+//! Runs the subcommands of `kv_server`: the server, the client, `status` and `copy`.
 
-use crate::arguments::{Arguments, HELP, Serve, parse};
+use crate::arguments::{Arguments, HELP, ServerOptions, parse};
 use crate::client::Client;
 use crate::copy::copy;
 use crate::store::Store;
-use crate::trace::Trace;
+use crate::trace::TraceWriter;
 use raftglass::kv::{Answer, ClientId, Command};
 use raftglass::node::tcp::{Failure, NoAnswer, Server, random_number};
 use std::ffi::OsString;
@@ -13,124 +13,127 @@ use std::process::ExitCode;
 use std::thread;
 use std::time::Duration;
 
-/// What a wrong command line ends with, and an answer that cannot be written.
-const USAGE: u8 = 2;
+/// Exit code for an invalid command line, or for output that cannot be written.
+const EXIT_USAGE: u8 = 2;
 
-/// What a client ends with whose key is not there.
-const NOT_FOUND: u8 = 3;
+/// Exit code of the client when the key does not exist.
+const EXIT_NOT_FOUND: u8 = 3;
 
-/// Does what the command line says.
-pub fn run(words: impl IntoIterator<Item = OsString>) -> ExitCode {
-    match parse(words) {
-        Ok(Arguments::Help) => say(HELP.trim_end(), ExitCode::SUCCESS),
-        Ok(Arguments::Serve(serve)) => run_server(*serve),
-        Ok(Arguments::Ask { servers, timeout, command }) => ask(servers, timeout, command),
-        Ok(Arguments::Status { servers }) => status(servers),
+/// Runs the program with the given arguments and returns its exit code.
+pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
+    match parse(args) {
+        Ok(Arguments::Help) => print_line(HELP.trim_end(), ExitCode::SUCCESS),
+        Ok(Arguments::Serve(options)) => run_server(*options),
+        Ok(Arguments::Request { servers, timeout, command }) => run_client(servers, timeout, command),
+        Ok(Arguments::Status { servers }) => print_status(servers),
         Ok(Arguments::Copy { data, servers, timeout }) => match copy(&data, servers, timeout) {
-            Ok(pairs) => say(&format!("{pairs} pairs"), ExitCode::SUCCESS),
-            Err(why) => {
-                note(why);
+            Ok(pairs) => print_line(&format!("{pairs} pairs"), ExitCode::SUCCESS),
+            Err(error) => {
+                print_error(error);
                 ExitCode::FAILURE
             }
         },
-        Err(mistake) => {
-            note(format_args!("kv_server: {mistake}"));
-            ExitCode::from(USAGE)
+        Err(error) => {
+            print_error(format_args!("kv_server: {error}"));
+            ExitCode::from(EXIT_USAGE)
         }
     }
 }
 
-/// A line for whoever has called the program. That nobody reads it is no reason to fail; a full disk is one.
-fn say(line: &str, done: ExitCode) -> ExitCode {
+/// Prints a line to standard output and returns `exit_code`.
+///
+/// A closed pipe is ignored. Any other write error, such as a full disk, returns `EXIT_USAGE` instead.
+fn print_line(line: &str, exit_code: ExitCode) -> ExitCode {
     let written = writeln!(io::stdout(), "{line}").and_then(|()| io::stdout().flush());
     match written {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-            note(format_args!("cannot write the output: {error}"));
-            ExitCode::from(USAGE)
+            print_error(format_args!("cannot write the output: {error}"));
+            ExitCode::from(EXIT_USAGE)
         }
-        _ => done,
+        _ => exit_code,
     }
 }
 
-fn note(line: impl std::fmt::Display) {
+fn print_error(line: impl std::fmt::Display) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
-fn run_server(serve: Serve) -> ExitCode {
-    let (id, journal) = (serve.settings.id, serve.settings.journal.clone());
-    match start(serve) {
+fn run_server(options: ServerOptions) -> ExitCode {
+    let (id, server_log) = (options.settings.id, options.settings.journal.clone());
+    match start_server(options) {
         Ok(server) => {
             let line = format!("{id} listens at {}", server.address());
-            // Whoever has started it may not read that.
-            let _ = thread::Builder::new().spawn(move || say(&line, ExitCode::SUCCESS));
-            journal.note(format_args!("{id}: {}", said(&server.run())));
+            // Print on another thread, so that the server does not block if its output is never read.
+            let _ = thread::Builder::new().spawn(move || print_line(&line, ExitCode::SUCCESS));
+            server_log.note(format_args!("{id}: {}", failure_message(&server.run())));
         }
-        Err(why) => journal.note(format_args!("{id}: {why}")),
+        Err(error) => server_log.note(format_args!("{id}: {error}")),
     }
-    journal.finish();
+    server_log.finish();
     ExitCode::FAILURE
 }
 
-fn start(serve: Serve) -> Result<Server<Store>, String> {
-    let Serve { mut settings, trace } = serve;
+fn start_server(options: ServerOptions) -> Result<Server<Store>, String> {
+    let ServerOptions { mut settings, trace } = options;
     if let Some(file) = trace {
-        let trace = Trace::open(&file, settings.id)
+        let trace = TraceWriter::open(&file, settings.id)
             .map_err(|error| format!("cannot write a trace to {}: {error}", file.display()))?;
-        settings.watch(move |seen| trace.saw(seen));
+        settings.watch(move |event| trace.record(event));
     }
     Server::start(settings, Store::default()).map_err(|failure| match failure {
         Failure::NoDisk(_) => {
             format!("{failure} To start a new server there, empty the directory and omit --existing.")
         }
-        failure => said(&failure),
+        failure => failure_message(&failure),
     })
 }
 
-/// A failure in the words of the command line.
-fn said(failure: &Failure) -> String {
+/// Formats a failure, with the command-line flag in place of the library's setting name.
+fn failure_message(failure: &Failure) -> String {
     failure.to_string().replace("the setting `replace`", "--replace")
 }
 
-fn ask(servers: Vec<String>, timeout: Duration, command: Command) -> ExitCode {
+fn run_client(servers: Vec<String>, timeout: Duration, command: Command) -> ExitCode {
     let mut client = Client::new(ClientId(random_number()), servers);
-    match answer(&mut client, timeout, command) {
-        Ok((answer, status)) => say(&answer, ExitCode::from(status)),
-        Err(no_answer) => {
-            note(no_answer);
+    match send_command(&mut client, timeout, command) {
+        Ok((reply, exit_code)) => print_line(&reply, ExitCode::from(exit_code)),
+        Err(error) => {
+            print_error(error);
             ExitCode::FAILURE
         }
     }
 }
 
-/// The answer, and what the program ends with.
-fn answer(client: &mut Client, timeout: Duration, command: Command) -> Result<(String, u8), NoAnswer> {
+/// Sends a command, and returns the reply together with the exit code.
+fn send_command(client: &mut Client, timeout: Duration, command: Command) -> Result<(String, u8), NoAnswer> {
     let not_found = Answer::NotFound.to_string();
-    let answer = client.ask(command.clone(), timeout)?;
-    if answer != not_found {
-        return Ok((answer, 0));
+    let reply = client.ask(command.clone(), timeout)?;
+    if reply != not_found {
+        return Ok((reply, 0));
     }
-    // Somebody may have stored just these words.
+    // The stored value could itself be the text of the "not found" reply. A compare-and-swap that changes
+    // nothing distinguishes the two cases.
     if let Command::Get { key } = command {
-        let same = Command::Cas { key, old: not_found.clone(), new: not_found.clone() };
-        if client.ask(same, timeout)? == Answer::Ok.to_string() {
-            return Ok((answer, 0));
+        let probe = Command::Cas { key, old: not_found.clone(), new: not_found.clone() };
+        if client.ask(probe, timeout)? == Answer::Ok.to_string() {
+            return Ok((reply, 0));
         }
     }
-    Ok((answer, NOT_FOUND))
+    Ok((reply, EXIT_NOT_FOUND))
 }
 
-fn status(servers: Vec<String>) -> ExitCode {
-    let mut all = ExitCode::SUCCESS;
+fn print_status(servers: Vec<String>) -> ExitCode {
+    let mut exit_code = ExitCode::SUCCESS;
     let mut lines = Vec::new();
     for server in servers {
         let mut client = Client::new(ClientId(0), vec![server.clone()]);
         lines.push(client.status().map_or_else(
             |error| {
-                all = ExitCode::FAILURE;
+                exit_code = ExitCode::FAILURE;
                 format!("{server}: {error}")
             },
             |status| format!("{server}: {status}"),
         ));
     }
-    say(&lines.join("\n"), all)
+    print_line(&lines.join("\n"), exit_code)
 }

@@ -1,4 +1,4 @@
-//! The service: a key-value store, and what its clients' lines mean.
+//! The key-value service: applies committed commands, and parses the text requests of clients.
 
 use raftglass::kv::{Answer, Command, KvStore, OutOfOrder, Proposal};
 use raftglass::node::Service;
@@ -9,7 +9,7 @@ use raftglass::raft::Apply;
 #[derive(Default)]
 pub struct Store {
     kv: KvStore,
-    /// What no server can go on from.
+    /// Set if an entry was applied out of order, which is fatal for the server.
     failure: Option<OutOfOrder>,
 }
 
@@ -25,7 +25,8 @@ impl Service for Store {
 }
 
 impl TextService for Store {
-    /// A read costs a round of messages, any other command an entry of the log.
+    /// Parses a request line. `get` is a read, which costs one round of messages. Any other command becomes a
+    /// log entry.
     fn asked(line: &str) -> Result<ClientRequest, String> {
         let proposal: Proposal = line.parse().map_err(|error| format!("{error}"))?;
         Ok(match proposal.command {
@@ -44,7 +45,8 @@ impl TextService for Store {
         value.map_or(Answer::NotFound, |value| Answer::Value(value.into())).to_string()
     }
 
-    /// `pairs 9 state 1f0e…`; equal states, equal services.
+    /// Returns the number of pairs and a checksum, such as `pairs 9 state 1f0e…`. Servers with equal data
+    /// have equal checksums.
     fn status(&self) -> String {
         format!("pairs {} state {:016x}", self.kv.pairs().len(), self.kv.checksum())
     }

@@ -1,4 +1,4 @@
-//! What `--trace` writes: a line for each RPC that the server has answered, for `raftglass check`.
+//! Writes the `--trace` file for `raftglass check`, with one JSON line per answered RPC or applied entry.
 
 use raftglass::node::tcp::{NodeEvent, now};
 use raftglass::raft::ServerId;
@@ -9,66 +9,76 @@ use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::Path;
 use std::time::Duration;
 
-/// The file.
-pub struct Trace {
+/// An open trace file.
+pub struct TraceWriter {
     file: File,
-    me: ServerId,
-    /// How far the clock lies behind what is in the file.
-    behind: Duration,
+    server_id: ServerId,
+    /// Offset added to all timestamps, in case the system clock is behind the latest timestamp in the file.
+    clock_offset: Duration,
 }
 
-/// So much of the end of the file has lines of the last moment.
-const END: u64 = 64 * 1024;
+/// Number of bytes at the end of the file that are searched for the latest timestamp.
+const TAIL_BYTES: u64 = 64 * 1024;
 
-impl Trace {
-    /// Goes on with a file, which all servers of a machine can share.
-    pub fn open(path: &Path, me: ServerId) -> io::Result<Trace> {
+impl TraceWriter {
+    /// Opens or creates a trace file for appending, and records a start event. All servers on a machine can
+    /// share one file.
+    pub fn open(path: &Path, server_id: ServerId) -> io::Result<TraceWriter> {
         let file = OpenOptions::new().append(true).create(true).open(path)?;
-        // Without it the lines are as good, unless the machine's clock was set back.
-        let behind = latest(path).unwrap_or_default().saturating_sub(now());
-        let trace = Trace { file, me, behind };
-        trace.line(now(), format_args!("\"event\":\"start\""));
+        // A read error can be ignored: the offset matters only if the system clock was set back.
+        let clock_offset = latest_timestamp(path).unwrap_or_default().saturating_sub(now());
+        let trace = TraceWriter { file, server_id, clock_offset };
+        trace.write_line(now(), format_args!("\"event\":\"start\""));
         Ok(trace)
     }
 
-    /// The server does something. Messages that Figure 2 does not have are left out.
-    pub fn saw(&self, seen: NodeEvent<'_>) {
-        match seen {
+    /// Records a node event. Messages that are not in Figure 2 are skipped.
+    pub fn record(&self, event: NodeEvent<'_>) {
+        match event {
             NodeEvent::Answered { request, came, reply: answer } => {
                 if let (Some((rpc, args)), Some(reply)) = (arguments(request), reply(answer)) {
-                    // The core decides at once; what takes long is the disk.
-                    let said = format_args!("\"us\":0,\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{reply}");
-                    self.line(came, said);
+                    // The duration is 0 because the algorithm decides instantly. Only the disk write takes
+                    // time.
+                    let fields = format_args!("\"us\":0,\"rpc\":\"{rpc}\",\"args\":{args},\"reply\":{reply}");
+                    self.write_line(came, fields);
                 }
             }
             NodeEvent::Applied(apply) => {
                 let (index, command) = (apply.index, command(&apply.entry.payload));
-                self.line(now(), format_args!("\"event\":\"apply\",\"index\":{index},\"command\":{command}"));
+                self.write_line(
+                    now(),
+                    format_args!("\"event\":\"apply\",\"index\":{index},\"command\":{command}"),
+                );
             }
             _ => {}
         }
     }
 
-    /// One write, so that lines of several servers are not mixed. A trace that cannot be written is no reason to stop.
-    fn line(&self, at: Duration, said: impl Display) {
-        let line =
-            format!("{{\"t\":{},\"at\":{},{said}}}\n", (at + self.behind).as_micros(), self.me.number());
+    /// Appends a line in a single write, so that lines of different servers do not interleave. Write errors
+    /// are ignored, because tracing must not stop the server.
+    fn write_line(&self, timestamp: Duration, fields: impl Display) {
+        let line = format!(
+            "{{\"t\":{},\"at\":{},{fields}}}\n",
+            (timestamp + self.clock_offset).as_micros(),
+            self.server_id.number()
+        );
         let _ = (&self.file).write_all(line.as_bytes());
     }
 }
 
-/// The latest time in a file: what a server does after a restart comes after all that it did before, whatever the clock shows.
-fn latest(path: &Path) -> io::Result<Duration> {
+/// Returns the latest timestamp in a trace file. Events after a restart must come after it, regardless of the
+/// system clock.
+fn latest_timestamp(path: &Path) -> io::Result<Duration> {
     if !path.metadata()?.is_file() {
         return Ok(Duration::ZERO);
     }
     let mut file = File::open(path)?;
     let length = file.metadata()?.len();
-    file.seek(SeekFrom::Start(length.saturating_sub(END)))?;
-    let mut end = Vec::new();
-    file.take(END).read_to_end(&mut end)?;
+    file.seek(SeekFrom::Start(length.saturating_sub(TAIL_BYTES)))?;
+    let mut tail = Vec::new();
+    file.take(TAIL_BYTES).read_to_end(&mut tail)?;
     let time = |line: &str| line.strip_prefix("{\"t\":")?.split_once(',')?.0.parse().ok();
     Ok(Duration::from_micros(
-        String::from_utf8_lossy(&end).lines().filter_map(time).max().unwrap_or_default(),
+        String::from_utf8_lossy(&tail).lines().filter_map(time).max().unwrap_or_default(),
     ))
 }

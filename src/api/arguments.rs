@@ -1,6 +1,6 @@
-//! What JavaScript hands over, looked at before anything is done with it.
+//! Validates JavaScript arguments and converts them to Rust values.
 
-use super::errors::{bad_option, out_of_range, wrong_type};
+use super::errors::{option_error, out_of_range, wrong_type};
 use super::options::{OptionValue, lacks_unit};
 use super::trace::too_large;
 use js_sys::{Array, Function, JsString, Reflect, Uint8Array};
@@ -11,30 +11,32 @@ use raftglass_text::Language;
 use raftglass_trace::MAX_TRACE_BYTES;
 use wasm_bindgen::prelude::*;
 
-/// No single call lets more time pass: an hour. So none takes for ever.
-const LONGEST: f64 = 3_600_000.0;
+/// Maximum virtual time that one call may advance, in milliseconds (one hour), so that every call terminates.
+const MAX_DURATION_MILLIS: f64 = 3_600_000.0;
 
 #[wasm_bindgen]
 extern "C" {
-    /// For what is done as it was asked for, though something else was meant, perhaps.
+    /// Logs a warning to the console, for input that is valid but probably unintended.
     #[wasm_bindgen(js_namespace = console)]
     fn warn(text: &str);
 }
 
-/// A length of virtual time in milliseconds.
-pub(super) fn length(value: &JsValue) -> Result<Micros, JsValue> {
+/// Converts a duration in milliseconds of virtual time, up to `MAX_DURATION_MILLIS`.
+pub(super) fn duration(value: &JsValue) -> Result<Micros, JsValue> {
     let millis = value.as_f64().ok_or_else(|| wrong_type("duration must be a number of milliseconds"))?;
-    if (0.0..=LONGEST).contains(&millis) {
+    if (0.0..=MAX_DURATION_MILLIS).contains(&millis) {
         Ok(micros(millis))
     } else {
-        Err(out_of_range(&format!("duration must be from 0 to {LONGEST} milliseconds, not {millis}")))
+        Err(out_of_range(&format!(
+            "duration must be from 0 to {MAX_DURATION_MILLIS} milliseconds, not {millis}"
+        )))
     }
 }
 
-/// A moment of virtual time in milliseconds.
-pub(super) fn moment(value: &JsValue) -> Result<Micros, JsValue> {
+/// Converts a point in virtual time, given in milliseconds.
+pub(super) fn time(value: &JsValue) -> Result<Micros, JsValue> {
     let millis = value.as_f64().ok_or_else(|| wrong_type("time must be a number of milliseconds"))?;
-    // Beyond what a double holds exactly in microseconds, no moment is meant.
+    // Beyond this limit, an `f64` cannot represent every microsecond exactly.
     if (0.0..=9e12).contains(&millis) {
         Ok(micros(millis))
     } else {
@@ -42,7 +44,7 @@ pub(super) fn moment(value: &JsValue) -> Result<Micros, JsValue> {
     }
 }
 
-/// How many runs are searched; `None` if that is left to the search.
+/// Converts the number of runs to search. Returns `None` for `undefined` or `null`.
 pub(super) fn runs(value: &JsValue) -> Result<Option<u64>, JsValue> {
     if value.is_undefined() || value.is_null() {
         return Ok(None);
@@ -55,28 +57,28 @@ pub(super) fn runs(value: &JsValue) -> Result<Option<u64>, JsValue> {
     }
 }
 
-/// In the bounds of a whole number.
+/// Rounds milliseconds to microseconds. The caller has checked the range.
 fn micros(millis: f64) -> Micros {
     Micros((millis * 1000.0).round() as u64)
 }
 
-/// A script, a saved run or a link: a text, or the bytes of a file in whatever encoding it was saved.
+/// Returns the bytes of a script, saved run or link, given as a string or as a `Uint8Array` in any encoding.
 pub(super) fn file(value: &JsValue) -> Result<Vec<u8>, JsValue> {
-    // One more than there may be, to see that there are more.
-    let most = MAX_FILE_BYTES as u32 + 1;
-    let bytes = value.dyn_ref::<Uint8Array>().map(|bytes| bytes.subarray(0, most).to_vec());
+    // Copy one byte more than the limit, so that the parser detects an oversized file.
+    let limit = MAX_FILE_BYTES as u32 + 1;
+    let bytes = value.dyn_ref::<Uint8Array>().map(|bytes| bytes.subarray(0, limit).to_vec());
     let file = bytes.or_else(|| value.as_string().map(String::into_bytes));
     file.ok_or_else(|| wrong_type("a script, saved run or link must be a string or a Uint8Array"))
 }
 
-/// The trace of another Raft: a text, or the bytes of a file.
+/// Returns the bytes of a trace, given as a string or a `Uint8Array`.
 pub(super) fn trace(value: &JsValue) -> Result<Vec<u8>, JsValue> {
     let length = match (value.dyn_ref::<Uint8Array>(), value.dyn_ref::<JsString>()) {
         (Some(bytes), _) => bytes.length(),
         (_, Some(text)) => text.length(),
         _ => return Err(wrong_type("trace must be a string or a Uint8Array")),
     };
-    // Before it is copied: each character has a byte at least.
+    // Check the size before copying. Each character takes at least one byte.
     if length as usize > MAX_TRACE_BYTES {
         return Err(out_of_range(&too_large()));
     }
@@ -84,87 +86,91 @@ pub(super) fn trace(value: &JsValue) -> Result<Vec<u8>, JsValue> {
     Ok(bytes.or_else(|| value.as_string().map(String::into_bytes)).unwrap_or_default())
 }
 
-/// Lines of the script language: one text, or an array of texts.
+/// Joins script lines, given as a string or an array of strings.
 pub(super) fn lines(value: &JsValue) -> Result<String, JsValue> {
-    let wrong = || wrong_type("lines must be a string or an array of strings");
-    let parts = if value.is_string() { vec![value.clone()] } else { items(value)?.ok_or_else(wrong)? };
+    let type_error = || wrong_type("lines must be a string or an array of strings");
+    let parts =
+        if value.is_string() { vec![value.clone()] } else { array_items(value)?.ok_or_else(type_error)? };
     let parts: Option<Vec<&JsString>> = parts.iter().map(JsCast::dyn_ref).collect();
-    let parts = parts.ok_or_else(wrong)?;
-    // Before they are copied: each character has a byte at least.
-    fitting(parts.iter().map(|part| u64::from(part.length())).sum())?;
+    let parts = parts.ok_or_else(type_error)?;
+    // Check the size before copying. Each character takes at least one byte.
+    check_script_size(parts.iter().map(|part| u64::from(part.length())).sum())?;
     let text = parts.into_iter().map(String::from).collect::<Vec<_>>().join("\n");
-    fitting(text.len() as u64).map(|()| text)
+    check_script_size(text.len() as u64).map(|()| text)
 }
 
-/// One call does as many lines as a file may have.
-fn fitting(length: u64) -> Result<(), JsValue> {
-    let most = MAX_FILE_BYTES as u64;
-    if length <= most {
+/// Checks that `length` bytes of script lines are within the size limit of a file.
+fn check_script_size(length: u64) -> Result<(), JsValue> {
+    let limit = MAX_FILE_BYTES as u64;
+    if length <= limit {
         return Ok(());
     }
-    let [found, most] = [length, most].map(|bytes| bytes.div_ceil(1 << 20));
-    Err(out_of_range(&format!("lines are too large: {found} MB (limit {most} MB); split them across calls")))
+    let [found, limit] = [length, limit].map(|bytes| bytes.div_ceil(1 << 20));
+    Err(out_of_range(&format!("lines are too large: {found} MB (limit {limit} MB); split them across calls")))
 }
 
-/// What an array holds; `None` if it is none.
-fn items(value: &JsValue) -> Result<Option<Vec<JsValue>>, JsValue> {
+/// Returns the elements of an array-like object, or `None` for any other value.
+fn array_items(value: &JsValue) -> Result<Option<Vec<JsValue>>, JsValue> {
     if !value.is_object() {
         return Ok(None);
     }
     let Some(length) = Reflect::get(value, &"length".into())?.as_f64() else { return Ok(None) };
-    // No script has more lines.
+    // No script has more lines than this.
     if !(0.0..=1e6).contains(&length) {
         return Err(out_of_range("array is too long"));
     }
     (0..length as u32).map(|index| Reflect::get_u32(value, index)).collect::<Result<_, _>>().map(Some)
 }
 
-/// A language, by its tag.
+/// Parses a language tag such as `en`.
 pub(super) fn language(value: &JsValue) -> Result<Language, JsValue> {
     let tag = value.as_string().ok_or_else(|| wrong_type("language must be a string"))?;
     Language::of_tag(&tag).ok_or_else(|| out_of_range("language must be a tag like `en` or `zh`"))
 }
 
-/// A function.
+/// Checks that a listener is a function.
 pub(super) fn function(value: JsValue) -> Result<Function, JsValue> {
     value.dyn_into().map_err(|_| wrong_type("listener must be a function"))
 }
 
-/// The names that an object has of its own, as somebody writes it: `{ servers: 3 }`. An array is none, nor is what keeps
-/// its things elsewhere, like a Map or a Date: it would be taken for one without names.
-fn names(value: &JsValue, wanted: &str) -> Result<Vec<String>, JsValue> {
+/// Returns the own property names of an object such as `{ servers: 3 }`.
+///
+/// Rejects arrays, and objects such as a `Map` or `Date`, which have no own properties and would otherwise
+/// pass as `{}`.
+fn property_names(value: &JsValue, message: &str) -> Result<Vec<String>, JsValue> {
     if !value.is_object() {
-        return Err(wrong_type(wanted));
+        return Err(wrong_type(message));
     }
-    // First: it gives an error back for a proxy that was revoked, where `is_array` would throw it past this program.
+    // This must come first: it returns an error for a revoked proxy, whereas `is_array` would throw through
+    // the Rust frames.
     let keys = Reflect::own_keys(value)?;
-    // A symbol is no name.
+    // Skip symbols.
     let names: Vec<String> = keys.iter().filter_map(|key| key.as_string()).collect();
     if Array::is_array(value) || (names.is_empty() && !is_plain(value)?) {
-        return Err(wrong_type(wanted));
+        return Err(wrong_type(message));
     }
     Ok(names)
 }
 
-/// Whether an object is of no class.
+/// Returns whether an object is a plain object rather than an instance of a class.
 fn is_plain(value: &JsValue) -> Result<bool, JsValue> {
     let class = Reflect::get_prototype_of(value)?;
     Ok(class.is_null() || Reflect::get_prototype_of(&class)?.is_null())
 }
 
-/// What a world is made from: an object of options, or nothing.
+/// Converts an options object, or `undefined`, to the setup of a cluster.
 pub(super) fn setup(value: &JsValue) -> Result<Setup, JsValue> {
     let mut options = Vec::new();
     if !value.is_undefined() {
-        let wanted = "options must be an object like { servers: 3 }; Cluster.from opens scripts and links";
-        for name in names(value, wanted)? {
+        let message = "options must be an object like { servers: 3 }; Cluster.from opens scripts and links";
+        for name in property_names(value, message)? {
             let given = Reflect::get(value, &name.as_str().into())?;
             if !given.is_undefined() {
                 options.push((name.clone(), option(&name, &given)?));
             }
         }
     }
-    let setup = super::options::setup(&options).map_err(|bad| bad_option(&bad))?;
+    let setup = super::options::setup(&options).map_err(|error| option_error(&error))?;
     for (name, _) in options.iter().filter(|(name, value)| lacks_unit(name, value)) {
         warn(&format!(
             "raftglass: option {name} is a string without a unit, so it is read as microseconds or parts per million, \
@@ -184,7 +190,7 @@ fn option(name: &str, given: &JsValue) -> Result<OptionValue, JsValue> {
     if let Some(text) = given.as_string() {
         return Ok(OptionValue::Text(text));
     }
-    let pair = items(given)?.unwrap_or_default();
+    let pair = array_items(given)?.unwrap_or_default();
     match pair.iter().map(JsValue::as_f64).collect::<Vec<_>>()[..] {
         [Some(min), Some(max)] => Ok(OptionValue::Range(min, max)),
         _ => Err(wrong_type(&format!(
@@ -193,30 +199,30 @@ fn option(name: &str, given: &JsValue) -> Result<OptionValue, JsValue> {
     }
 }
 
-/// Which entries a view shows: `{ from, count }`, or nothing.
+/// Converts `{ from, count }`, or `undefined`, to the range of log entries that a view includes.
 pub(super) fn window(value: &JsValue) -> Result<Window, JsValue> {
     if value.is_undefined() {
         return Ok(Window::DEFAULT);
     }
-    let wanted = "window must be an object { from, count }";
-    let names = names(value, wanted)?;
-    let whole = |name: &str, least: f64| {
+    let message = "window must be an object { from, count }";
+    let names = property_names(value, message)?;
+    let integer_field = |name: &str, min: f64| {
         let given = Reflect::get(value, &name.into())?;
         if given.is_undefined() {
             return Ok(None);
         }
         let number = given.as_f64().ok_or_else(|| wrong_type(&format!("window.{name} must be a number")))?;
-        let fits = number.fract() == 0.0 && (least..=4e9).contains(&number);
-        // In the bounds of u32.
-        fits.then_some(Some(number as u32)).ok_or_else(|| {
-            out_of_range(&format!("window.{name} must be an integer from {least} to 4e9, not {number}"))
+        let in_range = number.fract() == 0.0 && (min..=4e9).contains(&number);
+        // The number is within the range of `u32`.
+        in_range.then_some(Some(number as u32)).ok_or_else(|| {
+            out_of_range(&format!("window.{name} must be an integer from {min} to 4e9, not {number}"))
         })
     };
-    let (from, count) = (whole("from", 1.0)?, whole("count", 0.0)?);
+    let (from, count) = (integer_field("from", 1.0)?, integer_field("count", 0.0)?);
     if let (Some(other), None, None) =
         (names.iter().find(|name| !["from", "count"].contains(&name.as_str())), from, count)
     {
-        return Err(out_of_range(&format!("{wanted}; unknown key {other}")));
+        return Err(out_of_range(&format!("{message}; unknown key {other}")));
     }
     Ok(Window {
         from: from.map(u64::from),

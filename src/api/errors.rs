@@ -1,6 +1,6 @@
-//! What goes wrong, as errors of JavaScript: each a real `Error` whose `name` says of which kind it is.
+//! Converts errors to JavaScript `Error` objects, whose `name` identifies the kind of error.
 
-use super::open::CannotOpen;
+use super::open::OpenError;
 use super::options::BadOption;
 use js_sys::{Array, Error, Object, RangeError, Reflect, TypeError};
 use raftglass_embed::view::millis;
@@ -8,7 +8,7 @@ use raftglass_run::share::ShareError;
 use raftglass_script::script::{Failure, FoundText, Script, ScriptError, WhyFailed};
 use wasm_bindgen::JsValue;
 
-/// Sets a property; a plain error of our own takes every one.
+/// Sets a property. This cannot fail on the objects that this module creates.
 fn set(target: &JsValue, name: &str, value: impl Into<JsValue>) {
     let _ = Reflect::set(target, &name.into(), &value.into());
 }
@@ -19,46 +19,48 @@ fn error(name: &str, message: &str) -> JsValue {
     error.into()
 }
 
-/// An argument of the wrong type.
+/// Creates a `TypeError`.
 pub(super) fn wrong_type(message: &str) -> JsValue {
     TypeError::new(message).into()
 }
 
-/// An argument out of its bounds.
+/// Creates a `RangeError`.
 pub(super) fn out_of_range(message: &str) -> JsValue {
     RangeError::new(message).into()
 }
 
-/// `ClusterError`: what cannot be done now.
-pub(super) fn refused(message: &str) -> JsValue {
+/// Creates a `ClusterError`, for a call that is not allowed in the cluster's current state.
+pub(super) fn cluster_error(message: &str) -> JsValue {
     error("ClusterError", message)
 }
 
-/// `TraceError`: a file that is no trace, or none that can be read.
-pub(super) fn no_trace(message: &str) -> JsValue {
+/// Creates a `TraceError`, for a file that is not a readable trace.
+pub(super) fn trace_error(message: &str) -> JsValue {
     error("TraceError", message)
 }
 
-/// `ResultError`: a code that says nothing about a script.
-pub(super) fn no_result(message: &str) -> JsValue {
+/// Creates a `ResultError`, for a result code that cannot be verified.
+pub(super) fn result_error(message: &str) -> JsValue {
     error("ResultError", message)
 }
 
-/// An option that cannot be followed: a `RangeError` with `option`, `found` and `expected`.
-pub(super) fn bad_option(bad: &BadOption) -> JsValue {
-    let error: JsValue = RangeError::new(&bad.to_string()).into();
-    set(&error, "option", bad.option.as_str());
-    set(&error, "found", bad.found.as_str());
-    set(&error, "expected", bad.expected.as_str());
+/// Creates a `RangeError` for an invalid option, with the properties `option`, `found` and `expected`.
+pub(super) fn option_error(invalid: &BadOption) -> JsValue {
+    let error: JsValue = RangeError::new(&invalid.to_string()).into();
+    set(&error, "option", invalid.option.as_str());
+    set(&error, "found", invalid.found.as_str());
+    set(&error, "expected", invalid.expected.as_str());
     error
 }
 
-/// In characters.
-const LONGEST_MESSAGE: usize = 1_000;
+/// Maximum length of the message of a `RunError`, in characters.
+const MAX_MESSAGE_CHARS: usize = 1_000;
 
-/// `ScriptError`: lines that cannot be read. The first mistake is its own, and the first hundred are its `mistakes`; `more`
-/// is how many there are beside these.
-pub(super) fn mistakes(errors: &[ScriptError]) -> JsValue {
+/// Creates a `ScriptError` from parse errors.
+///
+/// Its own properties describe the first error. `mistakes` lists the first 100, and `more` is the number of
+/// remaining ones.
+pub(super) fn script_error(errors: &[ScriptError]) -> JsValue {
     let message = match errors {
         [] => "no script".to_owned(),
         [only] => only.to_string(),
@@ -66,39 +68,40 @@ pub(super) fn mistakes(errors: &[ScriptError]) -> JsValue {
     };
     let error = error("ScriptError", &message);
     let list = Array::new();
-    for mistake in errors.iter().take(Script::MAX_REPORTED_ERRORS) {
+    for parse_error in errors.iter().take(Script::MAX_REPORTED_ERRORS) {
         let object: JsValue = Object::new().into();
-        describe(&object, mistake);
-        set(&object, "message", mistake.to_string());
+        set_details(&object, parse_error);
+        set(&object, "message", parse_error.to_string());
         list.push(&object);
     }
     if let Some(first) = errors.first() {
-        describe(&error, first);
+        set_details(&error, first);
     }
     set(&error, "mistakes", list);
-    set(&error, "more", count(errors.len().saturating_sub(Script::MAX_REPORTED_ERRORS)));
+    set(&error, "more", to_f64(errors.len().saturating_sub(Script::MAX_REPORTED_ERRORS)));
     error
 }
 
-fn describe(target: &JsValue, mistake: &ScriptError) {
-    set(target, "line", count(mistake.line));
-    set(target, "column", count(mistake.error.column));
-    match &mistake.error.found {
+fn set_details(target: &JsValue, parse_error: &ScriptError) {
+    set(target, "line", to_f64(parse_error.line));
+    set(target, "column", to_f64(parse_error.error.column));
+    match &parse_error.error.found {
         FoundText::End => set(target, "found", JsValue::NULL),
         FoundText::Text(text) => set(target, "found", text.as_str()),
     }
-    set(target, "expected", mistake.error.expected.to_string());
+    set(target, "expected", parse_error.error.expected.to_string());
 }
 
-/// `RunError`: a line that cannot be done, or does not hold, with what was expected and what is so instead.
-pub(super) fn failed(failure: &Failure) -> JsValue {
-    let error = error("RunError", &short(failure.to_string()));
-    set(&error, "line", count(failure.line));
+/// Creates a `RunError` for a script line that failed, with the properties `line`, `at`, `expected` and
+/// `found`.
+pub(super) fn run_error(failure: &Failure) -> JsValue {
+    let error = error("RunError", &truncate(failure.to_string()));
+    set(&error, "line", to_f64(failure.line));
     set(&error, "at", millis(failure.place.at));
     let (expected, found) = match &failure.why {
-        WhyFailed::Unmet { condition, observed } => (Some(condition.to_string()), list(observed)),
-        WhyFailed::TooLate { step, observed } => (Some(step.to_string()), list(observed)),
-        WhyFailed::NoSuchMessage { name, in_flight } => (Some(name.to_string()), list(in_flight)),
+        WhyFailed::Unmet { condition, observed } => (Some(condition.to_string()), string_array(observed)),
+        WhyFailed::TooLate { step, observed } => (Some(step.to_string()), string_array(observed)),
+        WhyFailed::NoSuchMessage { name, in_flight } => (Some(name.to_string()), string_array(in_flight)),
         _ => (None, Array::new()),
     };
     set(&error, "expected", expected.map_or(JsValue::NULL, JsValue::from));
@@ -106,29 +109,30 @@ pub(super) fn failed(failure: &Failure) -> JsValue {
     error
 }
 
-/// A sentence that can be read: what there is instead may be a whole log. All of it is in `found`.
-fn short(message: String) -> String {
-    match message.char_indices().nth(LONGEST_MESSAGE) {
+/// Truncates a message to `MAX_MESSAGE_CHARS`, since it may contain a whole log. The property `found` has the
+/// full text.
+fn truncate(message: String) -> String {
+    match message.char_indices().nth(MAX_MESSAGE_CHARS) {
         Some((end, _)) => format!("{}…", message.get(..end).unwrap_or_default()),
         None => message,
     }
 }
 
-fn list(things: &[impl ToString]) -> Array {
-    things.iter().map(|thing| JsValue::from(thing.to_string())).collect()
+fn string_array(items: &[impl ToString]) -> Array {
+    items.iter().map(|item| JsValue::from(item.to_string())).collect()
 }
 
-/// What cannot be opened.
-pub(super) fn cannot_open(why: &CannotOpen) -> JsValue {
-    match why {
-        CannotOpen::Share(ShareError::Script(errors)) => mistakes(errors),
-        CannotOpen::Share(ShareError::Line(error)) => mistakes(std::slice::from_ref(error)),
-        CannotOpen::Share(ShareError::Failed(failure)) => failed(failure),
+/// Converts a [`OpenError`] to a `ScriptError`, `RunError` or `OpenError` in JavaScript.
+pub(super) fn open_error(cause: &OpenError) -> JsValue {
+    match cause {
+        OpenError::Share(ShareError::Script(errors)) => script_error(errors),
+        OpenError::Share(ShareError::Line(error)) => script_error(std::slice::from_ref(error)),
+        OpenError::Share(ShareError::Failed(failure)) => run_error(failure),
         other => error("OpenError", &other.to_string()),
     }
 }
 
-/// A line, a column, or how many: far below what a double holds exactly.
-fn count(number: usize) -> f64 {
+/// Converts a line, column or count, which is small enough for an `f64` to hold exactly.
+fn to_f64(number: usize) -> f64 {
     number as f64
 }

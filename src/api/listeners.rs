@@ -1,4 +1,4 @@
-//! Who is told what happens.
+//! The event listeners of a `Cluster`.
 
 use js_sys::Function;
 use raftglass_embed::event::Event;
@@ -7,56 +7,60 @@ use serde_wasm_bindgen::Serializer;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsValue;
 
-/// Functions that are called with each event, in the order in which they came.
+/// JavaScript callbacks that receive each event, in order of subscription.
 #[derive(Default)]
 pub(super) struct Listeners {
-    kept: RefCell<Vec<(u32, Function)>>,
-    made: Cell<u32>,
+    entries: RefCell<Vec<(u32, Function)>>,
+    last_id: Cell<u32>,
 }
 
 impl Listeners {
-    /// Adds one; its number, by which it is removed.
+    /// Adds a listener and returns its ID for `remove`.
     pub(super) fn add(&self, function: Function) -> u32 {
-        let number = self.made.get().wrapping_add(1);
-        self.made.set(number);
-        self.kept.borrow_mut().push((number, function));
-        number
+        let id = self.last_id.get().wrapping_add(1);
+        self.last_id.set(id);
+        self.entries.borrow_mut().push((id, function));
+        id
     }
 
-    /// It is not called any more, even for what has happened already.
-    pub(super) fn remove(&self, number: u32) {
-        self.kept.borrow_mut().retain(|(known, _)| *known != number);
+    /// Removes a listener. It receives no further events, not even those of a notification in progress.
+    pub(super) fn remove(&self, id: u32) {
+        self.entries.borrow_mut().retain(|(entry_id, _)| *entry_id != id);
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.kept.borrow().is_empty()
+        self.entries.borrow().is_empty()
     }
 
-    /// Tells events to all who are there now, one event after the other. One that throws is told the rest, too, and so
-    /// are the others.
+    /// Passes each event, in order, to all current listeners. An exception does not stop the delivery to any
+    /// listener.
     ///
     /// # Errors
-    /// The first thing that was thrown.
-    pub(super) fn tell(&self, events: &[Event]) -> Result<(), JsValue> {
-        let mut thrown = Ok(());
-        let numbers: Vec<u32> = self.kept.borrow().iter().map(|(number, _)| *number).collect();
+    /// Returns the first exception that was thrown.
+    pub(super) fn notify(&self, events: &[Event]) -> Result<(), JsValue> {
+        let mut outcome = Ok(());
+        let ids: Vec<u32> = self.entries.borrow().iter().map(|(id, _)| *id).collect();
         for event in events {
-            for number in &numbers {
-                // Nothing is borrowed while it is called: it may subscribe others, or leave.
-                let Some(function) = self.find(*number) else { continue };
-                let told = plain(event).and_then(|event| function.call1(&JsValue::UNDEFINED, &event));
-                thrown = thrown.and(told.map(drop));
+            for id in &ids {
+                // Hold no borrow during the call: the listener may subscribe or unsubscribe.
+                let Some(function) = self.find(*id) else { continue };
+                let result = to_js(event).and_then(|event| function.call1(&JsValue::UNDEFINED, &event));
+                outcome = outcome.and(result.map(drop));
             }
         }
-        thrown
+        outcome
     }
 
-    fn find(&self, number: u32) -> Option<Function> {
-        self.kept.borrow().iter().find(|(known, _)| *known == number).map(|(_, function)| function.clone())
+    fn find(&self, id: u32) -> Option<Function> {
+        self.entries
+            .borrow()
+            .iter()
+            .find(|(entry_id, _)| *entry_id == id)
+            .map(|(_, function)| function.clone())
     }
 }
 
-/// A value as plain objects, arrays, numbers, strings and null.
-pub(super) fn plain(value: &impl Serialize) -> Result<JsValue, JsValue> {
+/// Serializes a value to JSON-compatible JavaScript data.
+pub(super) fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
     value.serialize(&Serializer::json_compatible()).map_err(JsValue::from)
 }

@@ -1,73 +1,74 @@
-//! Runs from elsewhere: links, files and scripts.
+//! Opens a run from a link, a saved file or a script.
 
-use super::run::{MOST_EVENTS, Run};
+use super::run::{MAX_EVENTS_PER_CALL, Run};
 use raftglass_run::share::{Agreement, FromFile, Reopening, ShareError, SharedRun, from_file};
 use raftglass_script::script::Script;
 use raftglass_sim::{Place, SetupError};
 use raftglass_text as text;
 use std::fmt;
 
-/// Why something cannot be opened.
+/// Error returned by [`open`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum CannotOpen {
-    /// It is no link, file or script, or a damaged one.
+pub enum OpenError {
+    /// The input is not a link, saved run or script, or it is damaged.
     Share(ShareError),
-    /// It becomes another run than it was.
+    /// The replay diverges from the saved run.
     Other {
-        /// Where it was the same still.
+        /// Last position at which the replay matched.
         same_until: Place,
-        /// Where it was no more.
+        /// First position at which the replay differed.
         other_from: Place,
     },
-    /// No world can be made from its set-up.
+    /// The setup is invalid.
     Setup(SetupError),
 }
 
-impl fmt::Display for CannotOpen {
+impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            CannotOpen::Share(error) => f.write_str(&text::share_error(error)),
-            CannotOpen::Other { same_until, other_from } => {
+            OpenError::Share(error) => f.write_str(&text::share_error(error)),
+            OpenError::Other { same_until, other_from } => {
                 write!(
                     f,
                     "the replay diverges from the saved run: identical until {same_until}, different at {other_from}"
                 )
             }
-            CannotOpen::Setup(error) => error.fmt(f),
+            OpenError::Setup(error) => error.fmt(f),
         }
     }
 }
 
-impl std::error::Error for CannotOpen {}
+impl std::error::Error for OpenError {}
 
-/// Opens a link (an address with `#run=…`, or only that part), a saved run, a record, or a script. A run comes to its
-/// end; a script is at its beginning, with its lines [to be done](Run::go_on).
+/// Opens a link (a URL with `#run=…`, or only that fragment), a saved run, a record or a script.
+///
+/// A run is replayed to its end. A script is only loaded: execute its lines with [`Run::advance_script`].
 ///
 /// # Errors
-/// [`CannotOpen`].
-pub fn open(file: &(impl AsRef<[u8]> + ?Sized)) -> Result<Run, CannotOpen> {
-    match from_file(file.as_ref()).map_err(CannotOpen::Share)? {
-        FromFile::Run(shared) => replayed(*shared),
-        FromFile::Script(script) => begun(&script),
+/// Returns an error if the input is invalid or the replay diverges.
+pub fn open(file: &(impl AsRef<[u8]> + ?Sized)) -> Result<Run, OpenError> {
+    match from_file(file.as_ref()).map_err(OpenError::Share)? {
+        FromFile::Run(shared) => replay(*shared),
+        FromFile::Script(script) => start_script(&script),
     }
 }
 
-fn begun(script: &Script) -> Result<Run, CannotOpen> {
-    let mut run = Run::new(script.setup()).map_err(CannotOpen::Setup)?;
-    run.read(&script.to_string()).map_err(|errors| CannotOpen::Share(ShareError::Script(errors)))?;
+fn start_script(script: &Script) -> Result<Run, OpenError> {
+    let mut run = Run::new(script.setup()).map_err(OpenError::Setup)?;
+    run.load_script(&script.to_string()).map_err(|errors| OpenError::Share(ShareError::Script(errors)))?;
     Ok(run)
 }
 
-/// Only the branch that was active is made again.
-fn replayed(mut shared: SharedRun) -> Result<Run, CannotOpen> {
+/// Replays the active branch of a shared run, and discards the other branches.
+fn replay(mut shared: SharedRun) -> Result<Run, OpenError> {
     shared.branches.truncate(1);
-    if shared.events() > MOST_EVENTS {
-        return Err(CannotOpen::Share(ShareError::TooLarge));
+    if shared.events() > MAX_EVENTS_PER_CALL {
+        return Err(OpenError::Share(ShareError::TooLarge));
     }
-    let reopened = Reopening::new(shared).and_then(Reopening::finish).map_err(CannotOpen::Share)?;
-    let branch = reopened.branches.into_iter().next().ok_or(CannotOpen::Share(ShareError::NoSetup))?;
+    let reopened = Reopening::new(shared).and_then(Reopening::finish).map_err(OpenError::Share)?;
+    let branch = reopened.branches.into_iter().next().ok_or(OpenError::Share(ShareError::NoSetup))?;
     match branch.agreement {
-        Agreement::Other { same_until, other_from, .. } => Err(CannotOpen::Other { same_until, other_from }),
+        Agreement::Other { same_until, other_from, .. } => Err(OpenError::Other { same_until, other_from }),
         Agreement::Same | Agreement::NotStated => Ok(Run::from_world(branch.world)),
     }
 }

@@ -1,16 +1,16 @@
-//! What the code of a student's result says, as plain data.
+//! A student's verified result, as plain data for JavaScript.
 
 use raftglass_run::result_code::Reached;
 use serde::Serialize;
 
-/// What was reached.
+/// The score of a lesson, challenge or series of questions.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct ResultView {
-    /// How many questions were answered correctly, or goals reached.
+    /// Number of correct answers or goals reached.
     pub points: usize,
-    /// How many there are.
+    /// Total number of questions or goals.
     pub of: usize,
-    /// With how many actions a challenge was solved; `null` for anything else.
+    /// Number of actions used to solve a challenge, or `null` for any other result.
     pub actions: Option<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! A run as its host plays it: time passes and lines are done when the host says so.
+//! A run driven by the caller of the JavaScript API, which advances time and executes script lines.
 
 use raftglass_embed::event::{Event, Watch};
 use raftglass_run::share::{SharedBranch, SharedRun, to_file, to_fragment};
@@ -8,84 +8,88 @@ use raftglass_script::script::{
 use raftglass_sim::{Micros, Place, ReplayEnd, ReplayError, Setup, SetupError, World};
 use std::fmt;
 
-/// No single call lets more events happen: some hours of a quiet cluster. So none takes for ever.
-pub const MOST_EVENTS: u64 = 5_000_000;
+/// Maximum number of events in one call, so that every call terminates. An idle cluster needs several hours
+/// for this many.
+pub const MAX_EVENTS_PER_CALL: u64 = 5_000_000;
 
-/// A world, the lines that are being done in it, and what of it has been told.
+/// A simulated cluster, with the script lines being executed and the events not yet reported.
 #[derive(Clone, Debug)]
 pub struct Run {
     world: World,
     runner: Runner,
     watch: Watch,
     lines: Vec<Line>,
-    /// Why no world could be made from the set-up of the lines, until somebody is told.
-    unmade: Option<Failure>,
+    /// Failure caused by an invalid setup line, to be returned by the next call of [`Run::advance_script`].
+    setup_failure: Option<Failure>,
 }
 
 impl Run {
-    /// A run at its beginning.
+    /// Creates a run at time 0.
     ///
     /// # Errors
-    /// [`SetupError`] when no world can be made from the set-up.
+    /// Returns an error if the setup is invalid.
     pub fn new(setup: Setup) -> Result<Run, SetupError> {
         World::new(setup).map(|world| Run {
             world,
             runner: Runner::new(&Script::default()),
             watch: Watch::new(),
             lines: Vec::new(),
-            unmade: None,
+            setup_failure: None,
         })
     }
 
-    /// A run that goes on from a world. What has happened there is not told.
+    /// Creates a run that continues from `world`. Earlier events are not reported.
     #[must_use]
     pub fn from_world(world: World) -> Run {
         let (watch, runner) = (Watch::from_now(&world), Runner::joining(&world));
-        Run { world, runner, watch, lines: Vec::new(), unmade: None }
+        Run { world, runner, watch, lines: Vec::new(), setup_failure: None }
     }
 
-    /// The world, for looking at.
+    /// Returns the simulated cluster.
     #[must_use]
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// Processes one event; `false` when nothing is going to happen any more.
+    /// Processes the next event, and discards any pending script lines. Returns `false` if no event is
+    /// pending.
     pub fn step(&mut self) -> bool {
         let stepped = self.world.step().is_some();
-        self.drop_lines();
+        self.abort_script();
         stepped
     }
 
-    /// Processes the next event if it is due by a moment; else sets the clock to that moment, and gives `false`.
-    pub fn step_to(&mut self, moment: Micros) -> bool {
-        let due = self.world.next_event_at().is_some_and(|at| at <= moment);
+    /// Processes the next event if it is due by `time`. Otherwise sets the clock to `time` and returns
+    /// `false`. Discards any pending script lines.
+    pub fn step_to(&mut self, time: Micros) -> bool {
+        let due = self.world.next_event_at().is_some_and(|at| at <= time);
         if due {
             self.world.step();
         } else {
-            self.world.wait_until(moment);
+            self.world.wait_until(time);
         }
-        self.drop_lines();
+        self.abort_script();
         due
     }
 
-    /// Takes lines of the script language, to be done by [`Run::go_on`]; what was left of others is not done. A set-up
-    /// among them makes the world anew, as long as nothing has happened in it.
+    /// Parses script lines for [`Run::advance_script`] to execute, in place of any pending lines.
+    ///
+    /// A setup line creates a new cluster. It is allowed only before the first event or action.
     ///
     /// # Errors
-    /// All lines that are wrong, each with the first mistake in it.
-    pub fn read(&mut self, text: &str) -> Result<(), Vec<ScriptError>> {
+    /// Returns the first error of each invalid line.
+    pub fn load_script(&mut self, text: &str) -> Result<(), Vec<ScriptError>> {
         let script = Script::parse(text)?;
-        self.unmade = None;
+        self.setup_failure = None;
         if let Some(line) = script.lines.iter().position(|line| matches!(line, Line::Setup(_))) {
             if self.world.events() > 0 || !self.world.record().actions().is_empty() {
-                return Err(vec![setup_first(line)]);
+                return Err(vec![late_setup_error(line)]);
             }
             match Run::new(script.setup()) {
                 Ok(run) => *self = run,
                 Err(error) => {
                     let (place, why) = (Place::of(&self.world), WhyFailed::Setup(error));
-                    self.unmade = Some(Failure { line: line + 1, place, why, cause: None });
+                    self.setup_failure = Some(Failure { line: line + 1, place, why, cause: None });
                 }
             }
         }
@@ -94,75 +98,78 @@ impl Run {
         Ok(())
     }
 
-    /// Does what comes next of the lines: an event, an action, or a line; `false` when all are done.
+    /// Executes the next event, action or line of the loaded script. Returns `false` once the script is
+    /// finished.
     ///
     /// # Errors
-    /// [`Failure`] at a line that cannot be done or does not hold; the rest is not done.
-    pub fn go_on(&mut self) -> Result<bool, Failure> {
-        let went_on = self.unmade.take().map_or_else(|| self.runner.advance(&mut self.world), Err);
-        if went_on.is_err() {
-            self.drop_lines();
+    /// Returns an error if a line cannot be executed or an expectation fails. The remaining lines are
+    /// discarded.
+    pub fn advance_script(&mut self) -> Result<bool, Failure> {
+        let result = self.setup_failure.take().map_or_else(|| self.runner.advance(&mut self.world), Err);
+        if result.is_err() {
+            self.abort_script();
         }
-        went_on
+        result
     }
 
-    /// How many expectations the lines have that were done last.
+    /// Returns the number of expectations among the executed lines of the loaded script.
     #[must_use]
     pub fn expectations(&self) -> usize {
-        let expects = |line: &&Line| matches!(line, Line::Step { step: Step::Expect(_), .. });
-        self.lines.iter().take(self.runner.line()).filter(expects).count()
+        let is_expectation = |line: &&Line| matches!(line, Line::Step { step: Step::Expect(_), .. });
+        self.lines.iter().take(self.runner.line()).filter(is_expectation).count()
     }
 
-    /// What is left of the lines will not be done.
-    pub fn drop_lines(&mut self) {
+    /// Discards the loaded script lines.
+    pub fn abort_script(&mut self) {
         self.lines.clear();
         self.runner.continue_with(&Script::default());
-        // It looks at what has happened, and has nothing to do.
+        // Let the runner observe the latest events. It has no line to execute.
         let _ = self.runner.next(&self.world);
     }
 
-    /// What has happened since this was asked last. Who asks after each step of any kind misses nothing.
-    pub fn take(&mut self) -> Vec<Event> {
+    /// Returns the events since the previous call. Call it after every step to receive all events.
+    pub fn take_events(&mut self) -> Vec<Event> {
         self.watch.take(&self.world)
     }
 
-    /// What has happened until now is told to nobody.
-    pub fn skip(&mut self) {
+    /// Discards the events that have not been taken yet.
+    pub fn skip_events(&mut self) {
         self.watch.skip(&self.world);
     }
 
-    /// Goes back to a moment of the past, after all that happened up to and at it. What was done later is forgotten.
+    /// Rewinds the run to `time`, including all events and actions at that time. Later actions are discarded.
     ///
     /// # Errors
-    /// [`Backwards`] for a moment that has not come yet; [`Backwards::Replay`] cannot come for a record of this engine.
-    pub fn go_back(&mut self, moment: Micros) -> Result<(), Backwards> {
-        if moment > self.world.now() {
-            return Err(Backwards::NotYet);
+    /// Returns [`RewindError::NotYet`] if `time` is in the future. [`RewindError::Replay`] cannot occur for a
+    /// record of this engine version.
+    pub fn go_back(&mut self, time: Micros) -> Result<(), RewindError> {
+        if time > self.world.now() {
+            return Err(RewindError::NotYet);
         }
         let record = self.world.record().clone();
         let setup = record.setup().clone();
-        let mut world = World::new(setup).map_err(|error| Backwards::Replay(ReplayError::Setup(error)))?;
+        let mut world = World::new(setup).map_err(|error| RewindError::Replay(ReplayError::Setup(error)))?;
         while !record
-            .advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX)
-            .map_err(Backwards::Replay)?
+            .advance_world(&mut world, ReplayEnd::Time(time), u64::MAX)
+            .map_err(RewindError::Replay)?
         {}
         *self = Run::from_world(world);
         Ok(())
     }
 
-    /// The run as a file: a script that does what was done, which the page and [`open`](super::open) open again.
+    /// Returns the run as a script file, which the page and [`open`](super::open) can open.
     #[must_use]
     pub fn file(&self) -> String {
-        to_file(&self.shared())
+        to_file(&self.to_shared())
     }
 
-    /// The run as the fragment of a link, `#run=…`, to stand behind the page's address.
+    /// Returns the run as a fragment, `#run=…`, to append to the page's URL.
     #[must_use]
     pub fn link(&self) -> String {
-        format!("#{}", to_fragment(&self.shared()))
+        format!("#{}", to_fragment(&self.to_shared()))
     }
 
-    fn shared(&self) -> SharedRun {
+    fn to_shared(&self) -> SharedRun {
         let mut run = SharedRun::of(self.world.record().clone());
         let branch = SharedBranch {
             end: Place::of(&self.world),
@@ -174,8 +181,8 @@ impl Run {
     }
 }
 
-/// A set-up where something has happened already.
-fn setup_first(line: usize) -> ScriptError {
+/// Returns the error for a setup line that follows an event or action. `line` is 0-based.
+fn late_setup_error(line: usize) -> ScriptError {
     let error = LineError {
         column: 1,
         found: FoundText::Text("raftglass".to_owned()),
@@ -184,25 +191,53 @@ fn setup_first(line: usize) -> ScriptError {
     ScriptError { line: line + 1, error }
 }
 
-/// Why a run cannot go back.
+/// Error returned by [`Run::go_back`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Backwards {
-    /// The moment has not come yet.
+pub enum RewindError {
+    /// The requested time is in the future.
     NotYet,
     /// The record cannot be replayed.
     Replay(ReplayError),
 }
 
-impl fmt::Display for Backwards {
+impl fmt::Display for RewindError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Backwards::NotYet => f.write_str("that time is in the future"),
-            Backwards::Replay(error) => error.fmt(f),
+            RewindError::NotYet => f.write_str("that time is in the future"),
+            RewindError::Replay(error) => error.fmt(f),
         }
     }
 }
 
-impl std::error::Error for Backwards {}
+impl std::error::Error for RewindError {}
 
 #[cfg(test)]
 mod tests;
+
+// Names from earlier releases.
+impl Run {
+    #[doc(hidden)]
+    pub fn read(&mut self, text: &str) -> Result<(), Vec<ScriptError>> {
+        self.load_script(text)
+    }
+
+    #[doc(hidden)]
+    pub fn go_on(&mut self) -> Result<bool, Failure> {
+        self.advance_script()
+    }
+
+    #[doc(hidden)]
+    pub fn drop_lines(&mut self) {
+        self.abort_script()
+    }
+
+    #[doc(hidden)]
+    pub fn take(&mut self) -> Vec<Event> {
+        self.take_events()
+    }
+
+    #[doc(hidden)]
+    pub fn skip(&mut self) {
+        self.skip_events()
+    }
+}

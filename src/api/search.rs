@@ -1,4 +1,5 @@
-//! The search for a run that breaks, as plain data.
+//! Searches many runs for a safety violation or evaluates a question in them, and returns plain data for
+//! JavaScript.
 
 use raftglass_embed::view::millis;
 use raftglass_script::search::{Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest, csv};
@@ -6,28 +7,28 @@ use raftglass_sim::{Setup, SetupError};
 use raftglass_text::rules;
 use serde::Serialize;
 
-/// What has come of a search.
+/// Result of a search for a safety violation.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct SearchView {
-    /// How many runs were searched.
+    /// Number of runs searched.
     pub runs: u64,
-    /// The run that was found; `None` if none was.
+    /// The violating run, if one was found.
     pub found: Option<FoundView>,
 }
 
-/// A run that breaks.
+/// A run that violates a safety property.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct FoundView {
-    /// What it breaks, as a sentence.
+    /// Description of the violation.
     pub text: String,
-    /// The run as a script, which expects that.
+    /// A script that reproduces the run and expects the violation.
     pub script: String,
 }
 
-/// Searches so many runs of clusters like this one, from its seed on.
+/// Searches up to `runs` runs of `setup` for a safety violation, starting at its seed.
 ///
 /// # Errors
-/// [`SetupError`] when no world can be made from the setup.
+/// Returns an error if the setup is invalid.
 pub fn search(setup: Setup, runs: u64) -> Result<SearchView, SetupError> {
     let mut work = SearchRequest::whole(Goal::Breach(setup), runs).begin()?;
     loop {
@@ -45,44 +46,44 @@ pub fn search(setup: Setup, runs: u64) -> Result<SearchView, SetupError> {
     }
 }
 
-/// What many runs say to a question.
+/// Result of evaluating a question in many runs.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct AnswersView {
-    /// How many runs were asked.
+    /// Number of runs evaluated.
     pub runs: u64,
-    /// Those in which all of it came true.
+    /// Runs in which all conditions held.
     pub yes: AnswerView,
-    /// Those in which something did not.
+    /// Runs in which a condition did not hold.
     pub no: AnswerView,
-    /// Those in which a line could not be carried out.
+    /// Runs in which a line could not be executed.
     pub impossible: AnswerView,
-    /// All of them as a table for spreadsheets, a line for each.
+    /// All runs as CSV, with one row per run.
     pub csv: String,
 }
 
-/// The runs with the same answer.
+/// The runs that gave the same answer to a question.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct AnswerView {
-    /// How many there are.
+    /// Number of such runs.
     pub runs: u64,
-    /// When each of them had its answer, in milliseconds of its virtual time.
+    /// Virtual time at which each run produced its answer, in milliseconds.
     pub times: Vec<f64>,
-    /// The first of them as a script; `None` if there is none.
+    /// The first such run as a script, or `None` if there is none.
     pub script: Option<String>,
 }
 
-/// Asks so many runs, from the seed of the question's setup on.
+/// Evaluates `question` in `runs` runs, starting at the seed of its setup.
 ///
 /// # Errors
-/// [`SetupError`] when no world can be made from the setup.
+/// Returns an error if the setup is invalid.
 pub fn ask(question: &Question, runs: u64) -> Result<AnswersView, SetupError> {
     let samples = SearchRequest::whole(Goal::Answers(question.clone()), runs).ask_all()?;
     let view = |answer| {
-        let same = || samples.iter().filter(move |sample| sample.answer == answer);
+        let matching = || samples.iter().filter(move |sample| sample.answer == answer);
         AnswerView {
-            runs: same().count() as u64,
-            times: same().map(|Sample { at, .. }| millis(*at)).collect(),
-            script: same().next().map(|sample| question.script(sample.seed).to_string()),
+            runs: matching().count() as u64,
+            times: matching().map(|Sample { at, .. }| millis(*at)).collect(),
+            script: matching().next().map(|sample| question.script(sample.seed).to_string()),
         }
     };
     let (yes, no, impossible) = (view(Answer::Yes), view(Answer::No), view(Answer::Impossible));
@@ -96,10 +97,10 @@ mod tests {
     use raftglass_raft::{CheckPrevLog, Rules};
 
     #[test]
-    fn a_run_that_is_found_can_be_done_again() {
+    fn found_run_is_reproducible() {
         let rules = Rules { check_prev_log: CheckPrevLog::Never, ..Rules::default() };
         let view = search(Setup { rules, ..Setup::new(1, 3) }, 1_000).expect("a cluster");
-        let found = view.found.expect("it breaks at once");
+        let found = view.found.expect("a violation is found quickly");
         let script = raftglass_script::script::Script::parse(&found.script).expect("a script");
         assert!(raftglass_script::script::run(&script).is_ok(), "{}", found.script);
         assert_eq!(search(Setup::new(1, 3), 20), Ok(SearchView { runs: 20, found: None }));

@@ -1,4 +1,4 @@
-//! Traces of other Rafts as plain data: what happened in each test, and what Figure 2 says to it.
+//! Checks a trace of another Raft implementation against Figure 2, and returns plain data for JavaScript.
 
 use raftglass_embed::view::{EntryView, number};
 use raftglass_raft::{Body, EntryId, Index, ServerId};
@@ -8,83 +8,83 @@ use raftglass_trace::{
 };
 use serde::Serialize;
 
-/// So many entries of a message are listed.
-const MOST_ENTRIES: usize = 100;
+/// Maximum number of log entries listed per message.
+const MAX_LISTED_ENTRIES: usize = 100;
 
-/// A file with traces.
+/// A checked trace file.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TraceView {
-    /// The tests in it, in order.
+    /// The tests in the file, in order.
     pub tests: Vec<TestView>,
-    /// How many lines are torn and were left out.
+    /// Number of incomplete trace lines, which were skipped.
     pub torn: usize,
-    /// How many lines are something else.
+    /// Number of lines that are not trace lines.
     pub other_lines: usize,
 }
 
-/// One test.
+/// The events and verdicts of one test in a trace.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TestView {
-    /// What the tester calls it; empty if it does not say.
+    /// Name of the test, or an empty string if the trace has none.
     pub name: String,
-    /// Whether the tester says that it failed; `None` if it says nothing.
+    /// Whether the test harness reported a failure, or `None` if it reported no outcome.
     pub failed: Option<bool>,
-    /// All that happened, in the order of the lines.
+    /// All events, in file order.
     pub events: Vec<EventView>,
-    /// The first wrong event.
+    /// The first error found in the test.
     pub first: Option<FaultView>,
-    /// How many answers cannot be judged.
+    /// Number of replies whose correctness cannot be determined.
     pub unsure: usize,
-    /// How many are.
+    /// Number of replies that were checked.
     pub judged: usize,
-    /// Why nothing is said of the test, if so.
+    /// The reason why the test was not checked, if it was not.
     pub not_judged: Option<String>,
-    /// How many calls have left no line.
+    /// Number of RPCs that are missing from the trace.
     pub missing: u64,
 }
 
-/// What is wrong with an event.
+/// An error found in an event of a trace.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FaultView {
-    /// The event's place in the list.
+    /// Index of the event in [`TestView::events`].
     pub event: usize,
-    /// Its line in the file, from 1.
+    /// Line number in the file, starting at 1.
     pub line: usize,
-    /// Where it shows: `reply`, `request`, `apply`, `liveness`.
+    /// Kind of error: `reply`, `request`, `apply` or `liveness`.
     pub kind: &'static str,
-    /// The section of the paper.
+    /// The relevant section of the paper.
     pub section: &'static str,
-    /// A sentence.
+    /// Description of the error.
     pub text: String,
 }
 
-/// One event.
+/// An event of a trace, with its verdict.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EventView {
-    /// Its line in the file, from 1.
+    /// Line number in the file, starting at 1.
     pub line: usize,
-    /// When, in microseconds.
+    /// Timestamp in microseconds.
     pub time: u64,
-    /// Where it happened: for a call, who was asked.
+    /// The server at which the event happened. For an RPC, this is the receiver.
     pub server: Option<String>,
-    /// What happened.
+    /// Kind and details of the event.
     #[serde(flatten)]
-    pub what: WhatView,
-    /// `right`, `unsure`, `wrong`, `follows`, or `None` where there is nothing to judge.
+    pub what: EventKindView,
+    /// The verdict: `right`, `unsure`, `wrong` or `follows`, or `None` if there is nothing to check.
     pub verdict: Option<&'static str>,
-    /// What is wrong with it.
+    /// The error in this event, if any.
     pub fault: Option<FaultView>,
 }
 
-/// What happened.
+/// Kind and details of an event of a trace.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "camelCase", rename_all_fields = "camelCase")]
-#[expect(missing_docs, reason = "the paper's own names; trace::EventKind says more")]
-pub enum WhatView {
+#[expect(missing_docs, reason = "the names are from the paper; see trace::EventKind")]
+pub enum EventKindView {
     #[serde(rename = "RequestVote")]
     RequestVote {
         from: String,
@@ -99,7 +99,7 @@ pub enum WhatView {
         term: u64,
         prev_log_index: u64,
         prev_log_term: u64,
-        /// How many entries it carries, of which the first hundred are listed.
+        /// Total number of entries in the request. `entries` lists at most the first 100.
         entry_count: usize,
         entries: Vec<EntryView>,
         leader_commit: u64,
@@ -113,7 +113,7 @@ pub enum WhatView {
         last_included_term: u64,
         reply: ReplyView,
     },
-    /// A call that is not in the paper.
+    /// An RPC that is not in the paper.
     Other {
         name: String,
     },
@@ -126,29 +126,29 @@ pub enum WhatView {
         index: u64,
         command: String,
     },
-    /// The reply to the call of this number arrived so many microseconds after it was sent.
+    /// The reply to RPC `number` arrived `after` microseconds after it was sent.
     Late {
         number: u64,
         after: u64,
     },
 }
 
-/// What became of a call.
+/// Outcome of an RPC.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReplyView {
-    /// `request` or `reply` if the network lost one.
+    /// The message that the network lost, if any: `request` or `reply`.
     pub lost: Option<&'static str>,
-    /// The reply's term; `None` if there is no reply in this line.
+    /// Term of the reply, or `None` if this line has no reply.
     pub term: Option<u64>,
-    /// voteGranted or success.
+    /// The reply's `voteGranted` or `success` field.
     pub agreed: Option<bool>,
 }
 
-/// Reads and judges a trace.
+/// Parses and checks a trace.
 ///
 /// # Errors
-/// A sentence that says why the bytes are no trace.
+/// Returns a message for the user if the bytes are not a readable trace.
 pub fn read(bytes: &[u8]) -> Result<TraceView, String> {
     let trace = match File::read(bytes).map_err(words::unreadable)? {
         File::Trace(trace) => trace,
@@ -158,7 +158,7 @@ pub fn read(bytes: &[u8]) -> Result<TraceView, String> {
     Ok(TraceView { tests, torn: trace.torn, other_lines: trace.other_lines })
 }
 
-/// Why a file is not read that is longer than any trace.
+/// Returns the error message for a file that exceeds the size limit of traces.
 #[must_use]
 pub fn too_large() -> String {
     words::unreadable(Unreadable::TooLarge)
@@ -192,7 +192,7 @@ impl FaultView {
 }
 
 impl EventView {
-    fn of(trace: &Trace, place: usize, event: &Event, verdict: &Verdict) -> EventView {
+    fn of(trace: &Trace, index: usize, event: &Event, verdict: &Verdict) -> EventView {
         let (verdict, fault) = match verdict {
             Verdict::None => (None, None),
             Verdict::Right => (Some("right"), None),
@@ -200,75 +200,75 @@ impl EventView {
             Verdict::Wrong(fault) => (Some("wrong"), Some(fault)),
             Verdict::Follows(fault) => (Some("follows"), Some(fault)),
         };
-        let (server, what) = what(trace, &event.what);
+        let (server, kind) = event_kind_view(trace, &event.what);
         EventView {
             line: event.line,
             time: number(event.time),
             server: server.map(|server| trace.name_of(server)),
-            what,
+            what: kind,
             verdict,
-            fault: fault.map(|fault| FaultView::of(trace, place, event, fault)),
+            fault: fault.map(|fault| FaultView::of(trace, index, event, fault)),
         }
     }
 }
 
-fn what(trace: &Trace, what: &EventKind) -> (Option<ServerId>, WhatView) {
-    match what {
-        EventKind::Call(call) => called(trace, call),
-        EventKind::Start(server) => (Some(*server), WhatView::Start {}),
-        EventKind::Crash(server) => (Some(*server), WhatView::Crash {}),
-        EventKind::Connect(server) => (Some(*server), WhatView::Connect {}),
-        EventKind::Disconnect(server) => (Some(*server), WhatView::Disconnect {}),
-        EventKind::Save(server) => (Some(*server), WhatView::Save {}),
+fn event_kind_view(trace: &Trace, event_kind_view: &EventKind) -> (Option<ServerId>, EventKindView) {
+    match event_kind_view {
+        EventKind::Call(call) => call_view(trace, call),
+        EventKind::Start(server) => (Some(*server), EventKindView::Start {}),
+        EventKind::Crash(server) => (Some(*server), EventKindView::Crash {}),
+        EventKind::Connect(server) => (Some(*server), EventKindView::Connect {}),
+        EventKind::Disconnect(server) => (Some(*server), EventKindView::Disconnect {}),
+        EventKind::Save(server) => (Some(*server), EventKindView::Save {}),
         EventKind::Apply { server, index, command } => {
             let command = String::from_utf8_lossy(command).into_owned();
-            (Some(*server), WhatView::Apply { index: number(*index), command })
+            (Some(*server), EventKindView::Apply { index: number(*index), command })
         }
         EventKind::Late { number: call, after } => {
-            (None, WhatView::Late { number: number(*call), after: number(*after) })
+            (None, EventKindView::Late { number: number(*call), after: number(*after) })
         }
     }
 }
 
-fn called(trace: &Trace, call: &Call) -> (Option<ServerId>, WhatView) {
+fn call_view(trace: &Trace, call: &Call) -> (Option<ServerId>, EventKindView) {
     let reply = ReplyView::of(call);
     match &call.request {
         Request::Message(message) => {
             let (from, term) = (trace.name_of(message.from), number(message.term.0));
-            let what = match &message.body {
+            let kind = match &message.body {
                 Body::AppendEntries { prev_log, entries, leader_commit } => {
-                    let (prev_log_index, prev_log_term) = both(*prev_log);
-                    let listed = entries.iter().take(MOST_ENTRIES).zip(1..);
-                    WhatView::AppendEntries {
+                    let (prev_log_index, prev_log_term) = index_and_term(*prev_log);
+                    let listed = entries.iter().take(MAX_LISTED_ENTRIES).zip(1..);
+                    EventKindView::AppendEntries {
                         from,
                         term,
                         prev_log_index,
                         prev_log_term,
                         entry_count: entries.len(),
                         entries: listed
-                            .map(|(entry, place)| EntryView::of(prev_log.index.plus(place), entry))
+                            .map(|(entry, offset)| EntryView::of(prev_log.index.plus(offset), entry))
                             .collect(),
                         leader_commit: number(leader_commit.0),
                         reply,
                     }
                 }
                 Body::RequestVote { last_log } => {
-                    let (last_log_index, last_log_term) = both(*last_log);
-                    WhatView::RequestVote { from, term, last_log_index, last_log_term, reply }
+                    let (last_log_index, last_log_term) = index_and_term(*last_log);
+                    EventKindView::RequestVote { from, term, last_log_index, last_log_term, reply }
                 }
-                other => WhatView::Other { name: other.kind().name().to_owned() },
+                other => EventKindView::Other { name: other.kind().name().to_owned() },
             };
-            (Some(message.to), what)
+            (Some(message.to), kind)
         }
         Request::Snapshot { from, to, term, last } => {
-            let (last_included_index, last_included_term) = both(*last);
+            let (last_included_index, last_included_term) = index_and_term(*last);
             let (from, term) = (trace.name_of(*from), number(term.0));
             (
                 Some(*to),
-                WhatView::InstallSnapshot { from, term, last_included_index, last_included_term, reply },
+                EventKindView::InstallSnapshot { from, term, last_included_index, last_included_term, reply },
             )
         }
-        Request::Other { to, name, .. } => (*to, WhatView::Other { name: name.clone() }),
+        Request::Other { to, name, .. } => (*to, EventKindView::Other { name: name.clone() }),
     }
 }
 
@@ -288,6 +288,10 @@ impl ReplyView {
     }
 }
 
-fn both(EntryId { index: Index(index), term }: EntryId) -> (u64, u64) {
+fn index_and_term(EntryId { index: Index(index), term }: EntryId) -> (u64, u64) {
     (number(index), number(term.0))
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::EventKindView as WhatView;

@@ -1,74 +1,74 @@
-//! What the words after the program's name ask for.
+//! Parses the command line into a subcommand and its arguments.
 
-use super::check::Run;
-use super::exam::Order;
-use super::lab::Lab;
+use super::exam::ExamArgs;
+use super::lab::LabCommand;
 use super::picture;
-use super::search::Search;
-use super::trace::Check;
+use super::run_script::RunArgs;
+use super::search::SearchArgs;
+use super::trace::CheckArgs;
 use raftglass_text::cli as text;
 
-/// What is asked for.
+/// A subcommand with its parsed arguments.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Request {
+pub(super) enum Subcommand {
     Help,
     Version,
-    Run(Run),
-    Check(Check),
-    Result(CheckResult),
-    Scorm(Scorm),
-    Exam(Order),
-    Picture(picture::Order),
-    Search(Search),
-    Lab(Lab),
-    /// The page, at this port if one is named.
+    Run(RunArgs),
+    Check(CheckArgs),
+    Result(ResultArgs),
+    Scorm(ScormArgs),
+    Exam(ExamArgs),
+    Picture(picture::PictureArgs),
+    Search(SearchArgs),
+    Lab(LabCommand),
+    /// Serve the page, on the given port if there is one.
     Serve(Option<u16>),
 }
 
-/// Codes of results to check.
+/// Arguments of `raftglass result`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct CheckResult {
-    /// The lesson or challenge for which they were given: its name or file.
-    pub(super) what: String,
-    /// One at least, or a file with them.
+pub(super) struct ResultArgs {
+    /// Name or file of the lesson or challenge that the codes belong to.
+    pub(super) target: String,
+    /// One or more result codes, or the name of a CSV file that contains them.
     pub(super) codes: Vec<String>,
-    /// The file for the marks of a file, if it is named.
+    /// File to write the graded table to (`--output`).
     pub(super) output: Option<String>,
 }
 
-/// A package for a learning platform.
+/// Arguments of `raftglass scorm`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Scorm {
-    /// The name of a lesson or challenge, or the file of one.
-    pub(super) what: String,
-    /// The package's file, if it is named.
+pub(super) struct ScormArgs {
+    /// Name or file of the lesson or challenge to package.
+    pub(super) target: String,
+    /// File to write the package to (`--output`).
     pub(super) output: Option<String>,
 }
 
-impl Request {
-    /// What is asked for, or what is wrong with how.
-    pub(super) fn parse(arguments: &[String]) -> Result<Request, String> {
+impl Subcommand {
+    /// Parses the arguments that follow the program name. The error is a message for the user.
+    pub(super) fn parse(arguments: &[String]) -> Result<Subcommand, String> {
         let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
-        // What comes after `--` is no option, whatever it looks like.
+        // Arguments after `--` are never options.
         let options = words.split(|word| *word == "--").next().unwrap_or_default();
         if options.iter().any(|word| ["-h", "--help"].contains(word)) {
-            return Ok(Request::Help);
+            return Ok(Subcommand::Help);
         }
         match words.as_slice() {
             [] => Err(text::HELP.trim_end().to_owned()),
-            ["help", ..] => Ok(Request::Help),
-            ["-V" | "--version" | "version"] => Ok(Request::Version),
-            ["run", rest @ ..] => Run::parse(rest).map(Request::Run),
-            ["check", rest @ ..] => Check::parse(rest).map(Request::Check),
-            ["result", rest @ ..] => CheckResult::parse(rest).map(Request::Result),
-            ["scorm", rest @ ..] => Scorm::parse(rest).map(Request::Scorm),
-            ["exam", rest @ ..] => Order::parse(rest).map(Request::Exam),
-            ["picture", rest @ ..] => picture::Order::parse(rest).map(Request::Picture),
-            ["search", rest @ ..] => Search::parse(rest).map(Request::Search),
-            ["lab", rest @ ..] => Lab::parse(rest).map(Request::Lab),
-            ["serve"] => Ok(Request::Serve(None)),
+            ["help", ..] => Ok(Subcommand::Help),
+            ["-V" | "--version" | "version"] => Ok(Subcommand::Version),
+            ["run", rest @ ..] => RunArgs::parse(rest).map(Subcommand::Run),
+            ["check", rest @ ..] => CheckArgs::parse(rest).map(Subcommand::Check),
+            ["result", rest @ ..] => ResultArgs::parse(rest).map(Subcommand::Result),
+            ["scorm", rest @ ..] => ScormArgs::parse(rest).map(Subcommand::Scorm),
+            ["exam", rest @ ..] => ExamArgs::parse(rest).map(Subcommand::Exam),
+            ["picture", rest @ ..] => picture::PictureArgs::parse(rest).map(Subcommand::Picture),
+            ["search", rest @ ..] => SearchArgs::parse(rest).map(Subcommand::Search),
+            ["lab", rest @ ..] => LabCommand::parse(rest).map(Subcommand::Lab),
+            ["serve"] => Ok(Subcommand::Serve(None)),
             ["serve", port] => {
-                port.parse().map(|port| Request::Serve(Some(port))).map_err(|_| text::no_port(port))
+                port.parse().map(|port| Subcommand::Serve(Some(port))).map_err(|_| text::no_port(port))
             }
             ["serve", _, more, ..] => Err(text::too_much(more)),
             [word, ..] => Err(text::no_command(word)),
@@ -76,30 +76,30 @@ impl Request {
     }
 }
 
-impl Run {
-    fn parse(words: &[&str]) -> Result<Run, String> {
-        let (files, options) = files(words, &["-q", "--quiet"])?;
+impl RunArgs {
+    fn parse(words: &[&str]) -> Result<RunArgs, String> {
+        let (files, options) = split_files_and_flags(words, &["-q", "--quiet"])?;
         let only_failures = !options.is_empty();
-        if files.is_empty() { Err(text::NO_SCRIPT.to_string()) } else { Ok(Run { files, only_failures }) }
+        if files.is_empty() { Err(text::NO_SCRIPT.to_string()) } else { Ok(RunArgs { files, only_failures }) }
     }
 }
 
-impl Check {
-    fn parse(words: &[&str]) -> Result<Check, String> {
-        let (files, options) = files(words, &["--json", "--open", "--watch"])?;
+impl CheckArgs {
+    fn parse(words: &[&str]) -> Result<CheckArgs, String> {
+        let (files, options) = split_files_and_flags(words, &["--json", "--open", "--watch"])?;
         let has = |option| options.contains(&option);
         let (json, watch) = (has("--json"), has("--watch"));
         let open = watch || has("--open");
         match files.len() {
             0 => Err(text::NO_TRACE.to_string()),
             2.. if open => Err(text::ONE_TRACE.to_string()),
-            _ => Ok(Check { files, json, open, watch }),
+            _ => Ok(CheckArgs { files, json, open, watch }),
         }
     }
 }
 
-impl CheckResult {
-    fn parse(words: &[&str]) -> Result<CheckResult, String> {
+impl ResultArgs {
+    fn parse(words: &[&str]) -> Result<ResultArgs, String> {
         let (output, rest) = match words {
             [rest @ .., "-o" | "--output", file] | ["-o" | "--output", file, rest @ ..] => {
                 (Some(*file), rest)
@@ -107,9 +107,9 @@ impl CheckResult {
             rest => (None, rest),
         };
         match rest {
-            [what, codes @ ..] if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
-                Ok(CheckResult {
-                    what: (*what).to_owned(),
+            [target, codes @ ..] if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
+                Ok(ResultArgs {
+                    target: (*target).to_owned(),
                     codes: codes.iter().map(|code| (*code).to_owned()).collect(),
                     output: output.map(str::to_owned),
                 })
@@ -119,29 +119,32 @@ impl CheckResult {
     }
 }
 
-impl Scorm {
-    fn parse(words: &[&str]) -> Result<Scorm, String> {
-        let (what, output) = match words {
-            ["-o" | "--output", file, what] | [what, "-o" | "--output", file] => (what, Some(file)),
-            [what] if !what.starts_with('-') => (what, None),
+impl ScormArgs {
+    fn parse(words: &[&str]) -> Result<ScormArgs, String> {
+        let (target, output) = match words {
+            ["-o" | "--output", file, target] | [target, "-o" | "--output", file] => (target, Some(file)),
+            [target] if !target.starts_with('-') => (target, None),
             _ => return Err(text::NO_UNIT.to_string()),
         };
-        Ok(Scorm { what: (*what).to_owned(), output: output.map(|file| (*file).to_owned()) })
+        Ok(ScormArgs { target: (*target).to_owned(), output: output.map(|file| (*file).to_owned()) })
     }
 }
 
-/// The files that are named, and those of the options that are.
-fn files<'a>(words: &[&'a str], known: &[&str]) -> Result<(Vec<String>, Vec<&'a str>), String> {
-    let (mut files, mut chosen, mut options) = (Vec::new(), Vec::new(), true);
+/// Splits the arguments into file names and flags. Rejects flags that are not in `known`.
+fn split_files_and_flags<'a>(
+    words: &[&'a str],
+    known: &[&str],
+) -> Result<(Vec<String>, Vec<&'a str>), String> {
+    let (mut files, mut flags, mut in_options) = (Vec::new(), Vec::new(), true);
     for word in words {
         match *word {
-            "--" if options => options = false,
-            word if options && known.contains(&word) => chosen.push(word),
-            other if options && other.len() > 1 && other.starts_with('-') => {
+            "--" if in_options => in_options = false,
+            word if in_options && known.contains(&word) => flags.push(word),
+            other if in_options && other.len() > 1 && other.starts_with('-') => {
                 return Err(text::no_option(other));
             }
             file => files.push(file.to_owned()),
         }
     }
-    Ok((files, chosen))
+    Ok((files, flags))
 }

@@ -1,54 +1,55 @@
-//! Exams: sheets and a key to print, and the same questions for learning platforms and programs.
+//! `raftglass exam`: generates printable exams with answer keys, and exports questions as JSON, Moodle XML or
+//! GIFT.
 
-use super::host::{Host, LONGEST_SCRIPT};
-use super::messages::{plain, unread};
+use super::host::{Host, MAX_SCRIPT_BYTES};
+use super::messages::{escape_control, read_error_message};
 use super::outcome::Outcome;
-use super::trace::trace;
+use super::trace::parse_trace;
 use raftglass_exam::{self as exam, Exam};
 use raftglass_practice::{Kind, Level, Seed, Traced};
 use raftglass_text::{cli as words, exams as labels, rules, solving, traces};
 use raftglass_trace::{MAX_TRACE_BYTES, Unreadable};
 
-/// So many questions are asked about a trace, if nobody says how many.
-const ABOUT_TRACE: usize = 5;
+/// Default number of questions about a trace.
+const DEFAULT_TRACE_QUESTIONS: usize = 5;
 
-/// An exam that is wanted.
+/// Arguments of `raftglass exam`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Order {
-    /// A file with questions of somebody else, which are answered instead.
+pub(super) struct ExamArgs {
+    /// File of existing questions to solve, instead of generating an exam (`--solve`).
     solve: Option<String>,
-    /// A trace that is asked about.
+    /// Trace file to generate questions about (`--trace`).
     trace: Option<String>,
-    /// The quiz of the user study instead of new questions.
+    /// Whether to use the quiz from the Raft user study instead of generated questions (`--study`).
     study: bool,
-    /// All but its seed.
+    /// Parameters of the exam. Its seed is replaced by `seed`.
     exam: Exam,
-    /// None if any will do.
+    /// Seed of the exam, or `None` for a random one.
     seed: Option<Seed>,
-    form: Form,
-    /// The file to write; else sheets have a usual name, and the rest is printed.
+    format: Format,
+    /// Output file. By default, printable exams go to `exam.html` and other formats to standard output.
     output: Option<String>,
 }
 
-/// What it is wanted as.
+/// Output format of an exam.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Form {
+enum Format {
     Paper,
     Json,
     Moodle,
     Gift,
 }
 
-impl Order {
-    pub(super) fn parse(words: &[&str]) -> Result<Order, String> {
+impl ExamArgs {
+    pub(super) fn parse(words: &[&str]) -> Result<ExamArgs, String> {
         let exam = Exam::new(Seed::default());
-        let mut order = Order {
+        let mut args = ExamArgs {
             solve: None,
             trace: None,
             study: false,
             exam,
             seed: None,
-            form: Form::Paper,
+            format: Format::Paper,
             output: None,
         };
         let (mut options, mut questions) = (Vec::new(), None);
@@ -58,91 +59,104 @@ impl Order {
                 options.push(*word);
             }
             match *word {
-                "--questions" => questions = Some(number(word, words.next(), Exam::MAX_QUESTIONS)?),
-                "--versions" => order.exam.versions = number(word, words.next(), Exam::MAX_VERSIONS)?,
+                "--questions" => questions = Some(parse_number(word, words.next(), Exam::MAX_QUESTIONS)?),
+                "--versions" => args.exam.versions = parse_number(word, words.next(), Exam::MAX_VERSIONS)?,
                 "--level" => {
-                    let level = number(word, words.next(), Level::ALL.len())?;
-                    order.exam.level = Level::ALL.get(level - 1).copied();
+                    let level = parse_number(word, words.next(), Level::ALL.len())?;
+                    args.exam.level = Level::ALL.get(level - 1).copied();
                 }
-                "--seed" => order.seed = Some(seed(word, words.next())?),
-                "--kinds" => order.exam.kinds = kinds(words.next().copied().unwrap_or_default())?,
-                "--study" => order.study = true,
+                "--seed" => args.seed = Some(parse_seed(word, words.next())?),
+                "--kinds" => args.exam.kinds = parse_kinds(words.next().copied().unwrap_or_default())?,
+                "--study" => args.study = true,
                 "--trace" => {
                     let file = words.next().ok_or_else(|| labels::NO_TRACE.to_string())?;
-                    order.trace = Some((*file).to_owned());
+                    args.trace = Some((*file).to_owned());
                 }
                 "--solve" => {
                     let file = words.next().ok_or_else(|| solving::NO_FILE.to_string())?;
-                    order.solve = Some((*file).to_owned());
+                    args.solve = Some((*file).to_owned());
                 }
-                "--json" => order.form = Form::Json,
-                "--moodle" => order.form = Form::Moodle,
-                "--gift" => order.form = Form::Gift,
+                "--json" => args.format = Format::Json,
+                "--moodle" => args.format = Format::Moodle,
+                "--gift" => args.format = Format::Gift,
                 "-o" | "--output" => {
                     let file = words.next().ok_or_else(|| labels::NO_FILE.to_string())?;
-                    order.output = Some((*file).to_owned());
+                    args.output = Some((*file).to_owned());
                 }
                 other => return Err(words::no_option(other)),
             }
         }
-        let alone = if order.study { Some("--study") } else { order.trace.as_ref().map(|_| "--trace") };
-        if let Some(alone) = alone {
-            let fits = |option: &&&str| {
-                **option == alone || alone == "--trace" && ["--questions", "--seed"].contains(option)
+        let exclusive = if args.study { Some("--study") } else { args.trace.as_ref().map(|_| "--trace") };
+        if let Some(exclusive) = exclusive {
+            let is_compatible = |option: &&&str| {
+                **option == exclusive || exclusive == "--trace" && ["--questions", "--seed"].contains(option)
             };
-            if let Some(other) = options.iter().find(|option| !fits(option)) {
-                return Err(labels::not_together(other, alone));
+            if let Some(other) = options.iter().find(|option| !is_compatible(option)) {
+                return Err(labels::not_together(other, exclusive));
             }
         }
-        let usual = if order.trace.is_some() { ABOUT_TRACE } else { order.exam.questions };
-        order.exam.questions = questions.unwrap_or(usual);
-        Ok(order)
+        let default_count = if args.trace.is_some() { DEFAULT_TRACE_QUESTIONS } else { args.exam.questions };
+        args.exam.questions = questions.unwrap_or(default_count);
+        Ok(args)
     }
 
-    /// Prints it, or writes the files to print from.
-    pub(super) fn carry_out(self, host: &mut dyn Host) -> Outcome {
+    /// Generates the exam, and prints it or writes it to files.
+    pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
         let output = self.output.as_deref();
         if let Some(file) = &self.solve {
-            let (solved, outcome) = solve(file, self.form == Form::Json, host);
-            return if solved.is_empty() { outcome } else { outcome.max(give(&solved, output, host)) };
+            let (solved, outcome) = solve(file, self.format == Format::Json, host);
+            return if solved.is_empty() {
+                outcome
+            } else {
+                outcome.max(write_or_print(&solved, output, host))
+            };
         }
         if self.study {
             let (sheet, key) = (exam::study_sheet(), exam::study_key());
-            return print(output.unwrap_or("exam.html"), sheet, key, &[], labels::written_quiz, host);
+            return write_exam(output.unwrap_or("exam.html"), sheet, key, &[], labels::written_quiz, host);
         }
-        let drawn = || host.random().and_then(|number| Seed::new(number % Seed::LIMIT));
-        let Some(seed) = self.seed.or_else(drawn) else {
+        let random_seed = || host.random().and_then(|number| Seed::new(number % Seed::LIMIT));
+        let Some(seed) = self.seed.or_else(random_seed) else {
             host.complain(&labels::NO_SEED);
             return Outcome::Mistaken;
         };
         let exam = Exam { seed, ..self.exam };
         if let Some(file) = &self.trace {
-            return ask_about(file, &exam, output.unwrap_or("exam.html"), host);
+            return write_trace_exam(file, &exam, output.unwrap_or("exam.html"), host);
         }
-        let text = match self.form {
-            Form::Paper => {
+        let text = match self.format {
+            Format::Paper => {
                 let output = output.unwrap_or("exam.html");
                 let name = output.strip_suffix(".html").unwrap_or(output);
-                // To print on both sides, each version needs a sheet of its own.
+                // Each version also gets its own file, for double-sided printing.
                 let versions: Vec<(String, String)> = exam::sheets(&exam)
                     .filter(|_| exam.versions > 1)
                     .map(|(letter, text)| (format!("{name}-{letter}.html"), text))
                     .collect();
-                return print(output, exam::sheet(&exam), exam::key(&exam), &versions, labels::written, host);
+                return write_exam(
+                    output,
+                    exam::sheet(&exam),
+                    exam::key(&exam),
+                    &versions,
+                    labels::written,
+                    host,
+                );
             }
-            Form::Moodle => exam::moodle(&exam),
-            Form::Gift => exam::gift(&exam),
-            Form::Json => {
+            Format::Moodle => exam::moodle(&exam),
+            Format::Gift => exam::gift(&exam),
+            Format::Json => {
                 let versions = (0..exam.versions).flat_map(|version| exam.version(version));
                 versions.map(|question| exam::json(&question) + "\n").collect()
             }
         };
-        give(&text, output, host)
+        write_or_print(&text, output, host)
     }
 }
 
-/// Prints a text, or writes it into a file. Redirected output would be UTF-16 in Windows PowerShell, which Moodle refuses.
-fn give(text: &str, output: Option<&str>, host: &mut dyn Host) -> Outcome {
+/// Writes `text` to the file `output`, or prints it if there is none.
+///
+/// Shell redirection is no substitute: Windows PowerShell would write UTF-16, which Moodle rejects.
+fn write_or_print(text: &str, output: Option<&str>, host: &mut dyn Host) -> Outcome {
     let Some(file) = output else {
         host.say(text.trim_end());
         return Outcome::Passed;
@@ -155,46 +169,46 @@ fn give(text: &str, output: Option<&str>, host: &mut dyn Host) -> Outcome {
 }
 
 fn write(file: &str, text: &str, host: &mut dyn Host) -> Outcome {
-    let Err(why) = host.write(file, text.as_bytes()) else { return Outcome::Passed };
-    host.complain(&words::not_written(file, &why));
+    let Err(error) = host.write(file, text.as_bytes()) else { return Outcome::Passed };
+    host.complain(&words::not_written(file, &error));
     Outcome::Mistaken
 }
 
-/// Questions about a trace, and their key.
-fn ask_about(file: &str, exam: &Exam, output: &str, host: &mut dyn Host) -> Outcome {
+/// Writes an exam about the trace in `file`, and its answer key.
+fn write_trace_exam(file: &str, exam: &Exam, output: &str, host: &mut dyn Host) -> Outcome {
     let bytes = host.read_up_to(file, MAX_TRACE_BYTES);
-    let bytes = bytes.map_err(|why| unread(&why, traces::unreadable(Unreadable::TooLarge)));
-    let trace = match bytes.and_then(|bytes| trace(&bytes)) {
+    let bytes = bytes.map_err(|error| read_error_message(&error, traces::unreadable(Unreadable::TooLarge)));
+    let trace = match bytes.and_then(|bytes| parse_trace(&bytes)) {
         Ok(trace) => trace,
-        Err(why) => {
-            host.complain(&plain(&format!("{file}: error: {why}")));
+        Err(error) => {
+            host.complain(&escape_control(&format!("{file}: error: {error}")));
             return Outcome::Mistaken;
         }
     };
     let questions = Traced::draw(&trace, exam.seed, exam.questions, |test| test.members().iter().collect());
     if questions.is_empty() {
-        host.complain(&plain(&format!("{file}: error: {}", labels::NO_MOMENT)));
+        host.complain(&escape_control(&format!("{file}: error: {}", labels::NO_MOMENT)));
         return Outcome::Mistaken;
     }
     if questions.len() < exam.questions {
-        host.complain(&plain(&format!("{file}: note: {}", labels::few_moments(questions.len()))));
+        host.complain(&escape_control(&format!("{file}: note: {}", labels::few_moments(questions.len()))));
     }
     let sheet = exam::traced_sheet(&trace, &questions);
-    print(output, sheet, exam::traced_key(&trace, &questions, exam.seed), &[], labels::written, host)
+    write_exam(output, sheet, exam::traced_key(&trace, &questions, exam.seed), &[], labels::written, host)
 }
 
-/// The answers to the questions in a file. The outcome is the worst of theirs.
+/// Solves the questions in `file`. Returns the formatted answers and the worst outcome.
 fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
-    let read = host.read(file).map_err(|why| unread(&why, words::too_long(LONGEST_SCRIPT)));
-    let all = match read.and_then(|bytes| exam::solve(&bytes)) {
-        Ok(all) => all,
-        Err(why) => {
-            host.complain(&plain(&format!("{file}: {why}")));
+    let read = host.read(file).map_err(|error| read_error_message(&error, words::too_long(MAX_SCRIPT_BYTES)));
+    let solutions = match read.and_then(|bytes| exam::solve(&bytes)) {
+        Ok(solutions) => solutions,
+        Err(error) => {
+            host.complain(&escape_control(&format!("{file}: {error}")));
             return (String::new(), Outcome::Mistaken);
         }
     };
     let mut text = String::new();
-    let outcomes = all.into_iter().zip(1..).map(|(solved, number)| match solved {
+    let outcomes = solutions.into_iter().zip(1..).map(|(solved, number)| match solved {
         Ok(solved) => {
             if as_json {
                 text += &(solved.json + "\n");
@@ -202,13 +216,13 @@ fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
                 let question = solving::question(number, &solved.question);
                 let mut lines = vec![solving::answer(&solved.answer), solving::reason(&solved.reason)];
                 lines.extend(solved.wrong.as_deref().map(solving::wrong));
-                text += &(plain(&question) + "\n");
-                text.extend(lines.iter().map(|line| format!("  {}\n", plain(line))));
+                text += &(escape_control(&question) + "\n");
+                text.extend(lines.iter().map(|line| format!("  {}\n", escape_control(line))));
             }
             if solved.wrong.is_some() { Outcome::Failed } else { Outcome::Passed }
         }
-        Err(why) => {
-            host.complain(&plain(&format!("{file}: {}: {why}", solving::question(number, ""))));
+        Err(error) => {
+            host.complain(&escape_control(&format!("{file}: {}: {error}", solving::question(number, ""))));
             Outcome::Mistaken
         }
     });
@@ -216,23 +230,24 @@ fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
     (text, outcome)
 }
 
-/// Writes an exam and its key, each into a file, and each version into the one that it comes with.
-fn print(
+/// Writes the exam to `output`, the answer key next to it, and each of `versions` (file name and HTML) to its
+/// own file.
+fn write_exam(
     output: &str,
     sheet: String,
     answers: String,
     versions: &[(String, String)],
-    told: fn(&str, &str) -> String,
+    success_message: fn(&str, &str) -> String,
     host: &mut dyn Host,
 ) -> Outcome {
     let key = format!("{}-key.html", output.strip_suffix(".html").unwrap_or(output));
-    let whole = [(output.to_owned(), sheet), (key.clone(), answers)];
-    for (file, text) in whole.iter().chain(versions) {
+    let main_files = [(output.to_owned(), sheet), (key.clone(), answers)];
+    for (file, text) in main_files.iter().chain(versions) {
         if write(file, text, host) == Outcome::Mistaken {
             return Outcome::Mistaken;
         }
     }
-    host.say(&told(output, &key));
+    host.say(&success_message(output, &key));
     let names: Vec<&str> = versions.iter().map(|(file, _)| file.as_str()).collect();
     if !names.is_empty() {
         host.say(&labels::each_version(&names.join(", ")));
@@ -240,19 +255,19 @@ fn print(
     Outcome::Passed
 }
 
-/// A number from 1 on.
-fn number(option: &str, word: Option<&&str>, most: usize) -> Result<usize, String> {
+/// Parses the value of `option` as a number from 1 to `max`.
+fn parse_number(option: &str, word: Option<&&str>, max: usize) -> Result<usize, String> {
     let number = word.and_then(|word| word.parse().ok()).ok_or_else(|| rules::no_number(option))?;
-    if (1..=most).contains(&number) { Ok(number) } else { Err(labels::out_of_range(option, most)) }
+    if (1..=max).contains(&number) { Ok(number) } else { Err(labels::out_of_range(option, max)) }
 }
 
-fn seed(option: &str, word: Option<&&str>) -> Result<Seed, String> {
+fn parse_seed(option: &str, word: Option<&&str>) -> Result<Seed, String> {
     let number = word.and_then(|word| word.parse().ok()).ok_or_else(|| rules::no_number(option))?;
     Seed::new(number).ok_or_else(|| labels::newer_seed(number))
 }
 
-/// `elected,committed`
-fn kinds(names: &str) -> Result<Vec<Kind>, String> {
+/// Parses a comma-separated list of question kinds, such as `elected,committed`.
+fn parse_kinds(names: &str) -> Result<Vec<Kind>, String> {
     let kind = |name: &str| Kind::named(name.trim()).ok_or_else(|| labels::no_kind(name));
     names.split(',').map(kind).collect()
 }

@@ -1,37 +1,40 @@
-//! What the program needs of the machine that it runs on.
+//! The [`Host`] trait, through which the CLI does its I/O.
 
 use super::Outcome;
 use raftglass_run::share::MAX_FILE_BYTES;
 
-/// No script is longer, in bytes.
-pub const LONGEST_SCRIPT: usize = MAX_FILE_BYTES;
+/// Maximum size of a script file, in bytes.
+pub const MAX_SCRIPT_BYTES: usize = MAX_FILE_BYTES;
 
-/// Reads and prints for the program.
+/// The environment of the CLI: files, output streams, randomness and the web server.
 pub trait Host {
-    /// The bytes of a file, or of standard input for `-`.
+    /// Reads a file, or standard input if `name` is `-`.
     ///
     /// # Errors
-    /// [`Unread`]; a file of more than [`LONGEST_SCRIPT`] bytes is refused before all of it is read.
-    fn read(&mut self, name: &str) -> Result<Vec<u8>, Unread>;
+    /// Returns an error if the file cannot be read. A file larger than [`MAX_SCRIPT_BYTES`] is rejected
+    /// without being read completely.
+    fn read(&mut self, name: &str) -> Result<Vec<u8>, ReadError>;
 
-    /// The bytes of a file that may be longer than a script, up to this length.
+    /// Reads a file like [`read`](Host::read), but with the given size limit in bytes. The default
+    /// implementation ignores the limit and calls `read`.
     ///
     /// # Errors
-    /// As for [`read`](Host::read), which a host does that knows no other length.
-    fn read_up_to(&mut self, name: &str, _longest: usize) -> Result<Vec<u8>, Unread> {
+    /// Returns an error if the file cannot be read or is too large.
+    fn read_up_to(&mut self, name: &str, _max_bytes: usize) -> Result<Vec<u8>, ReadError> {
         self.read(name)
     }
 
-    /// Prints a line of the outcome.
+    /// Prints a line to standard output.
     fn say(&mut self, line: &str);
 
-    /// Prints a line where mistakes are told.
+    /// Prints a line to standard error.
     fn complain(&mut self, line: &str);
 
-    /// Shows how far the work is if somebody watches it, in the place of what it showed before; an empty text shows nothing.
+    /// Replaces the progress line, if the output is a terminal. An empty text clears it.
     fn progress(&mut self, _text: &str) {}
 
-    /// The name and the bytes of each file of the page; `None` for a program that was built without it.
+    /// Returns the name and contents of each file of the page, or `None` if the program was built without the
+    /// page.
     fn site(&mut self) -> Option<Vec<(String, Vec<u8>)>> {
         None
     }
@@ -39,38 +42,42 @@ pub trait Host {
     /// Writes a file.
     ///
     /// # Errors
-    /// Why it was not written, in the system's words.
+    /// Returns the operating system's error message. The default implementation always fails.
     fn write(&mut self, name: &str, _bytes: &[u8]) -> Result<(), String> {
         Err(format!("{name}: this program writes no files"))
     }
 
-    /// A number that nobody can guess; `None` for a program that has none.
+    /// Returns a random number, or `None` if the host has no source of randomness.
     fn random(&mut self) -> Option<u64> {
         None
     }
 
-    /// Serves the page beside the trace of this file, which the page opens, and starts a browser if there is one. Where the trace
-    /// `grows`, its file is read again. `None` for a program that was built without the page.
+    /// Serves the page with a trace opened in it, and launches a browser if one is available.
+    ///
+    /// If `grows` is set, the file is read again as it grows. Returns `None` if the program was built without
+    /// the page.
     fn show(&mut self, _file: &str, _trace: Vec<u8>, _grows: bool) -> Option<Outcome> {
         None
     }
 
-    /// Serves the page at a port of this machine, or at the first free one, until somebody ends the program; `None` for a
-    /// program that was built without it.
+    /// Serves the page on localhost until the program is terminated, on `port` or else on the first free
+    /// default port.
+    ///
+    /// Returns `None` if the program was built without the page.
     fn serve(&mut self, port: Option<u16>) -> Option<Outcome>;
 }
 
-/// Why a file was not read.
+/// Error returned when a [`Host`] cannot read a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Unread {
-    /// There is none of that name.
+pub enum ReadError {
+    /// The file does not exist.
     Missing,
-    /// It is a folder.
+    /// The path is a directory.
     Folder,
-    /// The system lets nobody read it, or not this user.
+    /// Permission was denied.
     Forbidden,
-    /// It is longer than it may be.
+    /// The file exceeds the size limit.
     TooLong,
-    /// Something else, in the system's words.
+    /// Any other error, with the operating system's message.
     Refused(String),
 }

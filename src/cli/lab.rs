@@ -1,9 +1,9 @@
-//! The lab's tests for a Raft in any language: its program is started for each server, and spoken to in lines of JSON.
+//! `raftglass lab`: runs the lab's tests against a Raft implementation in any language.
+//!
+//! Each server is a child process that exchanges lines of JSON with the CLI.
 
 #[cfg(not(target_arch = "wasm32"))]
-mod nodes;
-#[cfg(not(target_arch = "wasm32"))]
-mod printed;
+mod maelstrom;
 #[cfg(not(target_arch = "wasm32"))]
 mod processes;
 #[cfg(not(target_arch = "wasm32"))]
@@ -12,7 +12,9 @@ mod report;
 mod runs;
 mod skeleton;
 #[cfg(not(target_arch = "wasm32"))]
-mod watch;
+mod stderr_tail;
+#[cfg(not(target_arch = "wasm32"))]
+mod watchdog;
 
 use super::host::Host;
 use super::outcome::Outcome;
@@ -20,36 +22,36 @@ use raftglass_lab::{ALL, Part, Test};
 use raftglass_text::{cli, lab as words};
 use skeleton::Skeleton;
 
-/// What to do in the lab.
+/// A parsed `raftglass lab` command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Lab {
-    /// Name all tests.
+pub(super) enum LabCommand {
+    /// List all tests.
     List,
-    /// Write a program to start from.
+    /// Write a skeleton program.
     New(Skeleton),
     /// Run tests.
-    Test(Box<Order>),
+    Test(Box<TestArgs>),
 }
 
-/// The tests to run, and on what.
+/// Arguments for running the lab's tests.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Order {
-    /// The places of the tests in [`PROGRESS_MAX`], in their order.
+pub(super) struct TestArgs {
+    /// Indices of the selected tests in [`PROGRESS_MAX`], in ascending order.
     tests: Vec<usize>,
-    /// The first seed, and how many there are.
+    /// The first seed and the number of seeds.
     seeds: (u64, u64),
-    /// The outcome is for a program.
+    /// Whether to print the results as JSON.
     json: bool,
-    /// The page shows the first run that fails, or the only one.
+    /// Whether to open the first failed run, or the only run, in the page.
     open: bool,
-    /// The program is one for Maelstrom.
+    /// Whether the program uses the Maelstrom protocol.
     maelstrom: bool,
-    /// The program of a server, and its arguments.
+    /// The program to start for each server, followed by its arguments.
     program: Vec<String>,
 }
 
-impl Lab {
-    pub(super) fn parse(words: &[&str]) -> Result<Lab, String> {
+impl LabCommand {
+    pub(super) fn parse(words: &[&str]) -> Result<LabCommand, String> {
         let (options, program) = match words.iter().position(|word| *word == "--") {
             Some(at) => (words.get(..at).unwrap_or_default(), words.get(at + 1..).unwrap_or_default()),
             None => (words, &[][..]),
@@ -59,20 +61,20 @@ impl Lab {
         let mut options = options.iter();
         while let Some(option) = options.next() {
             match *option {
-                "--list" => return Ok(Lab::List),
+                "--list" => return Ok(LabCommand::List),
                 "--new" => {
                     let language = options.next().copied().unwrap_or_default();
-                    return Skeleton::of(language)
-                        .map(Lab::New)
+                    return Skeleton::for_language(language)
+                        .map(LabCommand::New)
                         .ok_or_else(|| words::NO_LANGUAGE.to_string());
                 }
-                "--runs" => seeds.1 = number(option, options.next())?.max(1),
-                "--seed" => seeds.0 = number(option, options.next())?,
+                "--runs" => seeds.1 = parse_number(option, options.next())?.max(1),
+                "--seed" => seeds.0 = parse_number(option, options.next())?,
                 "--json" => json = true,
                 "--open" => open = true,
                 "--maelstrom" => maelstrom = true,
                 other if other.starts_with('-') => return Err(cli::no_option(other)),
-                name => match named(name) {
+                name => match select_tests(name) {
                     found if found.is_empty() => return Err(words::no_test(name)),
                     found => tests.extend(found),
                 },
@@ -87,24 +89,24 @@ impl Lab {
         tests.sort_unstable();
         tests.dedup();
         let program = program.iter().map(|word| (*word).to_owned()).collect();
-        Ok(Lab::Test(Box::new(Order { tests, seeds, json, open, maelstrom, program })))
+        Ok(LabCommand::Test(Box::new(TestArgs { tests, seeds, json, open, maelstrom, program })))
     }
 
-    pub(super) fn carry_out(self, host: &mut dyn Host) -> Outcome {
+    pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
         match self {
-            Lab::List => {
+            LabCommand::List => {
                 for test in ALL {
                     host.say(&format!("{} {:20} {}", test.part.label(), test.name, words::about(test.name)));
                 }
                 Outcome::Passed
             }
-            Lab::New(skeleton) => skeleton.write(host),
+            LabCommand::New(skeleton) => skeleton.write(host),
             #[cfg(not(target_arch = "wasm32"))]
-            Lab::Test(order) if order.maelstrom => nodes::run(&order, host),
+            LabCommand::Test(args) if args.maelstrom => maelstrom::run(&args, host),
             #[cfg(not(target_arch = "wasm32"))]
-            Lab::Test(order) => report::run(&order, host),
+            LabCommand::Test(args) => report::run(&args, host),
             #[cfg(target_arch = "wasm32")]
-            Lab::Test(_) => {
+            LabCommand::Test(_) => {
                 host.complain(&words::NO_PROCESSES);
                 Outcome::Mistaken
             }
@@ -112,22 +114,23 @@ impl Lab {
     }
 }
 
-/// The places of the tests that a word means: one by its name, or those of a part.
-fn named(word: &str) -> Vec<usize> {
-    let plain = |word: &str| -> String {
+/// Returns the indices of the tests that `word` selects: one test by its name, or all tests of a part.
+fn select_tests(word: &str) -> Vec<usize> {
+    let normalize = |word: &str| -> String {
         word.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
     };
-    let word = plain(word);
+    let word = normalize(word);
     let part = match word.as_str() {
         "elections" | "2a" | "3a" => Some(Part::Elections),
         "agreement" | "2b" | "3b" => Some(Part::Agreement),
         "persistence" | "2c" | "3c" => Some(Part::Persistence),
         _ => None,
     };
-    let is_meant = |test: &Test| part.map_or_else(|| plain(test.name) == word, |part| test.part == part);
-    (0..ALL.len()).filter(|place| ALL.get(*place).is_some_and(is_meant)).collect()
+    let is_selected =
+        |test: &Test| part.map_or_else(|| normalize(test.name) == word, |part| test.part == part);
+    (0..ALL.len()).filter(|index| ALL.get(*index).is_some_and(is_selected)).collect()
 }
 
-fn number(option: &str, word: Option<&&str>) -> Result<u64, String> {
+fn parse_number(option: &str, word: Option<&&str>) -> Result<u64, String> {
     word.and_then(|word| word.parse().ok()).ok_or_else(|| raftglass_text::rules::no_number(option))
 }

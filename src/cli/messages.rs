@@ -1,22 +1,22 @@
 //! Helpers for the messages that several commands print.
 
-use super::host::Unread;
+use super::host::ReadError;
 use raftglass_text::cli as words;
 
-/// Why a file was not read.
-pub(super) fn unread(why: &Unread, too_long: String) -> String {
-    match why {
-        Unread::Missing => words::MISSING.to_string(),
-        Unread::Folder => words::FOLDER.to_string(),
-        Unread::Forbidden => words::FORBIDDEN.to_string(),
-        Unread::TooLong => too_long,
-        Unread::Refused(why) => words::refused(why),
+/// Returns the message for a read error, which is `too_long` if the file exceeds the size limit.
+pub(super) fn read_error_message(error: &ReadError, too_long: String) -> String {
+    match error {
+        ReadError::Missing => words::MISSING.to_string(),
+        ReadError::Folder => words::FOLDER.to_string(),
+        ReadError::Forbidden => words::FORBIDDEN.to_string(),
+        ReadError::TooLong => too_long,
+        ReadError::Refused(error) => words::refused(error),
     }
 }
 
-/// A line for a terminal, which would follow control characters: what a file holds stays text.
-pub(super) fn plain(line: &str) -> String {
-    let shown =
+/// Escapes control characters, so that text from a file cannot control the terminal.
+pub(super) fn escape_control(line: &str) -> String {
+    let escape =
         |letter: char| if letter.is_control() { letter.escape_default().to_string() } else { letter.into() };
-    line.chars().map(shown).collect()
+    line.chars().map(escape).collect()
 }

@@ -1,18 +1,18 @@
-//! How a command ended.
+//! The outcome of a CLI command, and its exit status.
 
-/// How a command ended, from good to bad.
+/// Outcome of a CLI command, ordered from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Outcome {
-    /// All expectations are met.
+    /// The command succeeded, and all expectations were met.
     Passed,
-    /// One is not, a line could not be done, or an invariant is broken that nobody expected to be.
+    /// An expectation was not met, a line could not be executed, or an invariant was violated unexpectedly.
     Failed,
-    /// A script or the command line has a mistake.
+    /// The input is invalid: a usage error, or a file that cannot be read or parsed.
     Mistaken,
 }
 
 impl Outcome {
-    /// The exit status that says so.
+    /// Returns the exit status: 0, 1 or 2.
     #[must_use]
     pub fn status(self) -> u8 {
         match self {

@@ -1,9 +1,9 @@
-//! A part of a run as a moving picture.
+//! `raftglass picture`: draws part of a run as an animated SVG.
 
-use super::check;
 use super::host::Host;
-use super::messages::plain;
+use super::messages::escape_control;
 use super::outcome::Outcome;
+use super::run_script;
 use raftglass_embed::Speed;
 use raftglass_run::share::{FromFile, Reopening, ShareError, SharedRun};
 use raftglass_script::script::{self, Failure, NextStep, Runner, Script};
@@ -11,23 +11,23 @@ use raftglass_sim::{Micros, ReplayEnd, World};
 use raftglass_text::{self as text, cli as words, picture as labels};
 use raftglass_view::picture::{self, Clip, Picture};
 
-/// A picture that is wanted.
+/// Arguments of `raftglass picture`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Order {
-    /// A script or a saved run; `-` is standard input.
+pub(super) struct PictureArgs {
+    /// File of the script or saved run. `-` is standard input.
     file: String,
     from: Micros,
-    /// The end of the script if it is not named.
+    /// Virtual time at which the picture ends. Default: the end of the run.
     to: Option<Micros>,
     speed: Speed,
     title: Option<String>,
-    /// `-` is standard output.
+    /// Output file. `-` is standard output.
     output: Option<String>,
 }
 
-impl Order {
-    pub(super) fn parse(words: &[&str]) -> Result<Order, String> {
-        let mut order = Order {
+impl PictureArgs {
+    pub(super) fn parse(words: &[&str]) -> Result<PictureArgs, String> {
+        let mut args = PictureArgs {
             file: String::new(),
             from: Micros::ZERO,
             to: None,
@@ -41,81 +41,81 @@ impl Order {
                 || words.next().map(|word| (*word).to_owned()).ok_or_else(|| labels::no_value(word));
             let time = |text: String| script::time(&text).ok_or_else(|| labels::no_time(word));
             match *word {
-                "--from" => order.from = value().and_then(time)?,
-                "--to" => order.to = Some(value().and_then(time)?),
+                "--from" => args.from = value().and_then(time)?,
+                "--to" => args.to = Some(value().and_then(time)?),
                 "--speed" => {
-                    order.speed = Speed::parse(&value()?).ok_or_else(|| labels::NO_SPEED.to_string())?;
+                    args.speed = Speed::parse(&value()?).ok_or_else(|| labels::NO_SPEED.to_string())?;
                 }
-                "--title" => order.title = Some(value()?),
-                "-o" | "--output" => order.output = Some(value()?),
+                "--title" => args.title = Some(value()?),
+                "-o" | "--output" => args.output = Some(value()?),
                 other if other.len() > 1 && other.starts_with('-') => return Err(words::no_option(other)),
-                file if order.file.is_empty() => file.clone_into(&mut order.file),
+                file if args.file.is_empty() => file.clone_into(&mut args.file),
                 _ => return Err(labels::ONE_SCRIPT.to_string()),
             }
         }
-        if order.file.is_empty() { Err(labels::NO_SCRIPT.to_string()) } else { Ok(order) }
+        if args.file.is_empty() { Err(labels::NO_SCRIPT.to_string()) } else { Ok(args) }
     }
 
-    /// Draws it, and writes it into its file.
-    pub(super) fn carry_out(self, host: &mut dyn Host) -> Outcome {
+    /// Draws the picture and writes it to the output file.
+    pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
         let name = if self.file == "-" { "<stdin>" } else { &self.file };
-        let end = match check::open(&self.file, host) {
+        let end = match run_script::open(&self.file, host) {
             None => return Outcome::Mistaken,
             Some(FromFile::Script(script)) => match self.play(&script) {
                 Ok(world) => world,
                 Err(failure) => {
-                    let why = text::scripts::failure(&failure);
-                    host.complain(&plain(&format!("{name}:{}: failed: {why}", failure.line)));
+                    let message = text::scripts::failure(&failure);
+                    host.complain(&escape_control(&format!("{name}:{}: failed: {message}", failure.line)));
                     return Outcome::Failed;
                 }
             },
-            Some(FromFile::Run(run)) => match again(*run) {
+            Some(FromFile::Run(shared)) => match replay(*shared) {
                 Ok(world) => world,
                 Err(error) => {
-                    host.complain(&plain(&format!("{name}: error: {}", text::share_error(&error))));
+                    host.complain(&escape_control(&format!("{name}: error: {}", text::share_error(&error))));
                     return Outcome::Mistaken;
                 }
             },
         };
         match self.draw(end).and_then(|picture| self.write(&picture, host)) {
             Ok(()) => Outcome::Passed,
-            Err(why) => {
-                host.complain(&plain(&format!("{name}: error: {why}")));
+            Err(message) => {
+                host.complain(&escape_control(&format!("{name}: error: {message}")));
                 Outcome::Mistaken
             }
         }
     }
 
-    /// Does a script as far as the picture goes.
+    /// Runs a script up to the end time of the picture.
     fn play(&self, script: &Script) -> Result<World, Failure> {
         let mut world = script.world()?;
         let mut runner = Runner::new(script);
         let end = self.to.unwrap_or(Micros(u64::MAX));
-        while world.events() < check::MOST_EVENTS {
+        while world.events() < run_script::MAX_EVENTS {
             let next = runner.advance_within(end, &mut world)?;
-            let over = world.now() >= end && world.next_event_at().is_none_or(|at| at > end);
+            let at_end = world.now() >= end && world.next_event_at().is_none_or(|at| at > end);
             match next {
                 NextStep::Done => break,
-                NextStep::Pass(later) | NextStep::SetClock(later) if over && later > end => break,
+                NextStep::Pass(later) | NextStep::SetClock(later) if at_end && later > end => break,
                 _ => {}
             }
         }
         Ok(world)
     }
 
-    /// Draws the run of a world, which may go on beyond its end.
+    /// Draws the run that led to `end`, and extends it if the picture ends later.
     fn draw(&self, mut end: World) -> Result<Picture, String> {
         let (from, to, speed) = (self.from, self.to.unwrap_or(end.now()), self.speed);
-        let cut = Clip { from, to, speed, title: self.title.clone() };
-        cut.frames().map_err(|refusal| refusal.message())?;
+        let clip = Clip { from, to, speed, title: self.title.clone() };
+        clip.frames().map_err(|error| error.message())?;
         let record = end.record().clone();
-        let there = end.now() >= to
-            || record.advance_world(&mut end, ReplayEnd::Time(to), check::MOST_EVENTS) == Ok(true);
-        if !there {
-            return Err(words::endless(check::MOST_EVENTS));
+        let reached_end = end.now() >= to
+            || record.advance_world(&mut end, ReplayEnd::Time(to), run_script::MAX_EVENTS) == Ok(true);
+        if !reached_end {
+            return Err(words::endless(run_script::MAX_EVENTS));
         }
-        let begin = World::new(end.setup().clone()).map_err(|error| error.to_string())?;
-        picture::picture(begin, &record, &cut).map_err(|refusal| refusal.message())
+        let start = World::new(end.setup().clone()).map_err(|error| error.to_string())?;
+        picture::picture(start, &record, &clip).map_err(|error| error.message())
     }
 
     fn write(&self, picture: &Picture, host: &mut dyn Host) -> Result<(), String> {
@@ -125,16 +125,16 @@ impl Order {
                 return Ok(());
             }
             Some(file) => file.to_owned(),
-            None => format!("{}.svg", self.name()),
+            None => format!("{}.svg", self.file_stem()),
         };
-        host.write(&file, picture.svg.as_bytes()).map_err(|why| words::not_written(&file, &why))?;
+        host.write(&file, picture.svg.as_bytes()).map_err(|message| words::not_written(&file, &message))?;
         let size = labels::size(picture.svg.len(), picture.millis);
-        host.say(&plain(&labels::written(&file, &size, &picture.title)));
+        host.say(&escape_control(&labels::written(&file, &size, &picture.title)));
         Ok(())
     }
 
-    /// The name of the script, without its folder and its ending.
-    fn name(&self) -> &str {
+    /// Returns the input's file name without directory and extension.
+    fn file_stem(&self) -> &str {
         let name = self.file.rsplit(['/', '\\']).next().unwrap_or_default();
         match name.rsplit_once('.') {
             _ if name == "-" => "picture",
@@ -144,9 +144,9 @@ impl Order {
     }
 }
 
-/// A saved run, replayed.
-fn again(mut run: SharedRun) -> Result<World, ShareError> {
-    run.branches.truncate(1);
-    let reopened = Reopening::new(run)?.finish()?;
+/// Replays the active branch of a saved run.
+fn replay(mut shared: SharedRun) -> Result<World, ShareError> {
+    shared.branches.truncate(1);
+    let reopened = Reopening::new(shared)?.finish()?;
     reopened.branches.into_iter().next().map(|branch| branch.world).ok_or(ShareError::NoSetup)
 }

@@ -1,9 +1,11 @@
-//! A lesson, a challenge or exam questions with the page, as a SCORM 1.2 package: a learning platform shows it and gets the mark.
+//! `raftglass scorm`: packages the page with a lesson, a challenge or practice questions as SCORM 1.2.
+//!
+//! A learning platform displays the package and receives the student's score.
 
-use super::arguments::Scorm;
+use super::arguments::ScormArgs;
 use super::host::Host;
-use super::listed::{name_in, not_found};
-use super::messages::plain;
+use super::lesson_names::{not_found_message, strip_kind_prefix};
+use super::messages::escape_control;
 use super::outcome::Outcome;
 use raftglass_practice::QuestionFilter;
 use raftglass_run::share::{FromFile, from_file};
@@ -16,41 +18,43 @@ use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter, crc32};
 use std::io::Write as _;
 
-/// What the platform opens, and what speaks with it.
-const START: &str = include_str!("../../www/scorm/start.html");
-const SPEAKER: &str = include_str!("../../www/scorm/scorm.js");
-/// Where a script of the teacher's own stands in the package.
-const OWN_SCRIPT: &str = "lesson.txt";
-/// The first date that a zip file knows: 1980, in seconds since 1970. The same script makes the same package.
-const FIRST_DAY: i64 = 315_532_800;
-/// Level 6 of 10: more takes longer and gives little.
-const COMPRESSION: u8 = 6;
+/// Template of the launch page that the platform opens.
+const LAUNCH_PAGE: &str = include_str!("../../www/scorm/start.html");
+/// Script that communicates with the platform's SCORM API.
+const SCORM_SCRIPT: &str = include_str!("../../www/scorm/scorm.js");
+/// Path of a teacher's own script within the package.
+const CUSTOM_SCRIPT_PATH: &str = "lesson.txt";
+/// Unix time of 1980-01-01, the earliest date in a zip file. A fixed timestamp makes packages reproducible.
+const ZIP_EPOCH: i64 = 315_532_800;
+/// Deflate level, out of 10. Higher levels are slower and save little.
+const COMPRESSION_LEVEL: u8 = 6;
 
-/// Exam questions are no lesson with a name of its own: `practice`, `practice=elected*5`.
+/// Name and result kind of practice questions, as in `practice` or `practice=elected*5`.
 const PRACTICE: &str = "practice";
-/// The other kinds of results.
+/// Result kind of a lesson.
 const LESSON: &str = "lesson";
+/// Result kind of a challenge.
 const CHALLENGE: &str = "challenge";
 
-/// Makes the package.
-pub(super) fn make(request: &Scorm, host: &mut dyn Host) -> Outcome {
+/// Builds the package and writes it to a file.
+pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
     let Some(site) = host.site() else {
         host.complain(&words::NO_PAGE);
         return Outcome::Mistaken;
     };
-    let made = Unit::named(&request.what, &site, host).and_then(|unit| {
-        let file = request.output.clone().unwrap_or_else(|| format!("{}.zip", unit.name));
+    let result = Unit::load(&args.target, &site, host).and_then(|unit| {
+        let file = args.output.clone().unwrap_or_else(|| format!("{}.zip", unit.name));
         let package = unit.package(site);
-        host.write(&file, &package).map_err(|why| vec![words::not_written(&file, &why)])?;
+        host.write(&file, &package).map_err(|error| vec![words::not_written(&file, &error)])?;
         Ok(words::packed(&file, &unit.title))
     });
-    match made {
-        Ok(sentence) => {
-            host.say(&plain(&sentence));
+    match result {
+        Ok(message) => {
+            host.say(&escape_control(&message));
             Outcome::Passed
         }
-        Err(sentences) => {
-            sentences.iter().for_each(|sentence| host.complain(&plain(sentence)));
+        Err(messages) => {
+            messages.iter().for_each(|message| host.complain(&escape_control(message)));
             Outcome::Mistaken
         }
     }
@@ -58,30 +62,30 @@ pub(super) fn make(request: &Scorm, host: &mut dyn Host) -> Outcome {
 
 type File = (String, Vec<u8>);
 
-/// What the platform shows.
+/// The content of a package: a lesson, a challenge or practice questions.
 struct Unit {
-    /// In the names of files.
+    /// Name used for the package's file and identifier.
     name: String,
     title: String,
-    /// Which results of the page are about it: their kind and name, as `raft-result` has them.
-    marked: (&'static str, String),
-    /// Where its script is.
+    /// Kind and name of the `raft-result` events that count for this unit.
+    result_id: (&'static str, String),
+    /// Location of the script that the page opens.
     script: String,
-    /// The files with it, one for each language; the page has those of its own lessons and challenges.
+    /// Script files to include, one per language.
     scripts: Vec<File>,
 }
 
 impl Unit {
-    /// A lesson or challenge of the page by its name, else the script in a file.
-    fn named(what: &str, site: &[File], host: &mut dyn Host) -> Result<Unit, Vec<String>> {
-        if let Some(wanted) =
-            what.strip_prefix(PRACTICE).filter(|rest| rest.is_empty() || rest.starts_with([':', '=']))
+    /// Returns the built-in unit named `target`, or else reads the script in that file.
+    fn load(target: &str, site: &[File], host: &mut dyn Host) -> Result<Unit, Vec<String>> {
+        if let Some(filter) =
+            target.strip_prefix(PRACTICE).filter(|rest| rest.is_empty() || rest.starts_with([':', '=']))
         {
-            return Unit::practice(wanted.trim_start_matches([':', '='])).map_err(|why| vec![why]);
+            return Unit::practice(filter.trim_start_matches([':', '='])).map_err(|error| vec![error]);
         }
-        let name = name_in(what);
-        // There may be a lesson of the same name.
-        let lesson = Lesson::named(name).filter(|_| !what.starts_with("challenge="));
+        let name = strip_kind_prefix(target);
+        // A lesson and a challenge may have the same name.
+        let lesson = Lesson::named(name).filter(|_| !target.starts_with("challenge="));
         let lesson = lesson.map(|lesson| (LESSON, lesson.title, lesson.path(), address_of(name)));
         let challenge = || {
             let card = ChallengeCard::named(name)?;
@@ -91,72 +95,74 @@ impl Unit {
             && site.iter().any(|(file, _)| *file == path)
         {
             let (folder, file) = script.rsplit_once('/').unwrap_or_default();
-            let is_its = |path: &str| path.starts_with(folder) && path.ends_with(&format!("/{file}"));
-            let scripts = site.iter().filter(|(path, _)| is_its(path));
+            let is_translation = |path: &str| path.starts_with(folder) && path.ends_with(&format!("/{file}"));
+            let scripts = site.iter().filter(|(path, _)| is_translation(path));
             let scripts = scripts.map(|(path, text)| (packed(path), text.clone())).collect();
-            let (name, marked) = (name.to_owned(), (kind, name.to_owned()));
-            return Ok(Unit { name, title: title.to_string(), marked, script: packed(&script), scripts });
+            let (name, result_id) = (name.to_owned(), (kind, name.to_owned()));
+            return Ok(Unit { name, title: title.to_string(), result_id, script: packed(&script), scripts });
         }
-        let bytes = host.read(what).map_err(|why| not_found(what, &why))?;
-        let file = what.rsplit(['/', '\\']).next().unwrap_or(what);
+        let bytes = host.read(target).map_err(|error| not_found_message(target, &error))?;
+        let file = target.rsplit(['/', '\\']).next().unwrap_or(target);
         let name = file.strip_suffix(".raft").unwrap_or(file).to_owned();
         match from_file(&bytes) {
-            Ok(FromFile::Script(script)) if is_marked(&script) => {
+            Ok(FromFile::Script(script)) if is_gradable(&script) => {
                 let kind = if Challenge::of(&script).is_some() { CHALLENGE } else { LESSON };
                 let title = script.title().unwrap_or(&name).to_owned();
-                let (script, marked) = (OWN_SCRIPT.to_owned(), (kind, String::new()));
-                Ok(Unit { name, title, marked, scripts: vec![(script.clone(), bytes)], script })
+                let (script, result_id) = (CUSTOM_SCRIPT_PATH.to_owned(), (kind, String::new()));
+                Ok(Unit { name, title, result_id, scripts: vec![(script.clone(), bytes)], script })
             }
-            Ok(FromFile::Script(_)) => Err(vec![format!("{what}: {}", words::NO_MARK)]),
-            _ => Err(vec![format!("{what}: {}", words::NOT_A_SCRIPT)]),
+            Ok(FromFile::Script(_)) => Err(vec![format!("{target}: {}", words::NO_MARK)]),
+            _ => Err(vec![format!("{target}: {}", words::NOT_A_SCRIPT)]),
         }
     }
 
-    /// Exam questions: those of a kind, perhaps so many, as an address names them.
-    fn practice(wanted: &str) -> Result<Unit, String> {
-        let wanted: QuestionFilter = wanted.parse().map_err(|unwanted| exams::unwanted(&unwanted))?;
-        let about = wanted.kind.map(|kind| practice::kind(kind).to_string());
+    /// Creates a unit of practice questions from a filter in URL syntax, with an optional kind and count.
+    fn practice(filter: &str) -> Result<Unit, String> {
+        let filter: QuestionFilter = filter.parse().map_err(|error| exams::unwanted(&error))?;
+        let about = filter.kind.map(|kind| practice::kind(kind).to_string());
         let title = [practising::TITLE.to_string()].into_iter().chain(about).collect::<Vec<_>>().join(": ");
-        let name = format!("{PRACTICE}-{wanted}").replace('*', "-x").trim_end_matches('-').to_owned();
-        let marked = (PRACTICE, wanted.to_string());
-        Ok(Unit { name, title, marked, script: format!("{PRACTICE}:{wanted}"), scripts: Vec::new() })
+        let name = format!("{PRACTICE}-{filter}").replace('*', "-x").trim_end_matches('-').to_owned();
+        let result_id = (PRACTICE, filter.to_string());
+        Ok(Unit { name, title, result_id, script: format!("{PRACTICE}:{filter}"), scripts: Vec::new() })
     }
 
-    /// All of it in one file.
+    /// Builds the zip file from the page's files and this unit.
     fn package(&self, site: Vec<File>) -> Vec<u8> {
-        // The scripts of other lessons are left out, and the editor for a Raft of one's own, which no frame opens.
+        // Omit the scripts of other lessons, and the Write Raft editor, which an embedded page never opens.
         let is_needed = |name: &str| !name.ends_with(".raft") && !name.starts_with("write/");
         let mut files: Vec<File> = site.into_iter().filter(|(name, _)| is_needed(name)).collect();
-        files.push(("start.html".to_owned(), self.start().into_bytes()));
-        files.push(("scorm.js".to_owned(), SPEAKER.as_bytes().to_vec()));
+        files.push(("start.html".to_owned(), self.launch_page().into_bytes()));
+        files.push(("scorm.js".to_owned(), SCORM_SCRIPT.as_bytes().to_vec()));
         files.extend(self.scripts.iter().cloned());
         let manifest = self.manifest(&files).into_bytes();
         files.insert(0, ("imsmanifest.xml".to_owned(), manifest));
         zip(&files)
     }
 
-    fn start(&self) -> String {
-        START
+    fn launch_page(&self) -> String {
+        LAUNCH_PAGE
             .replace("{lang}", text::language().tag())
             .replace("{title}", &escaped(&self.title))
-            .replace("{kind}", self.marked.0)
-            .replace("{name}", &escaped(&self.marked.1))
+            .replace("{kind}", self.result_id.0)
+            .replace("{name}", &escaped(&self.result_id.1))
             .replace("{script}", &escaped(&self.script))
             .replace("{unreported}", &escaped(&words::UNREPORTED.to_string()))
             .replace("{review}", &escaped(&words::REVIEWED.to_string()))
             .replace("{unsaved}", &escaped(&words::UNSAVED.to_string()))
     }
 
-    /// By this, platforms tell courses apart: an XML name of its own for each script.
+    /// Returns the identifier by which platforms distinguish courses: an XML name that is unique to the
+    /// script.
     fn identifier(&self) -> String {
-        let fits = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_' | '.');
-        let name: String = self.name.chars().map(|letter| if fits(letter) { letter } else { '-' }).collect();
-        let own = self.scripts.first().filter(|(name, _)| name == OWN_SCRIPT);
-        let text = own.map(|(_, script)| format!("-{:08x}", crc32(script)));
+        let is_valid = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_' | '.');
+        let name: String =
+            self.name.chars().map(|letter| if is_valid(letter) { letter } else { '-' }).collect();
+        let custom = self.scripts.first().filter(|(name, _)| name == CUSTOM_SCRIPT_PATH);
+        let text = custom.map(|(_, script)| format!("-{:08x}", crc32(script)));
         format!("raftglass-{name}{}", text.unwrap_or_default())
     }
 
-    /// What is in the package, and what is opened first.
+    /// Returns `imsmanifest.xml`, which lists the files and names the launch page.
     fn manifest(&self, files: &[File]) -> String {
         let (title, identifier) = (escaped(&self.title), self.identifier());
         let files: String =
@@ -182,15 +188,15 @@ impl Unit {
     }
 }
 
-/// Whether there is something in it that can be right or wrong.
-fn is_marked(script: &Script) -> bool {
+/// Returns whether the script can be graded, that is, whether it is a challenge or has questions.
+fn is_gradable(script: &Script) -> bool {
     let answers = |line: &Line| matches!(line, Line::Answer { .. } | Line::Guess { .. });
     Challenge::of(script).is_some() || script.lines.iter().any(answers)
 }
 
 fn zip(files: &[File]) -> Vec<u8> {
     let mut package = Vec::new();
-    // Nothing keeps bytes from being written into memory, and no name of a file of the site is refused.
+    // Writing to memory cannot fail, and all file names of the site are valid.
     write_zip(files, &mut package).unwrap_or_default();
     package
 }
@@ -201,13 +207,14 @@ fn write_zip(files: &[File], package: &mut Vec<u8>) -> Result<(), rawzip::Error>
         let file = archive
             .new_file(name.as_str())
             .compression_method(CompressionMethod::DEFLATE)
-            .last_modified(UtcDateTime::from_unix(FIRST_DAY));
+            .last_modified(UtcDateTime::from_unix(ZIP_EPOCH));
         let (mut entry, config) = file.start()?;
-        // The checksum is that of the bytes as they were, the length in the package that of the squeezed ones.
+        // The descriptor needs the checksum of the uncompressed bytes, while the entry receives the
+        // compressed ones.
         let mut writer = config.wrap(std::io::sink());
         writer.write_all(bytes)?;
         let (_, descriptor) = writer.finish()?;
-        entry.write_all(&miniz_oxide::deflate::compress_to_vec(bytes, COMPRESSION))?;
+        entry.write_all(&miniz_oxide::deflate::compress_to_vec(bytes, COMPRESSION_LEVEL))?;
         entry.finish(descriptor)?;
     }
     archive.finish()?;

@@ -1,4 +1,5 @@
-//! The search for a run that breaks without a rule of the paper, and questions to many runs.
+//! `raftglass search`: searches for a run that violates a safety property, or evaluates a question in many
+//! runs.
 
 use super::host::Host;
 use super::outcome::Outcome;
@@ -9,31 +10,31 @@ use raftglass_text::{self as text, rules as words};
 use std::sync::mpsc;
 use std::thread;
 
-/// What to search.
+/// Arguments of `raftglass search`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Search {
+pub(super) struct SearchArgs {
     order: Box<SearchRequest>,
-    /// Whether the answers are wanted as a table.
+    /// Whether to print the answers as CSV.
     csv: bool,
 }
 
-impl Search {
-    pub(super) fn parse(words: &[&str]) -> Result<Search, String> {
+impl SearchArgs {
+    pub(super) fn parse(words: &[&str]) -> Result<SearchArgs, String> {
         let (mut settings, mut runs, mut question, mut csv) = (Vec::new(), None, None, false);
         let mut words = words.iter();
         while let Some(word) = words.next() {
             match *word {
                 "--off" => settings.push(rule_off(words.next().ok_or_else(words::names_no_rule)?)?),
-                "--runs" => match number(word, words.next())? {
+                "--runs" => match parse_number(word, words.next())? {
                     0 => return Err(words::NO_RUNS.to_string()),
                     some => runs = Some(some),
                 },
                 "--servers" | "--seed" => {
-                    settings.push(format!("{}={}", &word[2..], number(word, words.next())?));
+                    settings.push(format!("{}={}", &word[2..], parse_number(word, words.next())?));
                 }
                 "--csv" => csv = true,
                 "--ask" => question = Some(*words.next().ok_or_else(|| words::NO_QUESTION.to_string())?),
-                // A setting, as a script has it.
+                // A setting in script syntax.
                 setting if setting.contains('=') => settings.push(setting.to_owned()),
                 other => return Err(text::cli::no_option(other)),
             }
@@ -42,33 +43,35 @@ impl Search {
             return Err(words::NO_ANSWERS.to_string());
         }
         if !settings.iter().any(|setting| setting.starts_with("servers=")) {
-            // The search is quickest with three servers, and its runs shortest.
+            // Three servers give the fastest search and the shortest runs.
             settings.push(format!("servers={}", if question.is_some() { 5 } else { 3 }));
         }
         let script = Script::parse(&format!("raftglass {}", settings.join(" ")));
-        let setup = script.map(|script| script.setup()).map_err(|errors| mistakes(&errors))?;
+        let setup = script.map(|script| script.setup()).map_err(|errors| first_error_message(&errors))?;
         let order = match question {
             None => SearchRequest::whole(Goal::Breach(setup), runs.unwrap_or(search::Search::DEFAULT_RUNS)),
             Some(question) => {
-                let question = Question::parse(question, setup).map_err(|errors| mistakes(&errors))?;
+                let question =
+                    Question::parse(question, setup).map_err(|errors| first_error_message(&errors))?;
                 SearchRequest::whole(Goal::Answers(question), runs.unwrap_or(Question::DEFAULT_RUNS))
             }
         };
-        Ok(Search { order: Box::new(order), csv })
+        Ok(SearchArgs { order: Box::new(order), csv })
     }
 
-    /// Prints the run that it finds as a script, and what it is about where mistakes are told; or what many runs say.
+    /// Runs the search. Prints a violating run as a script, with its description on standard error, or prints
+    /// the answers to the question.
     pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
         let outcome = match self.order.goal {
-            Goal::Breach(_) => find(*self.order, host),
+            Goal::Breach(_) => find_violation(*self.order, host),
             Goal::Answers(_) => ask_all(&self.order, host).map(|samples| {
                 if self.csv {
                     host.say(search::csv(&samples).trim_end());
-                    // The table goes into a file, the outcome to whoever waits for it.
+                    // The CSV is usually redirected to a file, so print the summary to standard error.
                     host.complain(&words::answered(&samples));
                     return Outcome::Passed;
                 }
-                tell(&samples, host)
+                print_answers(&samples, host)
             }),
         };
         outcome.unwrap_or_else(|error| {
@@ -78,15 +81,15 @@ impl Search {
     }
 }
 
-fn find(order: SearchRequest, host: &mut dyn Host) -> Result<Outcome, SetupError> {
+fn find_violation(order: SearchRequest, host: &mut dyn Host) -> Result<Outcome, SetupError> {
     let mut outcome = Outcome::Passed;
-    order.begin()?.finish(|news| match news {
+    order.begin()?.finish(|progress| match progress {
         SearchProgress::Searched(runs) => host.progress(&words::searched(runs)),
         SearchProgress::Found(runs, script) => {
             host.progress("");
-            let about = words::breach(Breach::expected_by(&script));
-            host.complain(&format!("{about} {}", words::found_after(runs)));
-            host.say(&Line::Comment(about).to_string());
+            let description = words::breach(Breach::expected_by(&script));
+            host.complain(&format!("{description} {}", words::found_after(runs)));
+            host.say(&Line::Comment(description).to_string());
             host.say(script.to_string().trim_end());
             outcome = Outcome::Failed;
         }
@@ -99,30 +102,30 @@ fn find(order: SearchRequest, host: &mut dyn Host) -> Result<Outcome, SetupError
     Ok(outcome)
 }
 
-/// Asks on all processors; a program without threads has one.
+/// Evaluates the question on all processors, or on the current thread if there is only one.
 fn ask_all(order: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, SetupError> {
-    let of = thread::available_parallelism().map_or(1, |processors| processors.get() as u64);
-    let share = |number| SearchRequest { share: (number, of), ..order.clone() }.begin();
-    let shares = (0..of).map(share).collect::<Result<Vec<_>, _>>()?;
+    let workers = thread::available_parallelism().map_or(1, |processors| processors.get() as u64);
+    let share = |number| SearchRequest { share: (number, workers), ..order.clone() }.begin();
+    let shares = (0..workers).map(share).collect::<Result<Vec<_>, _>>()?;
     let mut samples = Vec::new();
-    let mut hear = |news| {
-        if let SearchProgress::Asked(more) | SearchProgress::AskedAll(more) = news {
+    let mut on_progress = |progress| {
+        if let SearchProgress::Asked(more) | SearchProgress::AskedAll(more) = progress {
             samples.extend(more);
             host.progress(&words::asked(samples.len(), order.runs));
         }
     };
-    if of == 1 {
-        shares.into_iter().for_each(|work| work.finish(&mut hear));
+    if workers == 1 {
+        shares.into_iter().for_each(|work| work.finish(&mut on_progress));
     } else {
         thread::scope(|scope| {
-            let (tell, heard) = mpsc::channel();
+            let (sender, receiver) = mpsc::channel();
             for work in shares {
-                let tell = tell.clone();
-                // It is heard until the last of them ends.
-                scope.spawn(move || work.finish(|news| drop(tell.send(news))));
+                let sender = sender.clone();
+                // The receiver lives until the last worker has finished.
+                scope.spawn(move || work.finish(|progress| drop(sender.send(progress))));
             }
-            drop(tell);
-            heard.into_iter().for_each(&mut hear);
+            drop(sender);
+            receiver.into_iter().for_each(&mut on_progress);
         });
     }
     host.progress("");
@@ -130,8 +133,8 @@ fn ask_all(order: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, Se
     Ok(samples)
 }
 
-/// The count, and for each answer a seed whose run gives it.
-fn tell(samples: &[Sample], host: &mut dyn Host) -> Outcome {
+/// Prints the number of runs with each answer, and an example seed for each.
+fn print_answers(samples: &[Sample], host: &mut dyn Host) -> Outcome {
     host.say(&words::answered(samples));
     for (answer, _) in Answer::ALL {
         if let Some(sample) = samples.iter().find(|sample| sample.answer == answer) {
@@ -141,17 +144,18 @@ fn tell(samples: &[Sample], host: &mut dyn Host) -> Outcome {
     Outcome::Passed
 }
 
-fn mistakes(errors: &[ScriptError]) -> String {
+fn first_error_message(errors: &[ScriptError]) -> String {
     errors.first().map(text::scripts::mistake).unwrap_or_default()
 }
 
-/// The setting that switches a rule off: the rule's name, or a setting as a script has it.
+/// Converts the value of `--off`, a rule's name or a setting in script syntax, to the setting that disables
+/// the rule.
 fn rule_off(word: &str) -> Result<String, String> {
     let name = word.split('=').next().unwrap_or(word);
     let rule = words::RULES.iter().find(|rule| rule.setting == name).ok_or_else(|| words::no_rule(word))?;
     Ok(if name == word { format!("{name}={}", rule.off) } else { word.to_owned() })
 }
 
-fn number(option: &str, word: Option<&&str>) -> Result<u64, String> {
+fn parse_number(option: &str, word: Option<&&str>) -> Result<u64, String> {
     word.and_then(|word| word.parse().ok()).ok_or_else(|| words::no_number(option))
 }

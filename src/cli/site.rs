@@ -1,17 +1,18 @@
-//! How the page is served: the same names, types and ports from either program.
+//! HTTP ports, paths and headers for serving the page, shared by the native CLI and the npm package.
 
-/// The port of the page if no other is named.
-const USUAL_PORT: u16 = 8080;
+/// Default port of the page.
+const DEFAULT_PORT: u16 = 8080;
 
-/// The ports at which the page may be served, the first free one of them: the one that is asked for; else the usual
-/// one, some after it, and at last any.
+/// Returns the ports to try, in order: only the requested one, or else 8080 to 8099 and finally 0 (any free
+/// port).
 #[must_use]
-pub fn ports(asked: Option<u16>) -> Vec<u16> {
-    asked.map_or_else(|| (USUAL_PORT..USUAL_PORT + 20).chain([0]).collect(), |port| vec![port])
+pub fn ports(requested: Option<u16>) -> Vec<u16> {
+    requested.map_or_else(|| (DEFAULT_PORT..DEFAULT_PORT + 20).chain([0]).collect(), |port| vec![port])
 }
 
-/// The file of the site that a request's target names. It is looked up among the site's files as it is, so that no
-/// spelling leads out of them.
+/// Returns the name of the site's file for an HTTP request target.
+///
+/// Callers look the name up verbatim in the list of the site's files, which rules out path traversal.
 #[must_use]
 pub fn file_of(target: &str) -> String {
     let path = target.split(['?', '#']).next().unwrap_or_default();
@@ -19,11 +20,11 @@ pub fn file_of(target: &str) -> String {
     if path.is_empty() || path.ends_with('/') { format!("{path}index.html") } else { path.to_owned() }
 }
 
-/// What is sent with a file.
+/// Returns the HTTP response headers for a file of the page.
 #[must_use]
 pub fn headers(file: &str) -> [(&'static str, &'static str); 4] {
-    let end = file.rsplit_once('.').map_or("", |(_, end)| end);
-    let kind = match end {
+    let extension = file.rsplit_once('.').map_or("", |(_, extension)| extension);
+    let content_type = match extension {
         "css" => "text/css; charset=utf-8",
         "html" => "text/html; charset=utf-8",
         "js" | "mjs" => "text/javascript; charset=utf-8",
@@ -35,31 +36,34 @@ pub fn headers(file: &str) -> [(&'static str, &'static str); 4] {
         _ => "application/octet-stream",
     };
     [
-        ("content-type", kind),
+        ("content-type", content_type),
         ("x-content-type-options", "nosniff"),
-        // Another version may be served here tomorrow.
+        // A different version may later be served at the same URL.
         ("cache-control", "no-cache"),
         // A frame sandboxed without `allow-same-origin` has the origin `null` and may load scripts only with this.
         ("access-control-allow-origin", "*"),
     ]
 }
 
-/// The file beside the page that `check --open` shows. `trace?known=1234` asks for more of one that grows than so many bytes.
+/// Path at which `check --open` serves the trace. `trace?known=1234` returns a growing trace only if its
+/// length is no longer 1234 bytes.
 pub const TRACE: &str = "trace";
 
-/// What is sent with it: only the page beside it may read what somebody debugs.
+/// Returns the HTTP response headers for a trace. They omit the CORS header, so that other origins cannot
+/// read it.
 #[must_use]
 pub fn trace_headers() -> [(&'static str, &'static str); 3] {
-    let [kind, sniffing, caching, _] = headers("");
-    [kind, sniffing, caching]
+    let [content_type, sniffing, caching, _] = headers("");
+    [content_type, sniffing, caching]
 }
 
-/// What stands behind the page's address so that it opens the trace of this file. `ui/shell/page/arrivals.rs` reads it.
+/// Returns the URL fragment that makes the page open the served trace. `grows` makes the page poll for
+/// updates.
 #[must_use]
 pub fn trace_fragment(file: &str, grows: bool) -> String {
     let name = file.rsplit(['/', '\\']).next().unwrap_or_default();
-    // What an address holds as it is.
-    let plain = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
-    let name = name.chars().map(|letter| if plain(letter) { letter } else { '_' });
+    // Characters that need no escaping in a URL.
+    let is_safe = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
+    let name = name.chars().map(|letter| if is_safe(letter) { letter } else { '_' });
     format!("#{}={}", if grows { "watch" } else { "trace" }, name.collect::<String>())
 }

@@ -1,6 +1,6 @@
-//! The program as cargo installs it.
+//! The native CLI: its entry point, and a [`Host`] for the local file system and terminal.
 
-use super::host::{Host, LONGEST_SCRIPT, Unread};
+use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use raftglass_text::{self as text, Language};
 use std::env;
@@ -10,31 +10,32 @@ use std::hash::{BuildHasher as _, RandomState};
 use std::io::{self, ErrorKind, IsTerminal as _, Read, Write};
 use std::process::ExitCode;
 
-/// Does what the command line says, in the language of the terminal.
+/// Runs the CLI with the process's arguments, in the language of its locale.
 pub fn main() -> ExitCode {
     text::set_language(language().and_then(Language::catalogue));
     let arguments: Vec<OsString> = env::args_os().skip(1).collect();
     let words: Vec<String> = arguments.iter().map(|word| word.to_string_lossy().into_owned()).collect();
-    let mut terminal = Terminal { arguments, unwritten: None };
+    let mut terminal = Terminal { arguments, write_error: None };
     let outcome = super::run(&words, &mut terminal);
-    let Some(why) = terminal.unwritten.take() else { return ExitCode::from(outcome.status()) };
-    terminal.complain(&text::cli::output_lost(&why.to_string()));
+    let Some(error) = terminal.write_error.take() else { return ExitCode::from(outcome.status()) };
+    terminal.complain(&text::cli::output_lost(&error.to_string()));
     ExitCode::from(Outcome::Mistaken.status())
 }
 
-/// What the first of these variables says that is set: `zh_CN.UTF-8` is Chinese.
+/// Returns the language of the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set. For example,
+/// `zh_CN.UTF-8` is Chinese.
 fn language() -> Option<Language> {
-    let set =
+    let value =
         ["LC_ALL", "LC_MESSAGES", "LANG"].iter().filter_map(env::var_os).find(|value| !value.is_empty())?;
-    let locale = set.to_string_lossy();
+    let locale = value.to_string_lossy();
     Language::of_tag(&locale.split('.').next()?.replace('_', "-"))
 }
 
 struct Terminal {
-    /// The words of the command line as they are: a file's name may be no text.
+    /// The original arguments, kept because a file name may not be valid Unicode.
     arguments: Vec<OsString>,
-    /// Why some of the output was not written, as on a full disk.
-    unwritten: Option<io::Error>,
+    /// The first error in writing to standard output, such as a full disk.
+    write_error: Option<io::Error>,
 }
 
 impl Terminal {
@@ -43,35 +44,35 @@ impl Terminal {
         path.cloned().unwrap_or_else(|| name.into())
     }
 
-    fn open(&self, name: &str) -> Result<Box<dyn Read>, Unread> {
+    fn open(&self, name: &str) -> Result<Box<dyn Read>, ReadError> {
         if name == "-" {
             return Ok(Box::new(io::stdin()));
         }
         let path = self.path(name);
-        if fs::metadata(&path).map_err(unread)?.is_dir() {
-            return Err(Unread::Folder);
+        if fs::metadata(&path).map_err(to_read_error)?.is_dir() {
+            return Err(ReadError::Folder);
         }
-        Ok(Box::new(File::open(&path).map_err(unread)?))
+        Ok(Box::new(File::open(&path).map_err(to_read_error)?))
     }
 }
 
 impl Host for Terminal {
-    fn read(&mut self, name: &str) -> Result<Vec<u8>, Unread> {
-        self.read_up_to(name, LONGEST_SCRIPT)
+    fn read(&mut self, name: &str) -> Result<Vec<u8>, ReadError> {
+        self.read_up_to(name, MAX_SCRIPT_BYTES)
     }
 
-    fn read_up_to(&mut self, name: &str, longest: usize) -> Result<Vec<u8>, Unread> {
+    fn read_up_to(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
         let mut bytes = Vec::new();
-        // One more than there may be, to see that there are more.
-        self.open(name)?.take(longest as u64 + 1).read_to_end(&mut bytes).map_err(unread)?;
-        if bytes.len() > longest { Err(Unread::TooLong) } else { Ok(bytes) }
+        // Read one byte more than the limit, to detect an oversized file.
+        self.open(name)?.take(max_bytes as u64 + 1).read_to_end(&mut bytes).map_err(to_read_error)?;
+        if bytes.len() > max_bytes { Err(ReadError::TooLong) } else { Ok(bytes) }
     }
 
-    // Who reads no further, as `head` does, is told no more.
+    // Ignore a broken pipe, as when the output is piped to `head`.
     fn say(&mut self, line: &str) {
         let error = writeln!(io::stdout(), "{line}").err();
         let error = error.filter(|error| error.kind() != ErrorKind::BrokenPipe);
-        self.unwritten = self.unwritten.take().or(error);
+        self.write_error = self.write_error.take().or(error);
     }
 
     fn complain(&mut self, line: &str) {
@@ -89,7 +90,7 @@ impl Host for Terminal {
     }
 
     fn random(&mut self) -> Option<u64> {
-        // Its keys come from the system.
+        // The keys of `RandomState` come from the operating system.
         Some(RandomState::new().hash_one(0_u8))
     }
 
@@ -115,11 +116,11 @@ impl Host for Terminal {
     }
 }
 
-fn unread(error: io::Error) -> Unread {
+fn to_read_error(error: io::Error) -> ReadError {
     match error.kind() {
-        ErrorKind::NotFound => Unread::Missing,
-        ErrorKind::PermissionDenied => Unread::Forbidden,
-        ErrorKind::IsADirectory => Unread::Folder,
-        _ => Unread::Refused(error.to_string()),
+        ErrorKind::NotFound => ReadError::Missing,
+        ErrorKind::PermissionDenied => ReadError::Forbidden,
+        ErrorKind::IsADirectory => ReadError::Folder,
+        _ => ReadError::Refused(error.to_string()),
     }
 }

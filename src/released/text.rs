@@ -37,22 +37,23 @@ deeds! {
     DUPLICATE PAUSE RESUME FREEZE THAW SET_TIMER FAIL_DISK SLOW_DISK QUICK_DISK LIE SYNC TRANSFER READ
 }
 
-/// [`ActionText::name`].
+/// Returns the name of the action with this label for `server`; see [`ActionText::name`].
 #[must_use]
 pub fn deed_to(label: Label, server: ServerId) -> String {
     with_label(label).map_or_else(|| format!("{label} {server}"), |text| text.name(server))
 }
 
-/// [`ActionText::tooltip`].
+/// Returns the tooltip of the action with this label; see [`ActionText::tooltip`].
 #[must_use]
 pub fn deed_explained(label: Label) -> &'static str {
     with_label(label).map_or("", |text| text.tooltip.say())
 }
 
-/// [`LATER_NOT_FETCHED`](raftglass_text::LATER_NOT_FETCHED).
+/// Alias of [`LATER_NOT_FETCHED`](raftglass_text::LATER_NOT_FETCHED).
 pub const NOT_FETCHED: Label = raftglass_text::LATER_NOT_FETCHED;
 
-/// [`decision`] for what a cluster decides that has had no faults; `None` for all else.
+/// Calls [`decision`] for a decision that occurs in a cluster without faults, and returns `None` for any
+/// other.
 #[must_use]
 pub fn usual_decision(server: ServerId, about: &Decision) -> Option<Sentence> {
     let rare = matches!(
@@ -71,7 +72,7 @@ pub fn usual_decision(server: ServerId, about: &Decision) -> Option<Sentence> {
     (!rare).then(|| decision(server, about))
 }
 
-/// Does nothing: every sentence is always there.
+/// Does nothing, because all sentences are always available.
 #[deprecated]
 pub fn equip() {}
 

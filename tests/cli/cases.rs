@@ -1,10 +1,10 @@
-//! The cases that both programs have in common.
+//! Runs the cases of `cases.json`, which the native CLI and the npm package share.
 
-use super::program::{Folder, Printed};
+use super::harness::{CliOutput, TestDir};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-/// A command line, and all that it prints.
+/// A command line with its input files, and the expected output and exit status.
 #[derive(Deserialize)]
 struct Case {
     case: String,
@@ -20,15 +20,15 @@ struct Case {
 }
 
 #[test]
-fn each_command_line_prints_what_it_should() {
+fn shared_cases_give_expected_output() {
     let cases: Vec<Case> = serde_json::from_str(include_str!("cases.json")).expect("the file of the cases");
     assert!(cases.len() > 10);
     for Case { case, arguments, files, input, output, errors, status } in cases {
-        let folder = files.iter().fold(Folder::new(), |folder, (name, text)| folder.with(name, text));
+        let folder = files.iter().fold(TestDir::new(), |folder, (name, text)| folder.with_file(name, text));
         let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
         assert_eq!(
             folder.run(&arguments, &input),
-            Printed { output, errors, status: Some(status) },
+            CliOutput { output, errors, status: Some(status) },
             "{case}"
         );
     }

@@ -1,17 +1,17 @@
-//! `raftglass exam`, and the files that it writes.
+//! Tests of `raftglass exam` and the files that it writes.
 
-use super::program::{Folder, Printed};
+use super::harness::{CliOutput, TestDir};
 use std::fs;
 
 #[test]
 fn every_format_can_be_written_into_a_file() {
     let options = ["exam", "--questions", "3", "--versions", "2", "--seed", "71"];
     for format in ["--moodle", "--gift", "--json"] {
-        let folder = Folder::new();
+        let folder = TestDir::new();
         let printed = folder.run(&[&options[..], &[format]].concat(), "");
         let written = folder.run(&[&options[..], &[format, "-o", "questions.txt"]].concat(), "");
         let output = "Wrote questions.txt.\n".to_owned();
-        assert_eq!(written, Printed { output, errors: String::new(), status: Some(0) });
+        assert_eq!(written, CliOutput { output, errors: String::new(), status: Some(0) });
         let file = fs::read_to_string(folder.0.join("questions.txt")).expect("it was written");
         assert!(file.len() > 1_000);
         assert_eq!(file.trim_end(), printed.output.trim_end(), "{format}");
@@ -22,7 +22,7 @@ fn every_format_can_be_written_into_a_file() {
 fn answers_to_own_questions_can_be_written_into_a_file() {
     let question =
         r#"{"question":"Who can become the next leader?","servers":{"S1":[1,2],"S2":[1,1,1],"S3":[1]}}"#;
-    let folder = Folder::new().with("own.json", question);
+    let folder = TestDir::new().with_file("own.json", question);
     let printed = folder.run(&["exam", "--solve", "own.json"], "");
     let written = folder.run(&["exam", "--solve", "own.json", "-o", "answers.txt"], "");
     assert_eq!((written.output.as_str(), written.status), ("Wrote answers.txt.\n", Some(0)));
@@ -32,15 +32,15 @@ fn answers_to_own_questions_can_be_written_into_a_file() {
 }
 
 #[test]
-fn each_version_has_a_file_of_its_own() {
-    let folder = Folder::new();
+fn writes_one_file_per_version() {
+    let folder = TestDir::new();
     let options = ["exam", "--questions", "2", "--seed", "71"];
     let one = folder.run(&options, "");
     assert_eq!(one.output, "exam.html: the exam to print. exam-key.html: the key, which has the seed.\n");
     let two = folder.run(&[&options[..], &["--versions", "2", "-o", "week.html"]].concat(), "");
     let output = "week.html: the exam to print. week-key.html: the key, which has the seed.\n\
         week-A.html, week-B.html: one version each, to print on both sides.\n";
-    assert_eq!(two, Printed { output: output.to_owned(), errors: String::new(), status: Some(0) });
+    assert_eq!(two, CliOutput { output: output.to_owned(), errors: String::new(), status: Some(0) });
     let read = |name| fs::read_to_string(folder.0.join(name)).expect("it was written");
     let questions = |name| read(name).split_once("<section>").expect("a version").1.to_owned();
     assert_eq!(

@@ -1,15 +1,15 @@
-//! `raftglass lab`: programs in Python as servers, right ones, wrong ones, and such that do not do what they should.
+//! Tests of `raftglass lab` with correct, incorrect and misbehaving Python programs.
 
-mod mistakes;
-mod trouble;
+mod injected_bugs;
+mod misbehaving_programs;
 
-use super::program::{Folder, Printed};
+use super::harness::{CliOutput, TestDir};
 
 const RAFT: &str = include_str!("../programs/raft.py");
 
-/// What the lab prints about a program in Python.
-fn lab(options: &[&str], program: &str) -> Printed {
-    let folder = Folder::new().with("raft.py", program);
+/// Runs `raftglass lab` on the source of a Python program and returns its output.
+fn lab(options: &[&str], program: &str) -> CliOutput {
+    let folder = TestDir::new().with_file("raft.py", program);
     folder.run(&[&["lab"], options, &["--", "python3", "raft.py"]].concat(), "")
 }
 
@@ -26,41 +26,44 @@ fn a_correct_raft_passes_all_tests() {
 
 #[test]
 #[ignore = "needs Python"]
-fn a_program_without_a_disk_is_spared_the_tests_with_restarts() {
+fn skips_restart_tests_for_program_without_disk() {
     let answer = r#"self.answer["term"], "#;
     let without = RAFT.replace(answer, &format!("self.answer.update({{\"disk\": False}} if event[\"event\"] == \"start\" else {{}})\n        {answer}"));
     let printed = lab(&["--json", "persist1", "Persist2", "basic-agree"], &without);
     let expected = r#"{"tests":[{"part":"2B","name":"BasicAgree","runs":1,"failed":0}],"leftOut":["Persist1","Persist2"]}"#;
-    assert_eq!(printed, Printed { output: format!("{expected}\n"), errors: String::new(), status: Some(0) });
+    assert_eq!(
+        printed,
+        CliOutput { output: format!("{expected}\n"), errors: String::new(), status: Some(0) }
+    );
 }
 
-/// The wrong answer is found among 10 runs, and its command repeats it byte for byte.
+/// A double vote is found within 10 runs, and the printed command reproduces its trace byte for byte.
 #[test]
 #[ignore = "needs Python"]
-fn a_failure_comes_back_with_its_seed() {
-    let twice = RAFT.replace(r#"self.voted_for in (None, args["candidateId"])"#, "True");
-    let folder = Folder::new().with("raft.py", twice);
+fn failure_is_reproducible_from_its_seed() {
+    let double_voter = RAFT.replace(r#"self.voted_for in (None, args["candidateId"])"#, "True");
+    let folder = TestDir::new().with_file("raft.py", double_voter);
     let trace = || std::fs::read(folder.0.join("lab.trace")).expect("the trace of the failed run");
     let found = folder.run(&["lab", "ManyElections", "--runs", "10", "--", "python3", "raft.py"], "");
     assert_eq!((found.errors.as_str(), found.status), ("", Some(1)));
     let first = trace();
     let command = found.output.lines().find_map(|line| line.trim().strip_prefix("to reproduce: raftglass "));
     let words: Vec<&str> = command.expect("the command").split(' ').collect();
-    let again = folder.run(&words, "");
-    assert_eq!((again.status, trace() == first), (Some(1), true));
+    let rerun = folder.run(&words, "");
+    assert_eq!((rerun.status, trace() == first), (Some(1), true));
     let step =
         |output: &str| output.lines().find(|line| line.contains("first wrong step")).map(str::to_owned);
-    assert_eq!(step(&again.output), step(&found.output));
-    let step = step(&again.output).expect("the judge finds it");
+    assert_eq!(step(&rerun.output), step(&found.output));
+    let step = step(&rerun.output).expect("the judge finds it");
     assert!(step.contains("According to Figure 2, it must not: it has already voted for"), "{step}");
-    // It is a trace like others.
+    // `raftglass check` accepts the trace and finds the error, too.
     assert_eq!(folder.run(&["check", "lab.trace"], "").status, Some(1));
 }
 
 #[test]
 #[ignore = "needs Python"]
-fn a_single_run_that_passes_can_be_asked_about() {
-    let folder = Folder::new().with("raft.py", RAFT);
+fn trace_of_single_passed_run_works_for_exams() {
+    let folder = TestDir::new().with_file("raft.py", RAFT);
     let passed = folder.run(&["lab", "Rejoin", "--", "python3", "raft.py"], "");
     assert!(passed.output.contains("raftglass exam --trace lab.trace\n"), "{passed:?}");
     let checked = folder.run(&["check", "lab.trace"], "");
@@ -71,13 +74,15 @@ fn a_single_run_that_passes_can_be_asked_about() {
 
 #[test]
 #[ignore = "needs Python and Node"]
-fn a_program_to_start_from_answers_and_elects_nobody() {
-    for (language, file, by) in [("python", "my_raft.py", "python3"), ("javascript", "my_raft.js", "node")] {
-        let folder = Folder::new();
+fn skeleton_responds_but_elects_no_leader() {
+    for (language, file, interpreter) in
+        [("python", "my_raft.py", "python3"), ("javascript", "my_raft.js", "node")]
+    {
+        let folder = TestDir::new();
         let printed = folder.run(&["lab", "--new", language], "");
-        let output = format!("Created {file}. To test it: raftglass lab elections -- {by} {file}\n");
-        assert_eq!(printed, Printed { output, errors: String::new(), status: Some(0) });
-        let printed = folder.run(&["lab", "InitialElection", "--", by, file], "");
+        let output = format!("Created {file}. To test it: raftglass lab elections -- {interpreter} {file}\n");
+        assert_eq!(printed, CliOutput { output, errors: String::new(), status: Some(0) });
+        let printed = folder.run(&["lab", "InitialElection", "--", interpreter, file], "");
         assert!(printed.output.contains("no connected server became leader"), "{printed:?}");
         assert_eq!((printed.errors.as_str(), printed.status), ("", Some(1)));
         assert_eq!(folder.run(&["lab", "--new", language], "").status, Some(2), "it overwrites nothing");

@@ -1,5 +1,5 @@
-//! What cargo finds in the repository: `cargo package` takes with it what somebody needs who has nothing else of the project,
-//! and `cargo install --git` has one package to choose from.
+//! Tests that each Cargo package is self-contained, and that `cargo install --git` finds exactly one package
+//! with binaries.
 
 use crate::layout::{crates, files, root};
 use std::collections::BTreeSet;
@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::process::Command;
 
-fn packed(package: &Path) -> BTreeSet<PathBuf> {
+fn packaged_files(package: &Path) -> BTreeSet<PathBuf> {
     let cargo = Command::new(env!("CARGO"))
         .args(["package", "--list", "--allow-dirty", "--offline", "--package", &name(package)])
         .current_dir(root())
@@ -24,8 +24,8 @@ fn name(package: &Path) -> String {
     }
 }
 
-/// `b/../a.md`, seen from a file, as a path of the project.
-fn beside(file: &Path, link: &str) -> PathBuf {
+/// Resolves a relative link in `file` to a path within the package.
+fn resolve_link(file: &Path, link: &str) -> PathBuf {
     let mut path = file.parent().unwrap_or(Path::new("")).to_path_buf();
     for part in Path::new(link).components() {
         match part {
@@ -39,16 +39,16 @@ fn beside(file: &Path, link: &str) -> PathBuf {
     path
 }
 
-/// What stands between two texts, wherever it does.
+/// Returns every substring of `text` that lies between `before` and `after`.
 fn between<'a>(text: &'a str, before: &str, after: &str) -> Vec<&'a str> {
     text.split(before).skip(1).filter_map(|rest| rest.split(after).next()).collect()
 }
 
 #[test]
-fn the_package_is_small_and_whole() {
-    let packed = packed(root());
+fn root_package_is_small_and_self_contained() {
+    let packed = packaged_files(root());
     let mut top: BTreeSet<_> = packed.iter().filter_map(|path| path.iter().next()?.to_str()).collect();
-    // Only a git clone has it.
+    // This file exists only when packaging from a git clone.
     top.remove(".cargo_vcs_info.json");
     let expected = [
         "Cargo.lock",
@@ -66,22 +66,22 @@ fn the_package_is_small_and_whole() {
     assert_eq!(top, BTreeSet::from(expected));
     let others: Vec<_> = packed.iter().filter(|path| !path.starts_with("src")).collect();
     assert!(others.len() < 130, "{others:#?}");
-    assert_whole(root(), &packed);
+    assert_self_contained(root(), &packed);
 }
 
 #[test]
-fn each_crate_is_whole() {
+fn each_crate_is_self_contained() {
     for package in crates() {
-        let mut packed = packed(&package);
+        let mut packed = packaged_files(&package);
         assert!(["LICENSE-APACHE", "LICENSE-MIT"].iter().all(|file| packed.contains(Path::new(file))));
         // Unit tests may read files of the repository.
         packed.retain(|path| !path.to_string_lossy().contains("tests"));
-        assert_whole(&package, &packed);
+        assert_self_contained(&package, &packed);
     }
 }
 
 /// Asserts that every file that a packed file includes or links to is packed, too.
-fn assert_whole(package: &Path, packed: &BTreeSet<PathBuf>) {
+fn assert_self_contained(package: &Path, packed: &BTreeSet<PathBuf>) {
     for path in packed.iter().filter(|path| package.join(path).is_file()) {
         let kind = path.extension().and_then(|kind| kind.to_str());
         let Ok(text) = fs::read_to_string(package.join(path)) else { continue };
@@ -98,7 +98,7 @@ fn assert_whole(package: &Path, packed: &BTreeSet<PathBuf>) {
             if file.is_empty() || file.contains("://") || path.starts_with("src") && kind == Some("md") {
                 continue;
             }
-            let needed = beside(path, file);
+            let needed = resolve_link(path, file);
             assert!(
                 packed.iter().any(|other| other.starts_with(&needed)),
                 "{} needs {}, which is not packed",
@@ -109,15 +109,15 @@ fn assert_whole(package: &Path, packed: &BTreeSet<PathBuf>) {
     }
 }
 
-/// cargo looks through the whole repository, and gives up where two packages have programs.
+/// `cargo install --git` searches the whole repository, and fails if two packages have binaries.
 #[test]
-fn only_raftglass_is_there_to_be_installed() {
+fn only_root_package_has_binaries() {
     let manifests = files(root()).into_iter().filter(|file| file.ends_with("Cargo.toml"));
-    let installed: Vec<PathBuf> = manifests.filter(|manifest| has_programs(manifest)).collect();
+    let installed: Vec<PathBuf> = manifests.filter(|manifest| has_binaries(manifest)).collect();
     assert_eq!(installed, [root().join("Cargo.toml")]);
 }
 
-fn has_programs(manifest: &Path) -> bool {
+fn has_binaries(manifest: &Path) -> bool {
     let cargo = Command::new(env!("CARGO"))
         .args(["metadata", "--no-deps", "--offline", "--format-version=1", "--manifest-path"])
         .arg(manifest)

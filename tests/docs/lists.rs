@@ -1,4 +1,5 @@
-//! The lists of lessons and challenges for teachers, made from the files themselves. `UPDATE_EXPECT=1` writes them anew.
+//! Checks the tables of lessons and challenges in `docs/courses.md` against their scripts. `UPDATE_EXPECT=1`
+//! regenerates them.
 
 use expect_test::expect_file;
 use raftglass::script::Script;
@@ -15,8 +16,8 @@ fn text(path: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).expect("a text")
 }
 
-/// The sections and then the figures that a script names.
-fn cited(script: &str) -> String {
+/// Returns the sections and then the figures of the paper that a script cites.
+fn citations(script: &str) -> String {
     let named = |sign: &str| {
         let mut all: Vec<String> = script
             .split(sign)
@@ -31,7 +32,7 @@ fn cited(script: &str) -> String {
     [named("§"), named("Figure ")].concat().join(", ")
 }
 
-/// The page with these rows below the head of a table, in place of those that are there.
+/// Returns `page` with `rows` in place of the rows of the table that starts with `head`.
 fn with_rows(page: &str, head: &str, rows: &[String]) -> String {
     let (before, rest) = page.split_once(head).expect("the head of the table");
     let after: String = rest.split_inclusive('\n').skip_while(|line| line.starts_with('|')).collect();
@@ -39,20 +40,20 @@ fn with_rows(page: &str, head: &str, rows: &[String]) -> String {
 }
 
 #[test]
-fn teachers_find_each_lesson_and_challenge() {
+fn course_page_lists_every_lesson_and_challenge() {
     let lessons = LESSONS.iter().map(|lesson| {
         let script = text(&format!("www/lessons/{}.raft", lesson.name));
         let questions =
             Script::parse(&script).expect("a script").questions().expect("it comes to its end").len();
         let (name, title, minutes) = (lesson.name, lesson.title, lesson.minutes);
         let lab = lesson.part.lab().unwrap_or_default();
-        format!("| `{name}` | {title} | {lab} | {minutes} | {questions} | {} |\n", cited(&script))
+        format!("| `{name}` | {title} | {lab} | {minutes} | {questions} | {} |\n", citations(&script))
     });
     let challenges = CHALLENGES.iter().map(|card| {
         let script = text(&format!("www/challenges/{}.raft", card.name));
         let (name, title, difficulty) = (card.name, card.title, card.difficulty());
         let lab = card.part.lab().unwrap_or_default();
-        format!("| `{name}` | {title} | {lab} | {difficulty} | {} |\n", cited(&script))
+        format!("| `{name}` | {title} | {lab} | {difficulty} | {} |\n", citations(&script))
     });
     let page = text("docs/courses.md");
     let page = with_rows(&page, LESSONS_HEAD, &lessons.collect::<Vec<_>>());

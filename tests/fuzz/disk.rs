@@ -1,31 +1,31 @@
-//! Disks as cells of text: what is recovered is what was written, to the last entry, or the place is named where it
-//! is not.
+//! Fuzzes the recovery of key-value disks: it must return exactly what was written, or an error that names
+//! the damaged key.
 
-use super::damage::Damages;
 use super::engine::check;
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::raft::{Durable, Entry, Index, ServerId, Term, Write};
 use raftglass::store::{self, Change, KeyValues, Storage};
 use std::sync::Arc;
 
-/// What a server writes, one after the other, and what then happens to its disk.
+/// A sequence of writes, followed by corruptions of the disk.
 #[derive(Clone, Debug, TypeGenerator)]
 struct Case {
-    #[generator(bolero::produce::<Vec<Written>>().with().len(1..6_usize))]
-    writes: Vec<Written>,
-    /// So many operations of the last write are done when the server crashes; all, if there are no more.
+    #[generator(bolero::produce::<Vec<WriteSpec>>().with().len(1..6_usize))]
+    writes: Vec<WriteSpec>,
+    /// Number of storage operations of the last write that complete before the crash.
     #[generator(0..8_u8)]
-    done: u8,
-    #[generator(bolero::produce::<Vec<Harm>>().with().len(0..3_usize))]
-    harms: Vec<Harm>,
+    completed: u8,
+    #[generator(bolero::produce::<Vec<Corruption>>().with().len(0..3_usize))]
+    corruptions: Vec<Corruption>,
 }
 
 #[derive(Clone, Debug, TypeGenerator)]
-struct Written {
+struct WriteSpec {
     newer_term: bool,
     #[generator(0..4_u8)]
     vote: u8,
-    /// How many entries are cut off before new ones come.
+    /// Number of entries truncated before appending, if `conflict` is set.
     #[generator(0..100_u8)]
     cut: u8,
     conflict: bool,
@@ -40,33 +40,33 @@ enum Entries {
     },
     Few(#[generator(0..5_u8)] u8),
     Many(#[generator(50..150_u8)] u8),
-    /// To the end of a block.
+    /// Enough entries to fill the current block.
     Block,
-    /// As many as were cut off.
-    Instead,
+    /// As many entries as were truncated.
+    Replacement,
 }
 
-/// What happens to a disk. KeyValues are named by their place, modulo their number.
+/// A corruption of a disk. Cells are selected by their index, modulo the number of cells.
 #[derive(Clone, Debug, TypeGenerator)]
-enum Harm {
+enum Corruption {
     Text {
         cell: u8,
-        damages: Damages,
+        mutations: Mutations,
     },
     Removed {
         cell: u8,
     },
-    /// A cell gets what stands in another.
+    /// Overwrites a cell with the value of another.
     Copied {
         from: u8,
         to: u8,
     },
-    /// A cell is again what it was after an earlier write, as on a disk that has lied about what it wrote.
+    /// Reverts a cell to its value after an earlier write, as on a disk that loses acknowledged writes.
     Stale {
         cell: u8,
         write: u8,
     },
-    /// The first lines of a cell as it is, the others as they were after an earlier write.
+    /// Keeps the first lines of a cell, and reverts the others to their state after an earlier write.
     Torn {
         cell: u8,
         #[generator(4..10_u8)]
@@ -74,23 +74,23 @@ enum Harm {
         write: u8,
     },
     Foreign {
-        name: Name,
+        name: ForeignKey,
         from: u8,
     },
 }
 
 #[derive(Clone, Copy, Debug, TypeGenerator)]
-enum Name {
+enum ForeignKey {
     Block(#[generator(0..5_u8)] u8),
     Unaligned(u8),
     Last,
     Other,
 }
 
-/// A disk, and all that it has held.
+/// A disk, with its durable state and its cells after each write.
 struct History {
-    held: Vec<Durable>,
-    after: Vec<KeyValues>,
+    states: Vec<Durable>,
+    snapshots: Vec<KeyValues>,
     cells: KeyValues,
 }
 
@@ -98,25 +98,27 @@ struct History {
 fn a_damaged_disk_is_recovered_as_it_was_or_refused() {
     check!(8_000, Case, |case| {
         let mut history = History::of(case);
-        let rolled_back =
-            case.harms.iter().any(|harm| matches!(harm, Harm::Stale { .. } | Harm::Torn { .. }));
-        case.harms.iter().for_each(|harm| history.suffer(harm));
-        let (last_two, held) = (history.held.len().saturating_sub(2), &history.held);
+        let rolled_back = case
+            .corruptions
+            .iter()
+            .any(|corruption| matches!(corruption, Corruption::Stale { .. } | Corruption::Torn { .. }));
+        case.corruptions.iter().for_each(|corruption| history.corrupt(corruption));
+        let (last_two, states) = (history.states.len().saturating_sub(2), &history.states);
         let recovered = store::recover(&history.cells);
         assert!(recovered.is_err() || history.cells.keys().iter().all(|key| is_known(key)), "foreign cells");
         match recovered {
-            // Nothing of it is left, which only somebody who knows of the server can tell from a new disk.
+            // A disk that has lost all cells is indistinguishable from a new one at this level.
             Ok(disk) if history.cells.is_empty() => assert_eq!(disk, Durable::default()),
-            Ok(disk) if rolled_back => assert!(held.contains(&disk), "{disk:?} was never written"),
-            Ok(disk) => assert!(held[last_two..].contains(&disk), "{disk:?} is not what was written last"),
+            Ok(disk) if rolled_back => assert!(states.contains(&disk), "{disk:?} was never written"),
+            Ok(disk) => assert!(states[last_two..].contains(&disk), "{disk:?} is not what was written last"),
             Err(error) => {
                 let known =
                     history.cells.get(&error.cell).is_some() || error.found == store::FoundContent::Nothing;
                 assert!(known, "{error} names a cell");
             }
         }
-        history.repair();
-        history.write_on();
+        history.check_repair();
+        history.check_next_write();
     });
 }
 
@@ -129,7 +131,7 @@ fn is_known(key: &str) -> bool {
 fn any_texts_are_refused_or_a_disk() {
     #[derive(Clone, Debug, TypeGenerator)]
     struct Any {
-        state: Damages,
+        state: Mutations,
         texts: Vec<u8>,
     }
     let disk = "raftglass disk 1\nterm 4\nvote S2\nlast 2@3 #bf422eea\ntail 1\ncheck #459dbac2\n1 1 no-op \
@@ -153,24 +155,27 @@ fn any_texts_are_refused_or_a_disk() {
 impl History {
     fn of(case: &Case) -> History {
         let disk = Durable::default();
-        let mut history =
-            History { held: vec![disk], after: vec![KeyValues::default()], cells: KeyValues::default() };
-        for (number, written) in case.writes.iter().enumerate() {
-            let write = written.after(&history.held[number]);
+        let mut history = History {
+            states: vec![disk],
+            snapshots: vec![KeyValues::default()],
+            cells: KeyValues::default(),
+        };
+        for (number, spec) in case.writes.iter().enumerate() {
+            let write = spec.to_write(&history.states[number]);
             let changes = store::changes(&history.cells, &write);
             let last = number + 1 == case.writes.len();
-            let done = if last { usize::from(case.done).min(changes.len()) } else { changes.len() };
-            history.cells.apply(&changes[..done]);
-            let mut disk = history.held[number].clone();
+            let completed = if last { usize::from(case.completed).min(changes.len()) } else { changes.len() };
+            history.cells.apply(&changes[..completed]);
+            let mut disk = history.states[number].clone();
             disk.complete(&write);
-            history.held.push(disk);
-            history.after.push(history.cells.clone());
+            history.states.push(disk);
+            history.snapshots.push(history.cells.clone());
         }
         history
     }
 
-    fn suffer(&mut self, harm: &Harm) {
-        let Some((key, value)) = self.harmed(harm) else { return };
+    fn corrupt(&mut self, corruption: &Corruption) {
+        let Some((key, value)) = self.corrupted_cell(corruption) else { return };
         let change = match value {
             Some(value) => Change::Set { key, value },
             None => Change::Remove { key },
@@ -178,61 +183,62 @@ impl History {
         self.cells.apply(&[change]);
     }
 
-    /// The cell that changes, and what it is then.
-    fn harmed(&self, harm: &Harm) -> Option<(Arc<str>, Option<Arc<str>>)> {
+    /// Returns the key that `corruption` changes, and its new value (`None` if removed).
+    fn corrupted_cell(&self, corruption: &Corruption) -> Option<(Arc<str>, Option<Arc<str>>)> {
         let keys = self.cells.keys();
-        let key = |place: u8| keys.get(usize::from(place) % keys.len().max(1)).cloned();
-        Some(match harm {
-            Harm::Text { cell, damages } => {
+        let key = |index: u8| keys.get(usize::from(index) % keys.len().max(1)).cloned();
+        Some(match corruption {
+            Corruption::Text { cell, mutations } => {
                 let key = key(*cell)?;
-                let text = damages.to_text(&self.cells.get(&key)?);
+                let text = mutations.to_text(&self.cells.get(&key)?);
                 (key, Some(text.into()))
             }
-            Harm::Removed { cell } => (key(*cell)?, None),
-            Harm::Copied { from, to } => (key(*to)?, self.cells.get(&key(*from)?)),
-            Harm::Stale { cell, write } => {
+            Corruption::Removed { cell } => (key(*cell)?, None),
+            Corruption::Copied { from, to } => (key(*to)?, self.cells.get(&key(*from)?)),
+            Corruption::Stale { cell, write } => {
                 let key = key(*cell)?;
-                let then = self.after[usize::from(*write) % self.after.len()].get(&key);
-                (key, then)
+                let earlier = self.snapshots[usize::from(*write) % self.snapshots.len()].get(&key);
+                (key, earlier)
             }
-            Harm::Torn { cell, lines, write } => {
+            Corruption::Torn { cell, lines, write } => {
                 let key = key(*cell)?;
-                let then = self.after[usize::from(*write) % self.after.len()].get(&key)?;
+                let earlier = self.snapshots[usize::from(*write) % self.snapshots.len()].get(&key)?;
                 let (now, lines) = (self.cells.get(&key)?, usize::from(*lines));
                 let torn: Vec<&str> =
-                    now.split('\n').take(lines).chain(then.split('\n').skip(lines)).collect();
+                    now.split('\n').take(lines).chain(earlier.split('\n').skip(lines)).collect();
                 (key, Some(torn.join("\n").into()))
             }
-            Harm::Foreign { name, from } => (name.text().into(), self.cells.get(&key(*from)?)),
+            Corruption::Foreign { name, from } => (name.text().into(), self.cells.get(&key(*from)?)),
         })
     }
 
-    /// A repair invents nothing: it keeps term and vote, and a beginning of a log that was written.
-    fn repair(&self) {
+    /// Asserts that a repair yields only data that was written: a term and vote, and a prefix of a log.
+    fn check_repair(&self) {
         let Some(repair) = store::repair(&self.cells) else { return };
         let kept = &repair.durable;
         let from = |disk: &&Durable| {
             let entries = kept.log().iter_from(Index(1));
             entries.eq(disk.log().iter_from(Index(1)).take(kept.log().last_index().0 as usize))
         };
-        assert!(self.held.iter().any(|disk| (disk.term(), disk.vote()) == (kept.term(), kept.vote())));
-        assert!(self.held.iter().any(|disk| from(&disk)), "{kept:?} was never written");
+        assert!(self.states.iter().any(|disk| (disk.term(), disk.vote()) == (kept.term(), kept.vote())));
+        assert!(self.states.iter().any(|disk| from(&disk)), "{kept:?} was never written");
         let mut cells = self.cells.clone();
         cells.apply(&repair.changes);
         assert_eq!(store::recover(&cells).as_ref(), Ok(kept));
     }
 
-    /// A server that does not know of it writes on: its disk holds what it says then, or is refused.
-    fn write_on(&mut self) {
-        let written = Written {
+    /// Performs another write on the corrupted disk, and asserts that recovery then returns that state or
+    /// fails.
+    fn check_next_write(&mut self) {
+        let spec = WriteSpec {
             newer_term: true,
             vote: 1,
             cut: 0,
             conflict: false,
             entries: Entries::One { text: *b"more" },
         };
-        let mut disk = self.held.pop().unwrap_or_default();
-        let write = written.after(&disk);
+        let mut disk = self.states.pop().unwrap_or_default();
+        let write = spec.to_write(&disk);
         let changes = store::changes(&self.cells, &write);
         self.cells.apply(&changes);
         disk.complete(&write);
@@ -242,13 +248,13 @@ impl History {
     }
 }
 
-impl Written {
-    fn after(&self, disk: &Durable) -> Write {
+impl WriteSpec {
+    fn to_write(&self, disk: &Durable) -> Write {
         let mut log = disk.log().clone();
         let cut = if self.conflict { u64::from(self.cut) } else { 0 };
         let changed_from = Index(log.last_index().next().0.saturating_sub(cut).max(1));
         log.truncate_from(changed_from);
-        // What replaces an entry is of another term (Figure 3, Log Matching).
+        // An entry that replaces another has a different term (Figure 3, Log Matching).
         let newer = self.newer_term || cut > 0 || disk.term() == Term::ZERO;
         let term = if newer { disk.term().next() } else { disk.term() };
         let vote = if newer { ServerId::new(self.vote) } else { disk.vote() };
@@ -266,19 +272,19 @@ impl Entries {
             Entries::One { text } => return vec![text.to_vec()],
             Entries::Few(count) | Entries::Many(count) => count.into(),
             Entries::Block => store::BLOCK - last.0 % store::BLOCK,
-            Entries::Instead => before.0 - last.0,
+            Entries::Replacement => before.0 - last.0,
         };
         (0..count).map(|number| format!("set x {number}").into_bytes()).collect()
     }
 }
 
-impl Name {
+impl ForeignKey {
     fn text(self) -> String {
         match self {
-            Name::Block(number) => format!("log/{}", u64::from(number) * store::BLOCK + 1),
-            Name::Unaligned(number) => format!("log/{number}"),
-            Name::Last => format!("log/{}", u64::MAX),
-            Name::Other => "snapshot".into(),
+            ForeignKey::Block(number) => format!("log/{}", u64::from(number) * store::BLOCK + 1),
+            ForeignKey::Unaligned(number) => format!("log/{number}"),
+            ForeignKey::Last => format!("log/{}", u64::MAX),
+            ForeignKey::Other => "snapshot".into(),
         }
     }
 }

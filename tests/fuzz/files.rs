@@ -1,14 +1,15 @@
-//! A disk's files, damaged: what is read is what was written, or the place is named where it is not.
+//! Fuzzes the recovery of a disk stored as files: it must return exactly what was written, or an error that
+//! names the damaged cell.
 
-use super::damage::Damages;
 use super::engine::check;
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::raft::{Durable, Entry, Term};
 use raftglass::store::{self, Directory, FileStore, Storage};
 use std::collections::BTreeMap;
 use std::io::{Error, ErrorKind, Result};
 
-/// Files in memory.
+/// An in-memory directory.
 #[derive(Clone, Default)]
 struct Files(BTreeMap<String, Vec<u8>>);
 
@@ -48,55 +49,59 @@ impl Directory for Files {
     }
 }
 
-/// What happens to one file of a disk, counted modulo their number.
+/// A corruption of one file, which is selected by its index modulo the number of files.
 #[derive(Clone, Debug, TypeGenerator)]
-struct Harm {
+struct Corruption {
     file: u8,
-    what: What,
+    kind: CorruptionKind,
 }
 
 #[derive(Clone, Debug, TypeGenerator)]
-enum What {
-    Bytes(Damages),
-    /// The name changes, and perhaps becomes that of another file.
-    Name(Damages),
+enum CorruptionKind {
+    Bytes(Mutations),
+    /// Renames the file, possibly over another one.
+    Name(Mutations),
     Copied {
-        name: Damages,
+        name: Mutations,
     },
     Removed,
 }
 
 #[derive(Clone, Debug, TypeGenerator)]
-struct Harms(#[generator(bolero::produce::<Vec<Harm>>().with().len(0..4_usize))] Vec<Harm>);
+struct Corruptions(#[generator(bolero::produce::<Vec<Corruption>>().with().len(0..4_usize))] Vec<Corruption>);
 
 #[test]
 fn damaged_files_are_read_as_they_were_or_refused() {
     let log =
         (0..200).map(|number| Entry::command(Term(number / 50 + 1), format!("set x {number}").as_bytes()));
     let disk = Durable::recovered(Term(9), None, log.collect());
-    let mut whole = Files::default();
+    let mut intact = Files::default();
     for (key, text) in store::image(&disk).iter() {
-        whole.0.insert(key.replace('/', "-"), text.as_bytes().into());
+        intact.0.insert(key.replace('/', "-"), text.as_bytes().into());
     }
-    check!(3_000, Harms, |Harms(harms)| {
-        let mut files = whole.clone();
-        for harm in harms {
+    check!(3_000, Corruptions, |Corruptions(corruptions)| {
+        let mut files = intact.clone();
+        for corruption in corruptions {
             let names: Vec<String> = files.0.keys().cloned().collect();
-            let Some(name) = names.get(usize::from(harm.file) % names.len().max(1)) else { continue };
+            let Some(name) = names.get(usize::from(corruption.file) % names.len().max(1)) else { continue };
             let bytes = files.0[name].clone();
-            match &harm.what {
-                What::Bytes(damages) => drop(files.0.insert(name.clone(), damages.to_bytes(bytes))),
-                What::Name(damages) => {
-                    files.0.remove(name);
-                    files.0.insert(damages.to_text(name), bytes);
+            match &corruption.kind {
+                CorruptionKind::Bytes(mutations) => {
+                    drop(files.0.insert(name.clone(), mutations.to_bytes(bytes)))
                 }
-                What::Copied { name: damages } => drop(files.0.insert(damages.to_text(name), bytes)),
-                What::Removed => drop(files.0.remove(name)),
+                CorruptionKind::Name(mutations) => {
+                    files.0.remove(name);
+                    files.0.insert(mutations.to_text(name), bytes);
+                }
+                CorruptionKind::Copied { name: mutations } => {
+                    drop(files.0.insert(mutations.to_text(name), bytes))
+                }
+                CorruptionKind::Removed => drop(files.0.remove(name)),
             }
         }
         let store = FileStore::with_directory(files).expect("these files can be read");
         match store::recover(&store) {
-            // No file has the name of a cell any more: that there are others is for the host to see.
+            // No file has the name of a cell any more. Detecting the other files is the host's job.
             Ok(found) if store.keys().is_empty() => assert_eq!(found, Durable::default()),
             Ok(found) => assert_eq!(found, disk),
             Err(error) => {

@@ -1,8 +1,8 @@
-//! What a server hears on a connection: frames of messages, lines of clients. It is what was sent, or the connection
-//! is closed.
+//! Fuzzes the input of a TCP connection: message frames and text lines must be read exactly as sent, or
+//! rejected.
 
-use super::damage::Damages;
 use super::engine::check;
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::node::tcp::protocol::{
     Handshake, MAX_FRAME_BYTES, PEER_PREFIX, Reply, append_frame, read_frame, read_line,
@@ -27,24 +27,24 @@ fn a_damaged_stream_of_frames_ends_at_the_damage() {
     let sent = packets();
     let mut stream = Vec::new();
     sent.iter().for_each(|packet| append_frame(packet.as_ref(), &mut stream));
-    check!(60_000, Damages, |damages| {
-        let damaged = damages.to_bytes(stream.clone());
+    check!(60_000, Mutations, |mutations| {
+        let damaged = mutations.to_bytes(stream.clone());
         let mut rest = damaged.as_slice();
-        let mut again = Vec::new();
+        let mut reencoded = Vec::new();
         let error = loop {
             match read_frame(&mut rest) {
-                Ok(packet) => append_frame(packet.as_ref(), &mut again),
+                Ok(packet) => append_frame(packet.as_ref(), &mut reencoded),
                 Err(error) => break error,
             }
         };
         assert!(matches!(error.kind(), ErrorKind::UnexpectedEof | ErrorKind::InvalidData), "{error}");
-        assert!(damaged.starts_with(&again), "what was read is what was there");
-        assert!(again.len() <= damaged.len() && again.len() <= MAX_FRAME_BYTES);
+        assert!(damaged.starts_with(&reencoded), "the decoded frames are a prefix of the input");
+        assert!(reencoded.len() <= damaged.len() && reencoded.len() <= MAX_FRAME_BYTES);
     });
 }
 
-/// What members of a cluster say first.
-const GREETINGS: [&str; 2] = [
+/// Valid handshake lines of peers.
+const HANDSHAKES: [&str; 2] = [
     "raftglass peer S1 to S2 of S1 S2 S3 in a new cluster\n",
     "raftglass peer S3 to S1 of S1 S2 S3 in cluster 00000000000000a7\n",
 ];
@@ -53,28 +53,28 @@ const GREETINGS: [&str; 2] = [
 fn a_line_is_what_was_there_or_refused() {
     #[derive(Clone, Debug, TypeGenerator)]
     struct Line {
-        damages: Damages,
+        mutations: Mutations,
         which: u8,
     }
     let id = ServerId::new(63).expect("a server's number");
     let replies = [Reply::Done("6".into()), Reply::Redirect(Some(id)), Reply::Busy, Reply::Bad("set".into())];
-    let lines = replies.map(|reply| format!("{reply}\n")).into_iter().chain(GREETINGS.map(String::from));
+    let lines = replies.map(|reply| format!("{reply}\n")).into_iter().chain(HANDSHAKES.map(String::from));
     let lines: Vec<String> = lines.collect();
     check!(60_000, Line, |line| {
-        let bytes = line.damages.to_bytes(lines[usize::from(line.which) % lines.len()].clone().into());
-        let longest = 1 + usize::from(line.which);
-        match read_line(&mut BufReader::new(bytes.as_slice()), longest) {
+        let bytes = line.mutations.to_bytes(lines[usize::from(line.which) % lines.len()].clone().into());
+        let limit = 1 + usize::from(line.which);
+        match read_line(&mut BufReader::new(bytes.as_slice()), limit) {
             Ok(None) => assert!(bytes.is_empty()),
             Ok(Some(text)) => {
-                assert!(text.len() < longest && bytes.starts_with(format!("{text}\n").as_bytes()));
+                assert!(text.len() < limit && bytes.starts_with(format!("{text}\n").as_bytes()));
                 if let Ok(reply) = text.parse::<Reply>() {
                     assert_eq!(reply.to_string().parse::<Reply>().ok(), Some(reply));
                 }
-                if let Some(greeting) = text.strip_prefix(PEER_PREFIX).and_then(Handshake::parse) {
-                    let again = greeting.line();
+                if let Some(handshake) = text.strip_prefix(PEER_PREFIX).and_then(Handshake::parse) {
+                    let reencoded = handshake.line();
                     assert_eq!(
-                        again.strip_prefix(PEER_PREFIX).map(str::trim_end).and_then(Handshake::parse),
-                        Some(greeting)
+                        reencoded.strip_prefix(PEER_PREFIX).map(str::trim_end).and_then(Handshake::parse),
+                        Some(handshake)
                     );
                 }
             }
@@ -85,8 +85,8 @@ fn a_line_is_what_was_there_or_refused() {
 
 #[test]
 fn a_frame_that_claims_too_much_is_refused_before_it_is_read() {
-    let longest = u32::try_from(MAX_FRAME_BYTES).expect("it fits its length");
-    for length in [longest + 1, u32::MAX] {
+    let limit = u32::try_from(MAX_FRAME_BYTES).expect("it fits its length");
+    for length in [limit + 1, u32::MAX] {
         let error = read_frame(&mut length.to_be_bytes().as_slice()).expect_err("no frame");
         assert_eq!(error.kind(), ErrorKind::InvalidData);
     }

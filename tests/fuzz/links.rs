@@ -1,8 +1,8 @@
-//! Links and files with runs, damaged: each is a run that can be written again, or it is said what is wrong with it;
-//! never more than its bound is unpacked, and what can be replayed comes to its end.
+//! Fuzzes the links and files of shared runs: each must be rejected, or yield a run that round-trips and
+//! replays within the event limit.
 
-use super::damage::Damages;
 use super::engine::check;
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::raft::ServerId;
 use raftglass::run::share::{
@@ -10,8 +10,8 @@ use raftglass::run::share::{
 };
 use raftglass::sim::{Action, Micros, Place, Setup, World};
 
-/// A run with two branches, checks and a view.
-fn run() -> SharedRun {
+/// Returns a shared run with two branches, checkpoints and a view.
+fn sample_run() -> SharedRun {
     let mut world = World::new(Setup::new(7, 3)).expect("a setup of the page");
     let server = ServerId::new(2).expect("S2");
     world.advance_to(Micros::from_millis(400));
@@ -27,56 +27,56 @@ fn run() -> SharedRun {
 
 #[derive(Clone, Debug, TypeGenerator)]
 enum Case {
-    Link(Damages),
-    File(Damages),
+    Link(Mutations),
+    File(Mutations),
     Any(#[generator(bolero::produce::<Vec<u8>>().with().len(0..64_usize))] Vec<u8>),
 }
 
-/// The most events that are replayed here.
-const PATIENCE: u64 = 3_000;
+/// Maximum number of events replayed per case.
+const MAX_REPLAY_EVENTS: u64 = 3_000;
 
 #[test]
 fn a_damaged_link_or_file_is_told_or_is_a_run() {
-    let run = run();
+    let run = sample_run();
     let (link, file) = (to_fragment(&run), to_file(&run));
     assert_eq!(from_fragment(&link), Some(Ok(run.clone())));
     check!(6_000, Case, |case| {
         match case {
-            Case::Link(damages) => {
-                if let Some(Ok(read)) = from_fragment(&damages.to_text(&link)) {
+            Case::Link(mutations) => {
+                if let Some(Ok(read)) = from_fragment(&mutations.to_text(&link)) {
                     assert_eq!(read, run, "what passes its checksum is what was sent");
                 }
             }
-            Case::File(damages) => {
-                // A file has no checksum: what is damaged in it is damaged behind a link's, too.
-                if let Ok(FromFile::Run(run)) = from_file(&damages.to_bytes(file.clone().into_bytes())) {
-                    written_again(&run);
-                    replayed(*run);
+            Case::File(mutations) => {
+                // A file has no checksum, so this also covers corruption behind a link's checksum.
+                if let Ok(FromFile::Run(run)) = from_file(&mutations.to_bytes(file.clone().into_bytes())) {
+                    assert_round_trips(&run);
+                    check_replay(*run);
                 }
             }
             Case::Any(bytes) => {
                 let text = String::from_utf8_lossy(bytes);
                 assert!(!matches!(from_fragment(&format!("run=1.{text}")), Some(Ok(_)) | None));
-                // Any text may be a script.
+                // Any text may be a valid script, so only check that parsing does not panic.
                 let _ = from_file(bytes);
             }
         }
     });
 }
 
-/// What was read from a file can be sent as a link.
-fn written_again(run: &SharedRun) {
+/// Asserts that a run survives a round trip through both a link and a file.
+fn assert_round_trips(run: &SharedRun) {
     assert_eq!(from_fragment(&to_fragment(run)).as_ref(), Some(&Ok(run.clone())));
     assert_eq!(from_file(to_file(run).as_bytes()).as_ref(), Ok(&FromFile::Run(Box::new(run.clone()))));
 }
 
-fn replayed(run: SharedRun) {
+fn check_replay(run: SharedRun) {
     let events = run.events();
     let Ok(mut reopening) = Reopening::new(run) else { return };
     assert!(events <= MAX_EVENTS);
-    for _ in 0..PATIENCE / 100 {
+    for _ in 0..MAX_REPLAY_EVENTS / 100 {
         match reopening.advance(100) {
-            Ok(Err(going)) => reopening = going,
+            Ok(Err(unfinished)) => reopening = unfinished,
             Ok(Ok(_)) | Err(_) => return,
         }
     }

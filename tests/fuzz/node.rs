@@ -1,8 +1,8 @@
-//! A node that is told anything by other nodes and asked by clients, on a disk that takes its time.
+//! Fuzzes a `Node` with arbitrary peer messages and client requests, on a disk with delayed writes.
 
 use super::engine::check;
-use super::messages::{Number, Overlap, Says};
-use super::watch::check_sent;
+use super::invariants::check_sent;
+use super::messages::{BodySpec, Number, Overlap};
 use bolero::TypeGenerator;
 use raftglass::node::*;
 use raftglass::raft::*;
@@ -15,31 +15,31 @@ const MEMBERS: u8 = 3;
 
 #[derive(Clone, Debug, TypeGenerator)]
 enum Step {
-    /// From S2, S3 or S4, which is a stranger.
+    /// A message from S2, S3, or the non-member S4.
     Receive {
         #[generator(2..5_u8)]
         from: u8,
         term: Number,
-        says: Says,
+        spec: BodySpec,
     },
-    /// From S2, as a leader of the server's term.
-    Led(Overlap),
-    /// The election timer runs out, and S2 votes for the server.
+    /// An AppendEntries from S2, as the leader of the server's term.
+    LeaderAppend(Overlap),
+    /// The election timer fires, and S2 votes for the server.
     Elected,
-    /// From S3, as a follower of the server's term.
+    /// An acknowledgement from S3, as a follower in the server's term.
     Acknowledged(Number),
     ReadIndex {
         #[generator(2..5_u8)]
         from: u8,
         read: Number,
-        asks: bool,
+        is_request: bool,
         index: Option<Number>,
     },
     Propose,
     Read,
-    /// In hundredths of a second.
+    /// Advances the clock by this many hundredths of a second.
     Time(#[generator(0..40_u8)] u8),
-    /// So many writes become durable.
+    /// Completes this many pending writes.
     Written(#[generator(1..4_u8)] u8),
     Restart(#[generator(0..8_u8)] u8),
 }
@@ -49,12 +49,12 @@ fn a_client_is_told_at_most_once() {
     check!(20_000, Vec<Step>, |steps| {
         let mut server = Server::start(Durable::default(), 0);
         for step in steps.iter().take(64) {
-            server.take(step);
+            server.run_step(step);
         }
     });
 }
 
-/// The commands that were applied since the start.
+/// A service that records the entries applied since the last start.
 #[derive(Default)]
 struct Applied(Vec<Entry>);
 
@@ -67,10 +67,10 @@ impl Service for Applied {
     }
 }
 
-/// A disk that has not done these writes yet.
-struct Slow(Vec<Write>);
+/// A disk that queues its writes until the test completes them.
+struct DelayedDisk(Vec<Write>);
 
-impl Disk for Slow {
+impl Disk for DelayedDisk {
     fn write(&mut self, write: &Write) -> Result<Written, StorageError> {
         self.0.push(write.clone());
         Ok(Written::Later)
@@ -78,7 +78,7 @@ impl Disk for Slow {
 }
 
 struct Server {
-    node: Node<ManualHost<Slow>, Applied, u64>,
+    node: Node<ManualHost<DelayedDisk>, Applied, u64>,
     disk: Durable,
     clients: u64,
     waiting: BTreeSet<u64>,
@@ -90,25 +90,29 @@ fn id(number: u8) -> ServerId {
 
 impl Server {
     fn start(disk: Durable, clients: u64) -> Server {
-        let host = ManualHost::new(Slow(Vec::new()), Duration::from_millis(150));
+        let host = ManualHost::new(DelayedDisk(Vec::new()), Duration::from_millis(150));
         let (members, options) = (ServerSet::up_to(MEMBERS), Options::for_service());
         let node = Node::start(id(1), members, options, disk.clone(), host, Applied::default());
         Server { node, disk, clients, waiting: BTreeSet::new() }
     }
 
-    fn take(&mut self, step: &Step) {
+    fn run_step(&mut self, step: &Step) {
         match step {
-            Step::Receive { from, term, says } => self.receive(*from, *term, says),
-            Step::Led(overlap) => self.receive(2, Number::Near(0), &Says::Overlap(overlap.clone())),
-            Step::Acknowledged(index) => self.receive(3, Number::Near(0), &Says::Matched(*index)),
+            Step::Receive { from, term, spec } => self.receive(*from, *term, spec),
+            Step::LeaderAppend(overlap) => {
+                self.receive(2, Number::Near(0), &BodySpec::Overlap(overlap.clone()))
+            }
+            Step::Acknowledged(index) => self.receive(3, Number::Near(0), &BodySpec::Matched(*index)),
             Step::Elected => self.elected(),
-            Step::ReadIndex { from, read, asks, index } => self.read_index(*from, *read, *asks, *index),
+            Step::ReadIndex { from, read, is_request, index } => {
+                self.read_index(*from, *read, *is_request, *index)
+            }
             Step::Propose => {
-                let client = self.client();
+                let client = self.next_client();
                 self.node.propose(client.to_be_bytes(), client);
             }
             Step::Read => {
-                let client = self.client();
+                let client = self.next_client();
                 self.node.read(client);
             }
             Step::Time(hundredths) => {
@@ -121,23 +125,23 @@ impl Server {
         self.turn();
     }
 
-    fn client(&mut self) -> u64 {
+    fn next_client(&mut self) -> u64 {
         self.clients += 1;
         self.waiting.insert(self.clients);
         self.clients
     }
 
-    fn receive(&mut self, from: u8, term: Number, says: &Says) {
+    fn receive(&mut self, from: u8, term: Number, spec: &BodySpec) {
         let raft = self.node.raft();
-        let body = says.body(raft);
+        let body = spec.body(raft);
         let message = Message { from: id(from), to: id(1), term: Term(term.resolve(raft.term().0)), body };
         self.node.receive(Packet::Raft(message));
     }
 
-    fn read_index(&mut self, from: u8, read: Number, asks: bool, index: Option<Number>) {
+    fn read_index(&mut self, from: u8, read: Number, is_request: bool, index: Option<Number>) {
         let last = self.node.raft().log().last_index().0;
         let body = match index {
-            _ if asks => ReadIndexBody::Request,
+            _ if is_request => ReadIndexBody::Request,
             Some(index) => ReadIndexBody::Reply(Index(index.resolve(last))),
             None => ReadIndexBody::NotLeader,
         };
@@ -148,21 +152,21 @@ impl Server {
     fn elected(&mut self) {
         self.node.host().now += Duration::from_millis(150);
         self.turn();
-        self.receive(2, Number::Near(0), &Says::PreVoteReply(true));
+        self.receive(2, Number::Near(0), &BodySpec::PreVoteReply(true));
         self.turn();
         self.written(usize::MAX);
-        self.receive(2, Number::Near(0), &Says::RequestVoteReply(true));
+        self.receive(2, Number::Near(0), &BodySpec::RequestVoteReply(true));
     }
 
-    fn written(&mut self, most: usize) {
+    fn written(&mut self, max: usize) {
         let writes = &mut self.node.host().disk.0;
-        writes.drain(..most.min(writes.len())).for_each(|write| self.disk.complete(&write));
+        writes.drain(..max.min(writes.len())).for_each(|write| self.disk.complete(&write));
         self.node.written(self.disk.clone());
     }
 
     fn turn(&mut self) {
         for (client, _) in self.node.turn().expect("the disk works") {
-            assert!(self.waiting.remove(&client), "a client is told once");
+            assert!(self.waiting.remove(&client), "each client gets at most one reply");
         }
         for packet in mem::take(&mut self.node.host().sent) {
             let mut bytes = Vec::new();

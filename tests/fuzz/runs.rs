@@ -1,8 +1,8 @@
-//! Runs that were recorded: damaged in a file or link, they are replayed as they were or refused; damaged in the
-//! page's storage, nothing that a disk held is lost.
+//! Fuzzes recorded runs: a corrupted record must replay consistently or be rejected, and corrupted browser
+//! storage must not lose disk contents.
 
-use super::damage::Damages;
 use super::engine::check;
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::raft::{Role, ServerId};
 use raftglass::run::{AlwaysPermit, Header, Opening, Progress, RunId, Session, read_cells};
@@ -11,11 +11,11 @@ use raftglass::sim::{Action, ENGINE, Micros, Place, Replay, ReplayError, Setup, 
 use raftglass::store::{Change, KeyValues, Storage, StorageError};
 use std::sync::{Arc, Mutex};
 
-/// More events than any of these runs has.
-const PATIENCE: u64 = 2_000;
+/// Event budget of a replay, larger than any run in these tests.
+const MAX_REPLAY_EVENTS: u64 = 2_000;
 
-/// A world in which something has been done.
-fn lived(millis: u64) -> World {
+/// Returns a cluster after two commands and a reload of the leader, at `millis` of virtual time.
+fn sample_world(millis: u64) -> World {
     let mut world = World::new(Setup::new(7, 3)).expect("a sound setup");
     world.advance_to(Micros::from_millis(400));
     let leader = leader(&world);
@@ -28,25 +28,25 @@ fn lived(millis: u64) -> World {
 }
 
 fn leader(world: &World) -> ServerId {
-    let leads = |raft: &raftglass::raft::Raft| matches!(raft.role(), Role::Leader(_));
+    let is_leader = |raft: &raftglass::raft::Raft| matches!(raft.role(), Role::Leader(_));
     let mut servers = world.servers();
-    servers.find(|server| server.raft().is_some_and(leads)).expect("a leader within 400 ms").id()
+    servers.find(|server| server.raft().is_some_and(is_leader)).expect("a leader within 400 ms").id()
 }
 
 #[test]
 fn a_record_is_replayed_as_it_says_or_refused() {
-    let world = lived(600);
+    let world = sample_world(600);
     let text = script::print(world.record());
     let until = Place::of(&world);
-    check!(4_000, Damages, |damages| {
-        let Ok(record) = script::parse(&damages.to_text(&text)) else { return };
+    check!(4_000, Mutations, |mutations| {
+        let Ok(record) = script::parse(&mutations.to_text(&text)) else { return };
         assert_eq!(script::parse(&script::print(&record)), Ok(record.clone()));
         let mut replay = match Replay::new(record.clone(), until) {
             Ok(replay) => replay,
             Err(error) => return assert!(matches!(error, ReplayError::Setup(_))),
         };
-        // A place that is far away takes as long as it takes, in slices.
-        if let Ok(true) = replay.advance(PATIENCE) {
+        // A mutated position may be arbitrarily far ahead, so the replay need not finish.
+        if let Ok(true) = replay.advance(MAX_REPLAY_EVENTS) {
             let world = replay.into_world();
             assert_eq!(world.record(), &record);
             assert_eq!(Place::of(&world), until);
@@ -56,9 +56,9 @@ fn a_record_is_replayed_as_it_says_or_refused() {
 
 #[test]
 fn a_header_is_refused_or_reads_back_as_itself() {
-    let text = Header::of(&lived(600)).to_string();
-    check!(40_000, Damages, |damages| {
-        let damaged = damages.to_text(&text);
+    let text = Header::of(&sample_world(600)).to_string();
+    check!(40_000, Mutations, |mutations| {
+        let damaged = mutations.to_text(&text);
         match Header::parse(&damaged) {
             Ok(header) => assert_eq!(Header::parse(&header.to_string()), Ok(header)),
             Err(_) => assert_ne!(damaged, text),
@@ -66,17 +66,17 @@ fn a_header_is_refused_or_reads_back_as_itself() {
     });
 }
 
-/// A storage that all clones share.
+/// In-memory storage that is shared by all its clones.
 #[derive(Clone, Default)]
-struct Shared(Arc<Mutex<KeyValues>>);
+struct SharedStorage(Arc<Mutex<KeyValues>>);
 
-impl Shared {
+impl SharedStorage {
     fn cells(&self) -> KeyValues {
         self.0.lock().expect("no panic while it was held").clone()
     }
 }
 
-impl Storage for Shared {
+impl Storage for SharedStorage {
     fn get(&self, key: &str) -> Option<Arc<str>> {
         self.cells().get(key)
     }
@@ -95,51 +95,52 @@ impl Storage for Shared {
 }
 
 #[derive(Clone, Debug, TypeGenerator)]
-struct Harm {
+struct Corruption {
     cell: u8,
-    /// Otherwise the cell is gone.
-    damages: Option<Damages>,
+    /// Mutations of the cell's text, or `None` to remove the cell.
+    mutations: Option<Mutations>,
 }
 
 #[derive(Clone, Debug, TypeGenerator)]
-struct Harms(#[generator(bolero::produce::<Vec<Harm>>().with().len(1..3_usize))] Vec<Harm>);
+struct Corruptions(#[generator(bolero::produce::<Vec<Corruption>>().with().len(1..3_usize))] Vec<Corruption>);
 
 #[test]
 fn a_saved_run_goes_on_with_what_its_disks_hold_or_is_left_alone() {
     let run = RunId::new("free").expect("a name");
-    let saved = saved(&run);
-    check!(1_000, Harms, |Harms(harms)| {
+    let saved = saved_cells(&run);
+    check!(1_000, Corruptions, |Corruptions(corruptions)| {
         let mut cells = saved.clone();
-        for Harm { cell, damages } in harms {
+        for Corruption { cell, mutations } in corruptions {
             let keys: Vec<_> =
                 cells.keys().into_iter().filter(|key| key.starts_with("raftglass/1/")).collect();
             let Some(key) = keys.get(usize::from(*cell) % keys.len().max(1)).cloned() else { return };
             let text = cells.get(&key).expect("it is there");
-            cells.apply(&[match damages {
-                Some(damages) => Change::Set { key, value: damages.to_text(&text).into() },
+            cells.apply(&[match mutations {
+                Some(mutations) => Change::Set { key, value: mutations.to_text(&text).into() },
                 None => Change::Remove { key },
             }]);
         }
-        let storage = Shared(Arc::new(Mutex::new(cells.clone())));
+        let storage = SharedStorage(Arc::new(Mutex::new(cells.clone())));
         let opened = Opening::begin(storage.clone(), run.clone(), Setup::new(8, 3), Box::new(AlwaysPermit));
-        // To the place in the header, to the disks, and what is left.
+        // Opening has up to three phases: replay to the header's position, catch up with the disks, and
+        // finish.
         let opened = (0..3).fold(opened, |opened, _| match opened {
-            Ok(Progress::Going(opening)) => opening.advance(PATIENCE),
+            Ok(Progress::Going(opening)) => opening.advance(MAX_REPLAY_EVENTS),
             done => done,
         });
         if let Ok(Progress::Open(mut session)) = opened {
-            found_again(&session, &cells, &run);
+            assert_disks_match(&session, &cells, &run);
             session.save();
-            found_again(&session, &storage.cells(), &run);
+            assert_disks_match(&session, &storage.cells(), &run);
         } else {
             assert!(storage.cells() == cells, "nothing is changed");
         }
     });
 }
 
-/// A run with its record and its disks, as a page leaves it.
-fn saved(run: &RunId) -> KeyValues {
-    let storage = Shared::default();
+/// Returns the storage contents of a saved run, with its record and disks.
+fn saved_cells(run: &RunId) -> KeyValues {
+    let storage = SharedStorage::default();
     let mut session = Session::fresh(storage.clone(), run.clone(), Setup::new(7, 3), Box::new(AlwaysPermit))
         .expect("a sound setup");
     session.pass(Micros::from_millis(400));
@@ -151,8 +152,8 @@ fn saved(run: &RunId) -> KeyValues {
     storage.cells()
 }
 
-/// The disks of a session are those of the storage.
-fn found_again(session: &Session<Shared>, cells: &KeyValues, run: &RunId) {
+/// Asserts that the disks of a session match the cells in storage.
+fn assert_disks_match(session: &Session<SharedStorage>, cells: &KeyValues, run: &RunId) {
     for ((server, cell), text) in read_cells(cells, run) {
         let Some(server) = session.world().server(server) else { continue };
         assert_eq!(

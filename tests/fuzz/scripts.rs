@@ -1,14 +1,14 @@
-//! Scripts, damaged: each mistake is named at its place, and what can be read is run to its end or to the line that
-//! cannot be done.
+//! Fuzzes scripts: each parse error must have a valid location, and a valid script must run to its end or to
+//! a failing line.
 
-use super::damage::{Damage, Damages, Extreme};
 use super::engine::check;
+use super::mutation::{BoundaryValue, Mutation, Mutations};
 use bolero::TypeGenerator;
 use raftglass::script::{self, Runner, Script};
 use raftglass::sim::World;
 use raftglass::typed;
 
-/// A line of each kind, and numbers wherever there can be one.
+/// A script with a line of each kind, and with numbers wherever they are allowed.
 const SCRIPT: &str = "// Figure 8, and more
 raftglass seed=8 servers=5 noop=off election-timeout=150ms..300ms heartbeat=50ms latency=5ms..15ms loss=0
 > An entry on a majority is replaced.
@@ -37,19 +37,19 @@ wait until all key x 5 within 20s
 expect invariants hold
 ";
 
-/// What an author does to a script, whole lines and numbers at a time; and what happens to it on its way.
+/// Edits of whole lines and numbers, followed by optional byte mutations.
 #[derive(Clone, Debug, TypeGenerator)]
 struct Case {
     #[generator(bolero::produce::<Vec<Edit>>().with().len(0..6_usize))]
     edits: Vec<Edit>,
-    damages: Option<Damages>,
+    mutations: Option<Mutations>,
 }
 
 #[derive(Clone, Debug, TypeGenerator)]
 enum Edit {
     Removed { line: u8 },
     Repeated { line: u8, to: u8 },
-    Number { at: u16, number: Extreme },
+    Number { at: u16, number: BoundaryValue },
 }
 
 impl Case {
@@ -57,31 +57,31 @@ impl Case {
         let mut text = SCRIPT.to_owned();
         for edit in &self.edits {
             let mut lines: Vec<&str> = text.lines().collect();
-            let place = |line: &u8| usize::from(*line) % lines.len();
+            let index = |line: &u8| usize::from(*line) % lines.len();
             match edit {
-                Edit::Removed { line } if lines.len() > 1 => drop(lines.remove(place(line))),
+                Edit::Removed { line } if lines.len() > 1 => drop(lines.remove(index(line))),
                 Edit::Removed { .. } => {}
-                Edit::Repeated { line, to } => lines.insert(place(to), lines[place(line)]),
+                Edit::Repeated { line, to } => lines.insert(index(to), lines[index(line)]),
                 Edit::Number { at, number } => {
                     let mut bytes = text.clone().into_bytes();
-                    Damage::Number { at: *at, number: *number }.apply(&mut bytes);
+                    Mutation::Number { at: *at, number: *number }.apply(&mut bytes);
                     text = String::from_utf8(bytes).expect("a number is text");
                     continue;
                 }
             }
             text = lines.join("\n");
         }
-        self.damages.as_ref().map_or(text.clone(), |damages| damages.to_text(&text))
+        self.mutations.as_ref().map_or(text.clone(), |mutations| mutations.to_text(&text))
     }
 }
 
-/// The most events and other steps that a damaged script is given: it may wait for a hundred years.
-const PATIENCE: usize = 1_500;
+/// Maximum number of steps per case, because a mutated script may wait for a very long time.
+const MAX_STEPS: usize = 1_500;
 
 #[test]
 fn a_damaged_script_is_explained_or_runs_as_far_as_it_goes() {
-    let whole = Script::parse(SCRIPT).expect("it is a script");
-    assert_eq!(script::run(&whole).map(|world| world.violations().len()), Ok(0));
+    let original = Script::parse(SCRIPT).expect("it is a script");
+    assert_eq!(script::run(&original).map(|world| world.violations().len()), Ok(0));
     check!(6_000, Case, |case| {
         let text = case.text();
         match Script::parse(&text) {
@@ -104,7 +104,7 @@ fn a_damaged_script_is_explained_or_runs_as_far_as_it_goes() {
 
 fn play(script: &Script, world: &mut World) {
     let mut runner = Runner::new(script);
-    for _ in 0..PATIENCE {
+    for _ in 0..MAX_STEPS {
         match runner.advance(world) {
             Ok(true) => {}
             Ok(false) => return assert_eq!(runner.line(), script.lines.len()),

@@ -1,7 +1,7 @@
-//! Texts that people type, share and paste: commands, lines of a script, records, a page's address.
+//! Fuzzes the parsers of text that users enter: commands, record lines, setup lines and URL queries.
 
-use super::damage::Damages;
 use super::engine::check;
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::embed::{self, MAX_SEED, MAX_SERVERS};
 use raftglass::kv::{KvStore, Proposal};
@@ -9,18 +9,18 @@ use raftglass::raft::{Apply, Entry, Index, Term, UpToDate};
 use raftglass::script::{self, FoundText, LineError};
 use raftglass::sim::{Setup, World};
 
-/// One of some valid texts, damaged; or any text.
+/// A mutation of one of several valid texts, or arbitrary text.
 #[derive(Clone, Debug, TypeGenerator)]
 enum Text {
-    Damaged { valid: u8, damages: Damages },
+    Damaged { valid: u8, mutations: Mutations },
     Any(#[generator(bolero::produce::<Vec<u8>>().with().len(0..64_usize))] Vec<u8>),
 }
 
 impl Text {
     fn of(&self, valid: &[impl AsRef<str>]) -> String {
         match self {
-            Text::Damaged { valid: place, damages } => {
-                damages.to_text(valid[usize::from(*place) % valid.len()].as_ref())
+            Text::Damaged { valid: index, mutations } => {
+                mutations.to_text(valid[usize::from(*index) % valid.len()].as_ref())
             }
             Text::Any(bytes) => String::from_utf8_lossy(bytes).into_owned(),
         }
@@ -54,7 +54,7 @@ fn a_command_is_refused_or_reads_back_as_itself() {
     });
 }
 
-/// What stands in an entry is applied by all alike, whatever it is, and answered.
+/// Any committed bytes must produce a reply, and the same reply and state on every server.
 #[test]
 fn whatever_was_committed_is_applied_by_all_alike() {
     #[derive(Clone, Debug, TypeGenerator)]
@@ -96,35 +96,35 @@ fn a_line_is_explained_where_it_is_wrong_or_prints_as_what_it_says() {
                 assert_eq!(script::parse_line(&script::print_line(&placed)), Ok(placed));
                 assert!(script::parse_line(&format!("{line} more")).is_err(), "nothing is left unread");
             }
-            Err(error) => explained(&line, &error),
+            Err(error) => assert_error_location(&line, &error),
         }
         let line = text.of(&setups);
         match script::parse_setup(&line) {
             Ok(setup) => {
                 assert_eq!(script::parse_setup(&script::print_setup(&setup)), Ok(setup.clone()));
-                // A world can be made from it, or it says why not.
-                let made = World::new(setup.clone());
-                assert_eq!(made.err(), setup.check().err());
+                // `World::new` must fail exactly when `Setup::check` does.
+                let created = World::new(setup.clone());
+                assert_eq!(created.err(), setup.check().err());
             }
-            Err(error) => explained(&line, &error),
+            Err(error) => assert_error_location(&line, &error),
         }
     });
 }
 
 fn setups() -> [String; 3] {
-    let mut odd = Setup::new(Setup::SEED_LIMIT - 1, Setup::MAX_SERVERS);
-    odd.options.pre_vote = true;
-    odd.options.max_uncommitted_entries = 100;
-    odd.rules.up_to_date = UpToDate::LengthOnly;
-    let setups = [Setup::new(7, 3), odd].map(|setup| script::print_setup(&setup));
-    let [usual, odd] = setups;
-    [usual, odd, "raftglass engine=1 seed=7 servers=3".into()]
+    let mut unusual = Setup::new(Setup::SEED_LIMIT - 1, Setup::MAX_SERVERS);
+    unusual.options.pre_vote = true;
+    unusual.options.max_uncommitted_entries = 100;
+    unusual.rules.up_to_date = UpToDate::LengthOnly;
+    let setups = [Setup::new(7, 3), unusual].map(|setup| script::print_setup(&setup));
+    let [usual, unusual] = setups;
+    [usual, unusual, "raftglass engine=1 seed=7 servers=3".into()]
 }
 
-/// What separates words.
+/// Characters that separate words.
 const SPACES: [char; 5] = [' ', '\t', '\u{a0}', '\u{3000}', '\u{feff}'];
 
-fn explained(line: &str, error: &LineError) {
+fn assert_error_location(line: &str, error: &LineError) {
     let rest: String = line.chars().skip(error.column - 1).collect();
     match &error.found {
         FoundText::End => assert!(rest.is_empty() || rest.starts_with(SPACES), "{error} in {line:?}"),

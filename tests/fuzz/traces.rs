@@ -1,7 +1,7 @@
-//! Traces of other programs: whatever stands in a file, it is read and judged, and no line is accused that is not in it.
+//! Fuzzes the trace checker: any file must be handled without a panic, and a reported line must exist in it.
 
-use super::damage::Damages;
 use super::engine::check;
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::trace::Trace;
 
@@ -22,20 +22,20 @@ const TRACE: &str = r#"{"t":900,"event":"start","at":0}
 {"t":1600,"event":"end","failed":true}
 "#;
 
-/// The trace, damaged; or any bytes.
+/// A mutation of `TRACE`, or arbitrary bytes.
 #[derive(Clone, Debug, TypeGenerator)]
 enum File {
-    Damaged(Damages),
+    Damaged(Mutations),
     Any(#[generator(bolero::produce::<Vec<u8>>().with().len(0..64_usize))] Vec<u8>),
 }
 
 #[test]
 fn a_trace_is_judged_whatever_has_happened_to_it() {
-    let whole = Trace::read(TRACE.as_bytes()).expect("a trace");
-    assert_eq!((whole.tests.len(), whole.torn, whole.other_lines), (1, 0, 0));
+    let original = Trace::read(TRACE.as_bytes()).expect("a trace");
+    assert_eq!((original.tests.len(), original.torn, original.other_lines), (1, 0, 0));
     check!(20_000, File, |file| {
         let bytes = match file {
-            File::Damaged(damages) => damages.to_text(TRACE).into_bytes(),
+            File::Damaged(mutations) => mutations.to_text(TRACE).into_bytes(),
             File::Any(bytes) => bytes.clone(),
         };
         let Ok(trace) = Trace::read(&bytes) else { return };

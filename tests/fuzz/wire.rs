@@ -1,8 +1,8 @@
-//! Messages as bytes: what is decoded is what was encoded, and nothing else is decoded.
+//! Fuzzes the wire format: messages must round-trip, and only canonical encodings may be accepted.
 
-use super::damage::Damages;
 use super::engine::check;
-use super::messages::{Number, Says};
+use super::messages::{BodySpec, Number};
+use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::raft::*;
 use raftglass::wire;
@@ -14,8 +14,8 @@ struct Sent {
     #[generator(1..=ServerId::MAX)]
     to: u8,
     term: Number,
-    says: Says,
-    damages: Damages,
+    spec: BodySpec,
+    mutations: Mutations,
 }
 
 #[test]
@@ -35,20 +35,20 @@ fn a_damaged_message_is_refused_or_another_message() {
     );
     check!(60_000, Sent, |sent| {
         let term = Term(sent.term.resolve(3));
-        let message = Message { from: id(sent.from), to: id(sent.to), term, body: sent.says.body(&receiver) };
+        let message = Message { from: id(sent.from), to: id(sent.to), term, body: sent.spec.body(&receiver) };
         let bytes = wire::encode(&message);
         assert_eq!(wire::decode(&bytes), Ok(message));
-        decoded_or_refused(&sent.damages.to_bytes(bytes));
+        assert_canonical_or_rejected(&sent.mutations.to_bytes(bytes));
     });
 }
 
 #[test]
 fn any_bytes_are_refused_or_a_message() {
-    check!(100_000, Vec<u8>, |bytes| decoded_or_refused(bytes));
+    check!(100_000, Vec<u8>, |bytes| assert_canonical_or_rejected(bytes));
 }
 
-/// Every message has one form, so what is decoded encodes as what was there.
-fn decoded_or_refused(bytes: &[u8]) {
+/// Asserts that `bytes` are either the canonical encoding of a message, or rejected with a valid offset.
+fn assert_canonical_or_rejected(bytes: &[u8]) {
     match wire::decode(bytes) {
         Ok(message) => assert_eq!(wire::encode(&message), bytes),
         Err(error) => {

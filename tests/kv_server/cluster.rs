@@ -1,4 +1,5 @@
-//! Servers, and the cables between them: one for each direction of each pair, and one to each for its clients.
+//! A test cluster of `kv_server` processes, with a proxy for each direction of each link and for each
+//! server's clients.
 
 use super::client::Client;
 use super::process::{Process, place, program};
@@ -9,22 +10,22 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::{Command, ExitStatus};
 
-/// A cluster of processes, S1 to S`size`.
+/// A cluster of server processes, numbered from 1.
 pub struct Cluster {
     data: PathBuf,
     running: BTreeMap<usize, Process>,
-    /// From the first to the second.
-    cables: BTreeMap<(usize, usize), Proxy>,
-    doors: Vec<Proxy>,
+    /// Proxies between servers, keyed by sender and receiver.
+    links: BTreeMap<(usize, usize), Proxy>,
+    client_proxies: Vec<Proxy>,
     restarts: usize,
 }
 
-/// What a server says of itself.
+/// The parsed status line of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Status {
-    pub leads: bool,
+    pub is_leader: bool,
     pub term: u64,
-    /// What it has applied, and what came of it.
+    /// The applied index and the checksum of the data.
     pub state: String,
 }
 
@@ -33,14 +34,14 @@ impl Cluster {
         Cluster::start_on(place(test), size)
     }
 
-    /// Starts on what is in a directory: S1, S2, …
+    /// Starts a cluster on the subdirectories S1, S2, … of `data`.
     pub fn start_on(data: PathBuf, size: usize) -> Cluster {
         let pairs = (1..=size).flat_map(|from| (1..=size).map(move |to| (from, to)));
         let mut cluster = Cluster {
             data,
             running: BTreeMap::new(),
-            cables: pairs.filter(|(from, to)| from != to).map(|pair| (pair, Proxy::new())).collect(),
-            doors: (1..=size).map(|_| Proxy::new()).collect(),
+            links: pairs.filter(|(from, to)| from != to).map(|pair| (pair, Proxy::new())).collect(),
+            client_proxies: (1..=size).map(|_| Proxy::new()).collect(),
             restarts: 0,
         };
         cluster.servers().for_each(|server| cluster.restart(server));
@@ -48,36 +49,35 @@ impl Cluster {
     }
 
     pub fn servers(&self) -> std::ops::RangeInclusive<usize> {
-        1..=self.doors.len()
+        1..=self.client_proxies.len()
     }
 
-    /// Where clients reach the servers.
+    /// Returns the addresses at which clients reach the servers.
     pub fn addresses(&self) -> Vec<String> {
-        self.doors.iter().map(|door| door.address.to_string()).collect()
+        self.client_proxies.iter().map(|proxy| proxy.address.to_string()).collect()
     }
 
-    /// Starts a server on its directory.
+    /// Starts a server on its existing directory.
     pub fn restart(&mut self, server: usize) {
         self.restart_with(server, &[]);
     }
 
-    /// The same with more flags.
+    /// Starts a server on its existing directory, with additional flags.
     pub fn restart_with(&mut self, server: usize, flags: &[&str]) {
-        let process =
-            self.try_start(server, flags).unwrap_or_else(|(status, said)| panic!("{status}: {said}"));
+        let process = self.try_start(server, flags).unwrap_or_else(|(status, log)| panic!("{status}: {log}"));
         self.set_target(server, Some(process.address));
         self.running.insert(server, process);
     }
 
-    /// Starts a server that refuses to run, before it listens or soon after; with what it has said.
-    pub fn refusal(&mut self, server: usize) -> String {
+    /// Starts a server that is expected to exit, before or soon after it listens. Returns its server log.
+    pub fn start_error(&mut self, server: usize) -> String {
         match self.try_start(server, &[]) {
-            Err((_, said)) => said,
+            Err((_, log)) => log,
             Ok(process) => {
                 self.set_target(server, Some(process.address));
-                let (_, said) = process.ended();
+                let (_, log) = process.wait_for_exit();
                 self.set_target(server, None);
-                said
+                log
             }
         }
     }
@@ -85,7 +85,7 @@ impl Cluster {
     fn try_start(&mut self, server: usize, flags: &[&str]) -> Result<Process, (ExitStatus, String)> {
         let peers = self.servers().filter(|peer| *peer != server);
         let peers: Vec<String> =
-            peers.map(|peer| format!("{peer}={}", self.cables[&(server, peer)].address)).collect();
+            peers.map(|peer| format!("{peer}={}", self.links[&(server, peer)].address)).collect();
         let mut command = Command::new(program());
         command.args(["--id", &server.to_string(), "--listen", "127.0.0.1:0"]);
         if !peers.is_empty() {
@@ -95,74 +95,75 @@ impl Cluster {
         command.arg(self.disk(server));
         command.arg("--trace").arg(self.trace()).args(flags);
         self.restarts += 1;
-        let journal = self.data.join(format!("S{server}-{}.journal", self.restarts));
-        Process::try_start(&mut command, &journal)
+        let log_path = self.data.join(format!("S{server}-{}.journal", self.restarts));
+        Process::try_start(&mut command, &log_path)
     }
 
-    /// A server that runs.
+    /// Returns the process of a running server.
     pub fn process(&self, server: usize) -> &Process {
         &self.running[&server]
     }
 
-    /// A server's directory.
+    /// Returns the data directory of a server.
     pub fn disk(&self, server: usize) -> PathBuf {
         self.data.join(format!("S{server}"))
     }
 
-    /// What all servers have answered.
+    /// Returns the path of the trace file that all servers share.
     pub fn trace(&self) -> PathBuf {
         self.data.join("trace")
     }
 
-    /// SIGKILL.
+    /// Kills a server with SIGKILL.
     pub fn kill(&mut self, server: usize) {
         self.set_target(server, None);
         self.running.remove(&server).expect("it runs").kill();
     }
 
-    /// Sends a signal, where there are signals.
+    /// Sends a signal to a server, on Unix only.
     pub fn signal(&self, server: usize, name: &str) {
         self.running[&server].signal(name);
     }
 
-    /// Whoever wants to reach this server gets there.
+    /// Points all proxies that lead to `server` at `address`.
     pub fn set_target(&self, server: usize, address: Option<std::net::SocketAddr>) {
-        let to_it = self.cables.iter().filter(|((_, to), _)| *to == server).map(|(_, cable)| cable);
-        to_it.chain([&self.doors[server - 1]]).for_each(|cable| cable.set_target(address));
+        let inbound = self.links.iter().filter(|((_, to), _)| *to == server).map(|(_, proxy)| proxy);
+        inbound.chain([&self.client_proxies[server - 1]]).for_each(|proxy| proxy.set_target(address));
     }
 
-    /// The cable on which the first sends to the second.
-    pub fn cable(&self, from: usize, to: usize) -> &Proxy {
-        &self.cables[&(from, to)]
+    /// Returns the proxy through which `from` sends to `to`.
+    pub fn link(&self, from: usize, to: usize) -> &Proxy {
+        &self.links[&(from, to)]
     }
 
-    /// All cables that a server has with others; its clients still reach it.
-    pub fn cables_of(&self, server: usize) -> impl Iterator<Item = &Proxy> {
-        self.cables
+    /// Returns the proxies between `server` and its peers, in both directions. Its client proxy is not
+    /// included.
+    pub fn links_of(&self, server: usize) -> impl Iterator<Item = &Proxy> {
+        self.links
             .iter()
             .filter(move |((from, to), _)| server == *from || server == *to)
-            .map(|(_, cable)| cable)
+            .map(|(_, proxy)| proxy)
     }
 
     pub fn status(&self, server: usize) -> Option<Status> {
         let address = self.running.get(&server)?.address.to_string();
         // `S1 leader term 4 applied 17 …`
         let status = Client::new(ClientId(0), vec![address]).status().ok()?;
-        let (who, state) = status.split_once(" applied ")?;
-        let (role, term) = who.split_once(" term ")?;
-        Some(Status { leads: role.ends_with(" leader"), term: term.parse().ok()?, state: state.into() })
+        let (head, state) = status.split_once(" applied ")?;
+        let (role, term) = head.split_once(" term ")?;
+        Some(Status { is_leader: role.ends_with(" leader"), term: term.parse().ok()?, state: state.into() })
     }
 
-    /// The leader of the newest term.
+    /// Waits for a leader, and returns the one with the highest term.
     pub fn leader(&self) -> usize {
         wait_for("a leader", || {
             let all = self.servers().filter_map(|server| Some((server, self.status(server)?)));
-            let leaders = all.filter(|(_, status)| status.leads);
+            let leaders = all.filter(|(_, status)| status.is_leader);
             leaders.max_by_key(|(_, status)| status.term).map(|(server, _)| server)
         })
     }
 
-    /// Waits until all have applied the same and hold the same.
+    /// Waits until all servers have the same applied index and data.
     pub fn converged(&self) {
         wait_for("equal servers", || {
             let all: Option<Vec<Status>> = self.servers().map(|server| self.status(server)).collect();

@@ -1,7 +1,7 @@
-//! What the program says to whoever calls it.
+//! Tests of the command line, output and exit codes of `kv_server`.
 
 use super::process::{Process, place, program};
-use super::starting::{Alone, client};
+use super::startup::{SingleServer, client};
 use super::waiting::PATIENCE;
 use raftglass::kv;
 use std::net::TcpListener;
@@ -14,7 +14,7 @@ fn run(arguments: &[&str]) -> (Option<i32>, String, String) {
 
 #[test]
 fn help_names_every_flag() {
-    let (code, said, _) = run(&["--help"]);
+    let (code, text, _) = run(&["--help"]);
     assert_eq!(code, Some(0));
     let flags = [
         "--id",
@@ -29,12 +29,12 @@ fn help_names_every_flag() {
         "--servers",
         "--timeout",
     ];
-    assert!(flags.iter().all(|flag| said.contains(flag)), "{said}");
+    assert!(flags.iter().all(|flag| text.contains(flag)), "{text}");
 }
 
 #[test]
-fn a_mistake_is_told_with_what_is_wrong() {
-    for (arguments, what) in [
+fn usage_errors_name_the_problem() {
+    for (arguments, expected) in [
         ("", "no arguments given"),
         ("--id 1", "--listen is missing"),
         ("--id 64 --listen x --data x", "invalid value `64` for --id"),
@@ -61,55 +61,55 @@ fn a_mistake_is_told_with_what_is_wrong() {
         ("--id 1 --listen :1 --data x --election-timeout 1..2", "--heartbeat must be shorter"),
     ] {
         let words: Vec<&str> = arguments.split_whitespace().collect();
-        let (code, _, said) = run(&words);
-        assert_eq!(code, Some(2), "{arguments}: {said}");
-        assert!(said.contains(what), "{arguments}: {said}");
+        let (code, _, text) = run(&words);
+        assert_eq!(code, Some(2), "{arguments}: {text}");
+        assert!(text.contains(expected), "{arguments}: {text}");
     }
 }
 
 #[test]
-fn an_address_in_use_is_named() {
+fn reports_address_in_use() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = taken.local_addr().unwrap().to_string();
     let data = place("taken").join("S1");
-    let (code, _, said) = run(&["--id", "1", "--listen", &address, "--data", &data.to_string_lossy()]);
+    let (code, _, text) = run(&["--id", "1", "--listen", &address, "--data", &data.to_string_lossy()]);
     assert_eq!(code, Some(1));
-    assert!(said.contains(&address), "{said}");
+    assert!(text.contains(&address), "{text}");
 }
 
 #[test]
 fn a_client_prints_the_answer_and_keeps_quoted_texts_whole() {
-    let place = place("client");
+    let dir = place("client");
     let mut command = Command::new(program());
     command.args(["--id", "1", "--listen", "127.0.0.1:0", "--election-timeout", "50..100", "--data"]);
-    let server = Process::start(command.arg(place.join("S1")), &place.join("journal"));
-    // The first one is not there: another is asked.
+    let server = Process::start(command.arg(dir.join("S1")), &dir.join("journal"));
+    // The first address is unreachable, so the client must try the next.
     let servers = format!("127.0.0.1:1,{}", server.address);
     let client = |words: &[&str]| run(&[&["client", "--servers", &servers], words].concat());
-    let said = |text: &str| (Some(0), format!("{text}\n"), String::new());
-    assert_eq!(client(&["set", "a key", r#"so "big" \"#]), said("ok"));
-    assert_eq!(client(&["get", "a key"]), said(r#"so "big" \"#));
-    assert_eq!(client(&["incr", "n"]), said("1"));
-    assert_eq!(client(&["set", "flag", "-h"]), said("ok"));
-    assert_eq!(client(&["get", "flag"]), said("-h"));
+    let success = |text: &str| (Some(0), format!("{text}\n"), String::new());
+    assert_eq!(client(&["set", "a key", r#"so "big" \"#]), success("ok"));
+    assert_eq!(client(&["get", "a key"]), success(r#"so "big" \"#));
+    assert_eq!(client(&["incr", "n"]), success("1"));
+    assert_eq!(client(&["set", "flag", "-h"]), success("ok"));
+    assert_eq!(client(&["get", "flag"]), success("-h"));
     assert_eq!(client(&["get", "nothing"]), (Some(3), "not found\n".into(), String::new()));
-    assert_eq!(client(&["set", "words", "not found"]), said("ok"));
-    assert_eq!(client(&["get", "words"]), said("not found"));
+    assert_eq!(client(&["set", "words", "not found"]), success("ok"));
+    assert_eq!(client(&["get", "words"]), success("not found"));
     let (code, status, _) = client(&["status"]);
     assert!(code == Some(1) && status.contains("S1 leader term "), "{status}");
-    // A port that a stopped server has given back may be another test's server by now.
-    let (code, _, said) = run(&["client", "--servers", "127.0.0.1:1", "--timeout", "1", "incr", "n"]);
-    assert!(code == Some(1) && said.contains("not executed"), "{said}");
+    // Use port 1, because the port of a stopped server may have been reused by another test.
+    let (code, _, stderr_text) = run(&["client", "--servers", "127.0.0.1:1", "--timeout", "1", "incr", "n"]);
+    assert!(code == Some(1) && stderr_text.contains("not executed"), "{stderr_text}");
 }
 
 #[test]
-fn a_new_cluster_gets_the_pairs_of_a_stopped_server_without_its_log() {
-    let [old, new] = ["copied-from", "copied-to"].map(Alone::new);
+fn copy_transfers_pairs_of_stopped_server() {
+    let [old, new] = ["copied-from", "copied-to"].map(SingleServer::new);
     let mut server = old.start();
-    let mut asking = client(&server, 1);
+    let mut connection = client(&server, 1);
     for value in ["1", "2", "a text\\"] {
         for key in ["x", "a key"] {
-            asking.ask(kv::Command::Set { key: key.into(), value: value.into() }, PATIENCE).unwrap();
+            connection.ask(kv::Command::Set { key: key.into(), value: value.into() }, PATIENCE).unwrap();
         }
     }
     server.kill();
@@ -117,22 +117,25 @@ fn a_new_cluster_gets_the_pairs_of_a_stopped_server_without_its_log() {
     let (data, address) = (old.data(), server.address.to_string());
     let copied = run(&["copy", "--data", &data.to_string_lossy(), "--servers", &address]);
     assert_eq!(copied, (Some(0), "2 pairs\n".into(), String::new()));
-    let mut asking = client(&server, 1);
-    assert_eq!(asking.ask(kv::Command::Get { key: "a key".into() }, PATIENCE).as_deref(), Ok("a text\\"));
-    let (code, _, said) = run(&["copy", "--data", "nowhere", "--servers", &address]);
-    assert_eq!((code, said.as_str()), (Some(1), "nowhere contains no log\n"));
+    let mut connection = client(&server, 1);
+    assert_eq!(connection.ask(kv::Command::Get { key: "a key".into() }, PATIENCE).as_deref(), Ok("a text\\"));
+    let (code, _, stderr_text) = run(&["copy", "--data", "nowhere", "--servers", &address]);
+    assert_eq!((code, stderr_text.as_str()), (Some(1), "nowhere contains no log\n"));
 }
 
-/// A device that is always full stands for a disk.
+/// `/dev/full` simulates a full disk.
 #[cfg(target_os = "linux")]
 #[test]
-fn output_that_cannot_be_written_is_told_and_a_closed_pipe_is_none() {
-    for (to, status, says) in [("/dev/full", 2, "cannot write the output"), ("/dev/null", 0, "")] {
+fn reports_write_error_but_ignores_closed_pipe() {
+    for (to, status, expected) in [("/dev/full", 2, "cannot write the output"), ("/dev/null", 0, "")] {
         let file = std::fs::File::options().write(true).open(to).unwrap();
         let Output { status: ended, stderr, .. } =
             Command::new(program()).arg("--help").stdout(file).output().unwrap();
-        let said = String::from_utf8(stderr).unwrap();
-        assert!(ended.code() == Some(status) && said.contains(says), "{to}: {ended}: {said}");
+        let stderr_text = String::from_utf8(stderr).unwrap();
+        assert!(
+            ended.code() == Some(status) && stderr_text.contains(expected),
+            "{to}: {ended}: {stderr_text}"
+        );
     }
     let mut closed =
         Command::new(program()).arg("--help").stdout(std::process::Stdio::piped()).spawn().unwrap();
@@ -142,7 +145,7 @@ fn output_that_cannot_be_written_is_told_and_a_closed_pipe_is_none() {
 
 #[cfg(unix)]
 #[test]
-fn a_word_that_is_no_text_is_named() {
+fn rejects_non_utf8_argument() {
     use std::os::unix::ffi::OsStrExt as _;
     let word = std::ffi::OsStr::from_bytes(b"caf\xe9");
     let Output { status, stderr, .. } = Command::new(program()).arg(word).output().unwrap();

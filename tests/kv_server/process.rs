@@ -1,4 +1,4 @@
-//! A server's process.
+//! Starts, signals and kills `kv_server` processes.
 
 use super::waiting::wait_for;
 use std::fs::{self, File};
@@ -7,7 +7,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 
-/// The example's program: cargo puts it beside the tests' own, which are in `deps`.
+/// Returns the path of the `kv_server` example, relative to the test binary in `deps`.
 pub fn program() -> PathBuf {
     let tests = std::env::current_exe().expect("a test knows its program");
     let target = tests.parent().and_then(Path::parent).expect("it lies in deps");
@@ -20,7 +20,7 @@ pub fn program() -> PathBuf {
     program
 }
 
-/// An empty directory for a test's data.
+/// Creates an empty directory for the data of a test.
 pub fn place(test: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("kv_server-{test}"));
     let _ = fs::remove_dir_all(&path);
@@ -28,42 +28,43 @@ pub fn place(test: &str) -> PathBuf {
     path
 }
 
-/// A process that listens. It is killed when it is dropped.
+/// A running server process, which is killed when dropped.
 pub struct Process {
     child: Child,
     pub address: SocketAddr,
-    /// What it has said.
-    journal: PathBuf,
+    /// File that receives the server log (standard error).
+    log_path: PathBuf,
 }
 
 impl Process {
-    /// Starts a server on a free port, and waits until it listens there; or until it has ended.
-    pub fn try_start(command: &mut Command, journal: &Path) -> Result<Process, (ExitStatus, String)> {
-        let said = File::create(journal).expect("a journal");
-        let mut child = command.stdout(Stdio::piped()).stderr(said).spawn().expect("the program starts");
+    /// Starts a server and waits until it listens. If it exits instead, returns its exit status and server
+    /// log.
+    pub fn try_start(command: &mut Command, log_path: &Path) -> Result<Process, (ExitStatus, String)> {
+        let log_file = File::create(log_path).expect("a journal");
+        let mut child = command.stdout(Stdio::piped()).stderr(log_file).spawn().expect("the program starts");
         let mut line = String::new();
         let output = child.stdout.take().expect("it was asked for");
         BufReader::new(output).read_line(&mut line).expect("a line of text");
         let Some((_, address)) = line.trim_end().split_once(" listens at ") else {
             let status = child.wait().expect("an end");
-            return Err((status, fs::read_to_string(journal).expect("a journal")));
+            return Err((status, fs::read_to_string(log_path).expect("a journal")));
         };
         let address = address.parse().expect("an address");
-        Ok(Process { child, address, journal: journal.into() })
+        Ok(Process { child, address, log_path: log_path.into() })
     }
 
-    /// Starts a server that is to run.
-    pub fn start(command: &mut Command, journal: &Path) -> Process {
-        Process::try_start(command, journal).unwrap_or_else(|(status, said)| panic!("{status}: {said}"))
+    /// Starts a server, and panics if it exits before it listens.
+    pub fn start(command: &mut Command, log_path: &Path) -> Process {
+        Process::try_start(command, log_path).unwrap_or_else(|(status, log)| panic!("{status}: {log}"))
     }
 
-    /// SIGKILL: nothing is finished or flushed.
+    /// Kills the process with SIGKILL, so that nothing is flushed.
     pub fn kill(mut self) {
         self.child.kill().expect("it was running");
         self.child.wait().expect("an end");
     }
 
-    /// Any other signal, where there are signals.
+    /// Sends a signal by name, on Unix only.
     pub fn signal(&self, name: &str) {
         if cfg!(unix) {
             let line = format!("kill -s {name} {}", self.child.id());
@@ -72,19 +73,19 @@ impl Process {
         }
     }
 
-    /// Waits for its own end; with what it has said.
-    pub fn ended(mut self) -> (ExitStatus, String) {
+    /// Waits for the process to exit, and returns its exit status and server log.
+    pub fn wait_for_exit(mut self) -> (ExitStatus, String) {
         let status = wait_for("a server that stops", || self.child.try_wait().expect("a child"));
-        (status, self.journal())
+        (status, self.server_log())
     }
 
-    /// Waits until it has said this to whoever looks after it.
-    pub fn says(&self, text: &str) {
-        wait_for(text, || self.journal().contains(text).then_some(()));
+    /// Waits until the server log contains `text`.
+    pub fn wait_for_log(&self, text: &str) {
+        wait_for(text, || self.server_log().contains(text).then_some(()));
     }
 
-    pub fn journal(&self) -> String {
-        fs::read_to_string(&self.journal).expect("a journal")
+    pub fn server_log(&self) -> String {
+        fs::read_to_string(&self.log_path).expect("a journal")
     }
 }
 

@@ -1,29 +1,29 @@
-//! Waiting for what must come, on a machine that may be busy.
+//! Helpers for waiting in real time, with timeouts that tolerate a busy machine.
 
 use std::time::{Duration, Instant};
 
-/// This moment.
+/// Returns the current real time.
 #[expect(clippy::disallowed_methods, reason = "real servers live in real time")]
 pub fn now() -> Instant {
     Instant::now()
 }
 
-/// Long enough for a machine that does ten other things.
+/// Timeout for anything that must eventually happen, generous enough for a heavily loaded machine.
 pub const PATIENCE: Duration = Duration::from_secs(60);
 
-/// Looks until there is something; says what it was waiting for if it does not come.
-pub fn wait_for<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let until = now() + PATIENCE;
+/// Calls `poll` until it returns a value. Panics with `description` after `PATIENCE`.
+pub fn wait_for<T>(description: &str, mut poll: impl FnMut() -> Option<T>) -> T {
+    let deadline = now() + PATIENCE;
     loop {
-        if let Some(found) = look() {
+        if let Some(found) = poll() {
             return found;
         }
-        assert!(now() < until, "in vain: {what}");
-        rest(10);
+        assert!(now() < deadline, "timed out waiting for {description}");
+        sleep_ms(10);
     }
 }
 
-/// Lets others go on for so many milliseconds.
-pub fn rest(milliseconds: u64) {
+/// Sleeps for up to the given number of milliseconds.
+pub fn sleep_ms(milliseconds: u64) {
     std::thread::park_timeout(Duration::from_millis(milliseconds));
 }

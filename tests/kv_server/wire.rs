@@ -1,20 +1,20 @@
-//! What is said on a connection, written down apart from the server: what it takes from others must not change by accident.
+//! The connection protocol, restated independently of the server so that accidental changes fail the tests.
 
 use raftglass::node::Packet;
 
-/// A client's first line.
-pub const CLIENT: &str = "raftglass client";
+/// The handshake line of a client.
+pub const CLIENT_HANDSHAKE: &str = "raftglass client";
 
-/// What a client asks first.
-pub const CLUSTER: &str = "\0cluster";
+/// A client's first request, which asks for the cluster ID.
+pub const CLUSTER_ID_REQUEST: &str = "\0cluster";
 
-/// The first line of a member of a cluster that has no name yet.
-pub fn greeting(from: u8, to: u8, members: u8) -> String {
+/// Returns the handshake line of a peer whose cluster has no ID yet.
+pub fn peer_handshake(from: u8, to: u8, members: u8) -> String {
     let members: Vec<String> = (1..=members).map(|member| format!("S{member}")).collect();
     format!("raftglass peer S{from} to S{to} of {} in a new cluster\n", members.join(" "))
 }
 
-/// A packet with its length before it.
+/// Encodes a packet with its length prefix.
 pub fn frame(packet: &Packet) -> Vec<u8> {
     let mut bytes = Vec::new();
     packet.encode_into(&mut bytes);

@@ -1,10 +1,10 @@
-//! What becomes of a link, for people to read.
+//! Describes the run that a link opens, as text for snapshot tests.
 
 use raftglass_run::share::{Agreement, Reopening, from_fragment};
 use raftglass_sim::Place;
 use std::fmt::Write;
 
-/// Opens a link, and says what it has become.
+/// Opens and replays a link, and returns a description of the result.
 pub fn outcome(link: &str) -> String {
     let run = from_fragment(link.trim_end()).expect("it speaks of a run").expect("it is whole");
     let mut text = format!("engine {}, {} servers\n", run.setup.engine, run.setup.servers);

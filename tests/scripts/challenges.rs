@@ -1,17 +1,18 @@
-//! The challenges of `www/challenges`: each is solved by its solution and by nothing less, in every language.
+//! Tests that each challenge in `www/challenges` is solved by its solution and by nothing less, in every
+//! language.
 
-use super::lessons::{assert_files, assert_lives, translated};
+use super::lessons::{assert_files, assert_recovers, translated};
 use raftglass::script::{Attempt, Blocker, Challenge, ClientOutcome, Line, Runner, Script};
 use raftglass::sim::{Action, Micros, Placed, Record, World};
 use raftglass::text::challenges::{CHALLENGES, ChallengeCard};
 
-/// A challenge in English and in Chinese.
+/// Returns a challenge in English and in Chinese.
 fn challenges(card: &ChallengeCard) -> [Challenge; 2] {
     translated("challenges", card.name).map(|script| Challenge::of(&script).expect("a goal"))
 }
 
-/// The world of a challenge where somebody takes over.
-fn beginning(challenge: &Challenge) -> World {
+/// Returns the simulated cluster at the point where the student takes over.
+fn initial_world(challenge: &Challenge) -> World {
     raftglass::script::run(&challenge.start()).expect("a beginning")
 }
 
@@ -31,20 +32,20 @@ fn every_challenge_has_a_task_and_three_hints_and_is_solved_by_its_solution() {
             let judgement = challenge.judge(world.record(), world.events()).expect("a run");
             assert!(judgement.solved.is_some(), "{}: {judgement:?}", card.name);
             assert_eq!(judgement.reached, challenge.goals.len());
-            let begun = beginning(&challenge).record().actions().len();
-            // Each of its actions is needed.
-            assert_eq!(judgement.actions, world.record().actions().len() - begun, "{}", card.name);
+            let initial_actions = initial_world(&challenge).record().actions().len();
+            // Every action of the solution counts.
+            assert_eq!(judgement.actions, world.record().actions().len() - initial_actions, "{}", card.name);
             assert_eq!(challenge.solution_length(), Ok(judgement.actions));
         }
     }
 }
 
 #[test]
-fn the_cluster_lives_after_every_challenge() {
+fn cluster_recovers_after_every_challenge() {
     for card in CHALLENGES {
         let [challenge, _] = challenges(card);
-        assert_lives(card.name, beginning(&challenge));
-        assert_lives(card.name, raftglass::script::run(&challenge.script).expect("a solution"));
+        assert_recovers(card.name, initial_world(&challenge));
+        assert_recovers(card.name, raftglass::script::run(&challenge.script).expect("a solution"));
     }
 }
 
@@ -52,7 +53,7 @@ fn the_cluster_lives_after_every_challenge() {
 fn nothing_is_solved_by_waiting() {
     for card in CHALLENGES {
         let [challenge, _] = challenges(card);
-        let mut world = beginning(&challenge);
+        let mut world = initial_world(&challenge);
         world.advance_to(world.now().plus(Micros::from_millis(180_000)));
         let judgement = challenge.judge(world.record(), world.events()).expect("a run");
         assert_eq!((judgement.solved, judgement.actions), (None, 0), "{}", card.name);
@@ -62,17 +63,17 @@ fn nothing_is_solved_by_waiting() {
 
 #[test]
 fn a_challenge_does_the_same_in_every_language() {
-    let does = |challenge: &Challenge| -> Vec<String> {
-        let does = |line: &Line| match line {
+    let behavior = |challenge: &Challenge| -> Vec<String> {
+        let behavior = |line: &Line| match line {
             Line::Goal { when, .. } => when.to_string(),
             Line::Prose(_) | Line::Hint(_) | Line::Comment(_) => String::new(),
             line => line.to_string(),
         };
-        challenge.script.lines.iter().map(does).collect()
+        challenge.script.lines.iter().map(behavior).collect()
     };
     for card in CHALLENGES {
         let [english, chinese] = challenges(card);
-        assert_eq!(does(&english), does(&chinese), "{}", card.name);
+        assert_eq!(behavior(&english), behavior(&chinese), "{}", card.name);
         assert_ne!(english.task, chinese.task);
     }
 }
@@ -94,50 +95,50 @@ fn elect_s3() -> Challenge {
 }
 
 #[test]
-fn a_run_is_judged_while_it_goes_on_and_after_its_past_was_changed() {
+fn attempt_is_judged_incrementally_and_after_undo() {
     let challenge = elect_s3();
     let mut attempt = challenge.attempt().expect("a beginning");
-    let begun = beginning(&challenge);
-    let mut see = |world: &World| {
+    let initial = initial_world(&challenge);
+    let mut observe = |world: &World| {
         while !attempt.follow(world.record(), world.events(), 7).expect("a run") {}
         let judgement = attempt.judgement();
         (judgement.reached, judgement.actions, judgement.forbidden.is_some(), judgement.begins_otherwise)
     };
-    let [s1, s3] = [0, 2].map(|place| begun.members().iter().nth(place).expect("a server"));
+    let [s1, s3] = [0, 2].map(|index| initial.members().iter().nth(index).expect("a server"));
 
-    let mut first = begun.clone();
+    let mut first = initial.clone();
     first.act(Action::Timeout { server: s3 }).expect("a timer");
     first.advance_to(first.now().plus(Micros::from_millis(60)));
-    assert_eq!(see(&first), (1, 1, false, false));
+    assert_eq!(observe(&first), (1, 1, false, false));
     let half = first.clone();
-    // What is not allowed ends the attempt, and is undone.
+    // A forbidden action ends the attempt. It is undone below.
     first.act(Action::Crash { server: s1 }).expect("it runs");
     first.advance_to(first.now().plus(Micros::from_millis(60)));
-    assert_eq!(see(&first), (1, 1, true, false));
+    assert_eq!(observe(&first), (1, 1, true, false));
     let mut second = half;
     second.act(Action::Timeout { server: s1 }).expect("a timer");
-    assert_eq!(see(&second), (1, 2, false, false));
+    assert_eq!(observe(&second), (1, 2, false, false));
     second.advance_to(second.now().plus(Micros::from_millis(60)));
-    assert_eq!(see(&second), (2, 2, false, false));
-    // What is done after that does not count.
+    assert_eq!(observe(&second), (2, 2, false, false));
+    // Actions after the last goal do not count.
     second.act(Action::Crash { server: s1 }).expect("it runs");
-    assert_eq!(see(&second), (2, 2, false, false));
-    assert_eq!(see(&begun), (0, 0, false, false));
+    assert_eq!(observe(&second), (2, 2, false, false));
+    assert_eq!(observe(&initial), (0, 0, false, false));
     let other = World::new(Script::default().setup()).expect("a world");
-    assert_eq!(see(&other), (0, 0, false, true));
+    assert_eq!(observe(&other), (0, 0, false, true));
 }
 
 #[test]
-fn a_result_that_was_changed_is_refused() {
+fn solution_with_an_action_removed_is_rejected() {
     let challenge = elect_s3();
     let world = raftglass::script::run(&challenge.script).expect("a solution");
     let judge = |record: &Record| challenge.judge(record, world.events());
     assert!(judge(world.record()).expect("a run").solved.is_some());
-    for left_out in 0..world.record().actions().len() {
-        let rest = world.record().actions().iter().enumerate().filter(|(number, _)| *number != left_out);
+    for omitted in 0..world.record().actions().len() {
+        let rest = world.record().actions().iter().enumerate().filter(|(number, _)| *number != omitted);
         let rest: Vec<Placed> = rest.map(|(_, placed)| placed.clone()).collect();
         let judged = judge(&Record::new(world.setup().clone(), rest));
-        assert!(!judged.is_ok_and(|judgement| judgement.solved.is_some()), "without action {left_out}");
+        assert!(!judged.is_ok_and(|judgement| judgement.solved.is_some()), "without action {omitted}");
     }
 }
 
@@ -148,18 +149,19 @@ fn a_script_that_does_not_reach_its_goal_fails_at_it() {
     assert_eq!((failure.line, failure.to_string().contains("S3 leader")), (2, true), "{failure}");
 }
 
-/// An attempt at a challenge of the list, after all that `play` does from its beginning on.
+/// Runs `play` from the start of the named challenge, and returns the challenge, the cluster and the judged
+/// attempt.
 fn attempt(name: &str, play: impl FnOnce(&mut World)) -> (Challenge, World, Attempt) {
     let card = ChallengeCard::named(name).expect("a challenge");
     let [challenge, _] = challenges(card);
-    let mut world = beginning(&challenge);
+    let mut world = initial_world(&challenge);
     play(&mut world);
     let mut attempt = challenge.attempt().expect("it begins");
     assert!(attempt.follow(world.record(), world.events(), u64::MAX).expect("a run"));
     (challenge, world, attempt)
 }
 
-fn do_all(world: &mut World, lines: &str) {
+fn run_lines(world: &mut World, lines: &str) {
     let script = Script::parse(lines).expect("lines");
     let mut runner = Runner::joining(world);
     runner.continue_with(&script);
@@ -167,41 +169,41 @@ fn do_all(world: &mut World, lines: &str) {
 }
 
 #[test]
-fn who_comes_too_late_is_told_why_and_finds_the_way_back() {
-    let (challenge, world, attempt) = attempt("unknown-outcome", |world| do_all(world, "wait 100ms"));
-    let (hindrance, before) = attempt.blocker().expect("the client has its reply");
-    assert_eq!(*hindrance, Blocker::Settled(ClientOutcome::Answered("ok".to_owned())));
-    // From there it can still be done.
-    let mut back = World::new(world.record().setup().clone()).expect("a cluster");
-    assert!(world.record().advance_world(&mut back, *before, u64::MAX).expect("a place"));
-    do_all(&mut back, "crash S1\nwait 1s");
-    let judgement = challenge.judge(back.record(), back.events()).expect("a run");
+fn blocked_attempt_reports_reason_and_rewind_position() {
+    let (challenge, world, attempt) = attempt("unknown-outcome", |world| run_lines(world, "wait 100ms"));
+    let (blocker, before) = attempt.blocker().expect("the client has its reply");
+    assert_eq!(*blocker, Blocker::Settled(ClientOutcome::Answered("ok".to_owned())));
+    // The challenge can still be solved from that position.
+    let mut rewound = World::new(world.record().setup().clone()).expect("a cluster");
+    assert!(world.record().advance_world(&mut rewound, *before, u64::MAX).expect("a place"));
+    run_lines(&mut rewound, "crash S1\nwait 1s");
+    let judgement = challenge.judge(rewound.record(), rewound.events()).expect("a run");
     assert!(judgement.solved.is_some(), "{judgement:?}");
 
-    let sent = attempt_says("two-replies", "propose S1 \"set x 5\"\nwait 100ms");
+    let sent = blocker_after("two-replies", "propose S1 \"set x 5\"\nwait 100ms");
     assert!(matches!(sent, Some(Blocker::TooMany { sent: 4, most: 2, .. })), "{sent:?}");
-    let later = attempt_says("lonely-candidate", "timeout S5\nwait 60ms");
+    let later = blocker_after("lonely-candidate", "timeout S5\nwait 60ms");
     assert!(matches!(later, Some(Blocker::LaterTerm { .. })), "{later:?}");
-    let voted = attempt_says("split-vote", "elect S1\nwait 60ms");
+    let voted = blocker_after("split-vote", "elect S1\nwait 60ms");
     assert!(matches!(voted, Some(Blocker::VoteSpent { .. })), "{voted:?}");
 }
 
-fn attempt_says(name: &str, lines: &str) -> Option<Blocker> {
-    let (_, _, attempt) = attempt(name, |world| do_all(world, lines));
-    attempt.blocker().map(|(hindrance, _)| hindrance.clone())
+fn blocker_after(name: &str, lines: &str) -> Option<Blocker> {
+    let (_, _, attempt) = attempt(name, |world| run_lines(world, lines));
+    attempt.blocker().map(|(blocker, _)| blocker.clone())
 }
 
 #[test]
-fn a_command_that_reads_is_not_the_read_that_a_goal_asks_for() {
-    let said = attempt_says("lost-read", "propose S1 \"get x\"\nwait 5ms");
+fn get_command_does_not_count_as_a_read() {
+    let blocker = blocker_after("lost-read", "propose S1 \"get x\"\nwait 5ms");
     let key = "x".to_owned();
     let server = raftglass::raft::ServerId::new(1).expect("S1");
-    assert_eq!(said, Some(Blocker::ReadThroughLog { server, key }));
-    assert_eq!(attempt_says("lost-read", "propose S1 \"set x 6\"\nwait 5ms"), None);
+    assert_eq!(blocker, Some(Blocker::ReadThroughLog { server, key }));
+    assert_eq!(blocker_after("lost-read", "propose S1 \"set x 6\"\nwait 5ms"), None);
 }
 
 #[test]
-fn nothing_stands_in_the_way_of_a_solution() {
+fn solutions_are_never_reported_as_blocked() {
     for card in CHALLENGES {
         let [challenge, _] = challenges(card);
         let world = raftglass::script::run(&challenge.script).expect("a solution");

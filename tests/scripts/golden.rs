@@ -1,7 +1,8 @@
-//! The scripts in this folder: each does what its `expect` lines say, and leaves the trace that lies beside it.
+//! Runs each script in this folder, checks its `expect` lines, and compares its trace with the `.trace` file
+//! next to it.
 //!
-//! `UPDATE_EXPECT=1 cargo test scripts::golden` writes the traces anew. It touches no script, and so nothing
-//! that is expected.
+//! `UPDATE_EXPECT=1 cargo test scripts::golden` regenerates the traces. It changes no script, and therefore
+//! no expectation.
 
 use expect_test::expect_file;
 use raftglass::script::{self, Line, Script, Step};
@@ -9,7 +10,7 @@ use raftglass::sim::Micros;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The names of all scripts, in order.
+/// Returns the paths of all scripts, sorted.
 pub fn scripts() -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts");
     let files = fs::read_dir(folder).expect("the folder of this file");
@@ -31,18 +32,18 @@ pub fn parse(path: &Path) -> (String, Script) {
 }
 
 #[test]
-fn every_script_is_in_the_one_form_and_expects_three_things_at_least() {
+fn scripts_are_canonical_and_have_at_least_three_expectations() {
     for path in scripts() {
         let (text, script) = parse(&path);
         assert_eq!(script.to_string(), text, "{}", path.display());
-        let expects = |line: &&Line| matches!(line, Line::Step { step: Step::Expect(_), .. });
-        let count = script.lines.iter().filter(expects).count();
+        let is_expectation = |line: &&Line| matches!(line, Line::Step { step: Step::Expect(_), .. });
+        let count = script.lines.iter().filter(is_expectation).count();
         assert!(count >= 3, "{} expects {count} things", path.display());
     }
 }
 
 #[test]
-fn every_script_comes_to_its_end_and_leaves_its_trace() {
+fn scripts_pass_and_match_their_traces() {
     for path in scripts() {
         let (trace, end) = script::trace(&parse(&path).1);
         if let Err(failure) = end {
@@ -52,9 +53,9 @@ fn every_script_comes_to_its_end_and_leaves_its_trace() {
     }
 }
 
-/// Where no timer fires by itself, a script tells the same whatever latencies are drawn.
+/// A script in which no timer fires by itself must pass with any random latencies.
 #[test]
-fn every_script_that_fires_all_timers_itself_comes_to_its_end_with_any_seed() {
+fn scripts_with_manual_timers_pass_with_any_seed() {
     for path in scripts() {
         let (_, mut script) = parse(&path);
         if script.setup().dials.election_timeout.min < Micros::from_millis(60_000) {

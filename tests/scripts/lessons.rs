@@ -1,4 +1,4 @@
-//! The lessons of `www/lessons`: each comes to its end with all that it expects, in every language.
+//! Tests that each lesson in `www/lessons` runs to its end and meets its expectations, in every language.
 
 use super::golden::parse;
 use raftglass::raft::{Role, ServerId};
@@ -9,17 +9,17 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A folder of the site, and that with the Chinese of its files.
+/// Returns a folder of `www` and its subfolder with the Chinese translations.
 fn folders(folder: &str) -> [PathBuf; 2] {
     ["", "zh"].map(|language| Path::new(env!("CARGO_MANIFEST_DIR")).join("www").join(folder).join(language))
 }
 
-/// A lesson in English and in Chinese.
+/// Returns a lesson in English and in Chinese.
 fn scripts(lesson: &Lesson) -> [Script; 2] {
     translated("lessons", lesson.name)
 }
 
-/// A script of the site in English and in Chinese.
+/// Parses a script of the site in English and in Chinese, and asserts that both are in canonical form.
 pub fn translated(folder: &str, name: &str) -> [Script; 2] {
     folders(folder).map(|folder| {
         let path = folder.join(name).with_extension("raft");
@@ -34,7 +34,7 @@ fn every_file_is_a_lesson() {
     assert_files("lessons", LESSONS.iter().map(|lesson| lesson.name));
 }
 
-/// These are the scripts of a folder, in every language.
+/// Asserts that a folder contains exactly the named scripts, in every language.
 pub fn assert_files(folder: &str, names: impl Iterator<Item = &'static str>) {
     let names: BTreeSet<String> = names.map(|name| format!("{name}.raft")).collect();
     for folder in folders(folder) {
@@ -46,7 +46,7 @@ pub fn assert_files(folder: &str, names: impl Iterator<Item = &'static str>) {
     }
 }
 
-/// Plays a script as its reader does, and says how many answers were right at each question.
+/// Plays a script to its end, and returns the number of correct answers of each question.
 fn right_answers(name: &str, script: &Script) -> Vec<usize> {
     let mut world = script.world().expect("a world");
     let mut performance = ScriptPlayer::new(script);
@@ -68,7 +68,7 @@ fn right_answers(name: &str, script: &Script) -> Vec<usize> {
 }
 
 #[test]
-fn every_lesson_asks_and_has_one_right_answer_in_every_language() {
+fn every_lesson_has_questions_with_one_correct_answer() {
     for lesson in LESSONS {
         for script in scripts(lesson) {
             let questions = script.lines.iter().filter(|line| matches!(line, Line::Question(_))).count();
@@ -80,25 +80,25 @@ fn every_lesson_asks_and_has_one_right_answer_in_every_language() {
 
 #[test]
 fn every_lesson_does_the_same_in_every_language() {
-    let does = |script: &Script| -> Vec<String> {
-        let does = |line: &Line| match line {
+    let behavior = |script: &Script| -> Vec<String> {
+        let behavior = |line: &Line| match line {
             Line::Guess { when, .. } => when.to_string(),
             Line::Prose(_) | Line::Question(_) | Line::Comment(_) => String::new(),
             line => line.to_string(),
         };
-        script.lines.iter().map(does).collect()
+        script.lines.iter().map(behavior).collect()
     };
     for lesson in LESSONS {
         let [english, chinese] = scripts(lesson);
-        assert_eq!(does(&english), does(&chinese), "{}", lesson.name);
-        let said = english.lines.iter().zip(&chinese.lines);
+        assert_eq!(behavior(&english), behavior(&chinese), "{}", lesson.name);
+        let pairs = english.lines.iter().zip(&chinese.lines);
         let same =
-            said.filter(|(one, other)| matches!(one, Line::Prose(_) | Line::Question(_)) && one == other);
+            pairs.filter(|(one, other)| matches!(one, Line::Prose(_) | Line::Question(_)) && one == other);
         assert_eq!(same.count(), 0, "{}", lesson.name);
     }
 }
 
-/// Where no timer fires by itself, a lesson tells the same whatever latencies are drawn.
+/// A lesson in which no timer fires by itself must have the same answers with any random latencies.
 #[test]
 fn the_right_answers_do_not_depend_on_the_seed() {
     for lesson in LESSONS {
@@ -118,8 +118,9 @@ fn the_right_answers_do_not_depend_on_the_seed() {
     }
 }
 
-/// Whoever crashes the leader after a lesson sees that another one is elected, which then commits a command.
-pub fn assert_lives(name: &str, mut world: World) {
+/// Asserts that the cluster recovers from its faults, elects a new leader after a leader crash, and commits a
+/// command.
+pub fn assert_recovers(name: &str, mut world: World) {
     for action in world.recovery() {
         world.act(action.clone()).unwrap_or_else(|error| panic!("{name}: {action:?}: {error}"));
     }
@@ -129,9 +130,9 @@ pub fn assert_lives(name: &str, mut world: World) {
     let second = Micros::from_millis(1_000);
     world.advance_to(world.now().plus(second));
     let leaders = |world: &World| -> Vec<ServerId> {
-        let leads =
+        let is_leader =
             |server: &&Server| server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));
-        world.servers().filter(leads).map(Server::id).collect()
+        world.servers().filter(is_leader).map(Server::id).collect()
     };
     let before = leaders(&world);
     assert!(!before.is_empty(), "{name}: nobody is elected");
@@ -148,26 +149,27 @@ pub fn assert_lives(name: &str, mut world: World) {
 }
 
 #[test]
-fn the_cluster_lives_wherever_a_lesson_is_left() {
+fn cluster_recovers_from_every_point_of_a_lesson() {
     for lesson in LESSONS {
         let [script, _] = scripts(lesson);
         let mut world = script.world().expect("a world");
         let mut performance = ScriptPlayer::new(&script);
         while !performance.is_over() {
             performance.watch(Micros(u64::MAX), &mut world);
-            assert_lives(&format!("{} at line {}", lesson.name, performance.line()), world.clone());
+            assert_recovers(&format!("{} at line {}", lesson.name, performance.line()), world.clone());
             performance.resume();
         }
     }
 }
 
 #[test]
-fn the_run_of_a_lesson_is_recognized_by_what_was_done_in_it() {
+fn lesson_is_recognized_from_its_record() {
     for lesson in LESSONS {
         let [script, _] = scripts(lesson);
         let world = raftglass::script::run(&script).expect("a run");
-        let made = LESSONS.iter().filter(|other| scripts(other)[0].is_prefix_of(usize::MAX, world.record()));
-        assert_eq!(made.map(|other| other.name).collect::<Vec<_>>(), [lesson.name]);
+        let matching =
+            LESSONS.iter().filter(|other| scripts(other)[0].is_prefix_of(usize::MAX, world.record()));
+        assert_eq!(matching.map(|other| other.name).collect::<Vec<_>>(), [lesson.name]);
     }
     let own =
         "raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s\nelect S1\nwait 30ms\ncrash S1";

@@ -1,4 +1,5 @@
-//! What somebody reads after a wrong answer: a sentence with the numbers of the run, never a condition of a script.
+//! Snapshot tests of the explanations of wrong answers, which must be sentences with the run's values rather
+//! than script conditions.
 
 use super::lessons::translated;
 use expect_test::expect_file;
@@ -7,13 +8,13 @@ use raftglass::text::lessons::{LESSONS, why_wrong};
 use raftglass::text::{chinese, set_language};
 use std::fmt::Write;
 
-/// Each wrong answer of a script, and why it is wrong.
+/// Returns the text and the judgement of each wrong answer in a script.
 fn wrong_answers(script: &Script) -> Vec<(String, JudgedAnswer)> {
     let (mut world, mut runner) = (script.world().expect("a world"), Runner::new(script));
     let (mut wrong, mut seen) = (Vec::new(), 0);
-    let mut goes_on = true;
-    while goes_on {
-        goes_on = runner.advance(&mut world).expect("it comes to its end");
+    let mut running = true;
+    while running {
+        running = runner.advance(&mut world).expect("it comes to its end");
         let new = runner.judged().iter().filter(|answer| answer.line >= seen);
         wrong.extend(new.filter(|answer| !answer.right).filter_map(|answer| {
             let Some(Line::Guess { text, .. }) = script.lines.get(answer.line) else { return None };
@@ -24,27 +25,28 @@ fn wrong_answers(script: &Script) -> Vec<(String, JudgedAnswer)> {
     wrong
 }
 
-/// `UPDATE_EXPECT=1 cargo test scripts::wrong` writes the file anew, to be read as a whole.
+/// `UPDATE_EXPECT=1 cargo test scripts::wrong` regenerates the file, which should then be reviewed as a
+/// whole.
 #[test]
-fn each_wrong_answer_of_the_lessons_is_told_why() {
-    let mut told = [String::new(), String::new()];
+fn every_wrong_answer_has_an_explanation() {
+    let mut explanations = [String::new(), String::new()];
     for lesson in LESSONS {
         let scripts = translated("lessons", lesson.name);
-        for ((script, told), catalogue) in
-            scripts.iter().zip(&mut told).zip([None, Some(chinese::catalogue())])
+        for ((script, explanations), catalogue) in
+            scripts.iter().zip(&mut explanations).zip([None, Some(chinese::catalogue())])
         {
             set_language(catalogue);
-            writeln!(told, "\n{}", lesson.name).expect("a text");
+            writeln!(explanations, "\n{}", lesson.name).expect("a text");
             for (text, answer) in wrong_answers(script) {
-                writeln!(told, "- {text}\n  {}", why_wrong(&answer)).expect("a text");
+                writeln!(explanations, "- {text}\n  {}", why_wrong(&answer)).expect("a text");
             }
         }
     }
     set_language(None);
-    expect_file!["wrong_answers.txt"].assert_eq(&told.concat());
+    expect_file!["wrong_answers.txt"].assert_eq(&explanations.concat());
 }
 
-/// Of each kind of condition one that is not true at the end.
+/// A script with one false answer for each kind of condition.
 const ALL_KINDS: &str = "raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s
 elect S1
 propose S1 \"set x 5\"
@@ -90,15 +92,15 @@ wait 60ms
 fn each_kind_of_condition_has_its_sentence_in_both_languages() {
     let script = Script::parse(ALL_KINDS).expect("a script");
     let wrong = wrong_answers(&script);
-    let asked = script.lines.iter().filter(|line| matches!(line, Line::Guess { .. })).count();
-    assert_eq!(wrong.len(), asked - 1, "one answer is right");
-    let mut told = String::new();
+    let answers = script.lines.iter().filter(|line| matches!(line, Line::Guess { .. })).count();
+    assert_eq!(wrong.len(), answers - 1, "one answer is right");
+    let mut explanations = String::new();
     for (text, answer) in wrong {
         let english = why_wrong(&answer);
         set_language(Some(chinese::catalogue()));
         let chinese = why_wrong(&answer);
         set_language(None);
-        writeln!(told, "{text}\n  {english}\n  {chinese}").expect("a text");
+        writeln!(explanations, "{text}\n  {english}\n  {chinese}").expect("a text");
     }
-    expect_file!["wrong_answers_of_all_kinds.txt"].assert_eq(&told);
+    expect_file!["wrong_answers_of_all_kinds.txt"].assert_eq(&explanations);
 }

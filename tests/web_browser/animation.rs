@@ -1,6 +1,6 @@
-//! The loop of animation frames.
+//! Tests of the animation loop and of the page lifecycle listener.
 
-use super::harness::{Altered, script, sleep};
+use super::harness::{JsPatch, eval_js, sleep};
 use raftglass::browser::{AnimationLoop, NextFrame, PageHideListener};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -8,123 +8,125 @@ use wasm_bindgen_test::wasm_bindgen_test;
 
 type Frames = Rc<RefCell<Vec<f64>>>;
 
-/// A loop that notes the time of each frame and goes on as long as `moving` says so.
-fn noting(moving: bool) -> (AnimationLoop, Frames, Rc<Cell<bool>>) {
+/// Creates a loop that records the duration of each frame, and continues while the returned flag is set.
+fn recording_loop(moving: bool) -> (AnimationLoop, Frames, Rc<Cell<bool>>) {
     let (frames, moving) = (Rc::new(RefCell::new(Vec::new())), Rc::new(Cell::new(moving)));
-    let (noted, goes_on) = (Rc::clone(&frames), Rc::clone(&moving));
+    let (recorded, keep_running) = (Rc::clone(&frames), Rc::clone(&moving));
     let animation = AnimationLoop::new(move |milliseconds| {
-        noted.borrow_mut().push(milliseconds);
-        if goes_on.get() { NextFrame::Frame } else { NextFrame::Rest }
+        recorded.borrow_mut().push(milliseconds);
+        if keep_running.get() { NextFrame::Frame } else { NextFrame::Rest }
     });
     (animation.unwrap(), frames, moving)
 }
 
-async fn until(what: impl Fn() -> bool) {
+async fn wait_until(condition: impl Fn() -> bool) {
     for _ in 0..400 {
-        if what() {
+        if condition() {
             return;
         }
         sleep(10).await;
     }
-    panic!("it did not come in four seconds");
+    panic!("timed out after four seconds");
 }
 
 #[wasm_bindgen_test]
-async fn it_rests_until_it_is_woken_and_when_nothing_moves() {
-    let (animation, frames, moving) = noting(true);
+async fn loop_is_idle_until_woken_and_when_nothing_moves() {
+    let (animation, frames, moving) = recording_loop(true);
     sleep(100).await;
     assert!(frames.borrow().is_empty() && !animation.running());
     animation.wake();
     animation.wake();
-    until(|| frames.borrow().len() > 3).await;
+    wait_until(|| frames.borrow().len() > 3).await;
     assert_eq!(frames.borrow()[0], 0.0, "no time has passed before the first frame");
     assert!(frames.borrow()[1..].iter().all(|time| (0.0..=100.0).contains(time)));
 
     moving.set(false);
-    until(|| !animation.running()).await;
+    wait_until(|| !animation.running()).await;
     let count = frames.borrow().len();
     sleep(100).await;
     assert_eq!(frames.borrow().len(), count, "no frame while nothing moves");
     animation.wake();
-    until(|| frames.borrow().len() > count).await;
-    assert_eq!(frames.borrow()[count], 0.0, "the rest was no time");
+    wait_until(|| frames.borrow().len() > count).await;
+    assert_eq!(frames.borrow()[count], 0.0, "idle time does not count");
 }
 
 #[wasm_bindgen_test]
-async fn two_wakes_are_one_loop() {
-    let (animation, frames, _) = noting(true);
+async fn repeated_wakes_start_only_one_loop() {
+    let (animation, frames, _) = recording_loop(true);
     for _ in 0..10 {
         animation.wake();
     }
     let started = js_sys::Date::now();
-    until(|| frames.borrow().len() > 10).await;
+    wait_until(|| frames.borrow().len() > 10).await;
     animation.wake();
-    until(|| frames.borrow().len() > 20).await;
-    // No two frames of one moment: each takes its share of the time.
+    wait_until(|| frames.borrow().len() > 20).await;
+    // No two frames have the same timestamp, and their durations sum to at most the elapsed time.
     let total: f64 = frames.borrow().iter().sum();
     assert!(frames.borrow()[1..].iter().all(|time| *time > 0.0), "{:?}", frames.borrow());
     assert!(total <= js_sys::Date::now() - started + 50.0, "{total} ms of frames");
 }
 
 #[wasm_bindgen_test]
-async fn a_long_frame_is_cut() {
-    let (animation, frames, _) = noting(true);
+async fn long_frame_is_capped() {
+    let (animation, frames, _) = recording_loop(true);
     animation.wake();
-    until(|| frames.borrow().len() > 2).await;
+    wait_until(|| frames.borrow().len() > 2).await;
     let count = frames.borrow().len();
-    script("{ const until = Date.now() + 300; while (Date.now() < until); }");
-    until(|| frames.borrow().len() > count + 2).await;
+    eval_js("{ const until = Date.now() + 300; while (Date.now() < until); }");
+    wait_until(|| frames.borrow().len() > count + 2).await;
     let longest = frames.borrow().iter().copied().fold(0.0, f64::max);
     assert_eq!(longest, 100.0);
 }
 
 #[wasm_bindgen_test]
-async fn dropped_it_is_gone() {
-    let (animation, frames, _) = noting(true);
+async fn dropping_stops_the_loop() {
+    let (animation, frames, _) = recording_loop(true);
     animation.wake();
-    until(|| frames.borrow().len() > 2).await;
+    wait_until(|| frames.borrow().len() > 2).await;
     drop(animation);
     let count = frames.borrow().len();
-    script(r#"document.dispatchEvent(new Event("visibilitychange"))"#);
+    eval_js(r#"document.dispatchEvent(new Event("visibilitychange"))"#);
     sleep(100).await;
     assert_eq!(frames.borrow().len(), count);
     assert_eq!(Rc::strong_count(&frames), 1, "the closure is freed");
 }
 
-/// A loop that its own frames can get at, and how many there have been.
-fn own(step: impl Fn(&mut Option<AnimationLoop>, usize) -> NextFrame + 'static) -> Rc<Cell<usize>> {
-    let (own, frames) = (Rc::new(RefCell::new(None)), Rc::new(Cell::new(0)));
-    let (animation, count) = (Rc::clone(&own), Rc::clone(&frames));
-    own.replace(AnimationLoop::new(move |_| {
+/// Starts a loop whose callback can access the loop itself, and returns its frame counter.
+fn self_referencing_loop(
+    step: impl Fn(&mut Option<AnimationLoop>, usize) -> NextFrame + 'static,
+) -> Rc<Cell<usize>> {
+    let (slot, frames) = (Rc::new(RefCell::new(None)), Rc::new(Cell::new(0)));
+    let (animation, count) = (Rc::clone(&slot), Rc::clone(&frames));
+    slot.replace(AnimationLoop::new(move |_| {
         count.set(count.get() + 1);
         step(&mut animation.borrow_mut(), count.get())
     }));
-    own.borrow().as_ref().unwrap().wake();
+    slot.borrow().as_ref().unwrap().wake();
     frames
 }
 
 #[wasm_bindgen_test]
 async fn a_frame_may_wake_its_own_loop() {
-    let frames = own(|animation, count| {
+    let frames = self_referencing_loop(|animation, count| {
         if count < 5 {
             animation.as_ref().unwrap().wake();
         }
         NextFrame::Rest
     });
-    until(|| frames.get() == 5).await;
+    wait_until(|| frames.get() == 5).await;
     sleep(100).await;
     assert_eq!(frames.get(), 5);
 }
 
 #[wasm_bindgen_test]
 async fn a_frame_may_drop_its_own_loop() {
-    let frames = own(|animation, count| {
+    let frames = self_referencing_loop(|animation, count| {
         if count == 3 {
             animation.take();
         }
         NextFrame::Frame
     });
-    until(|| frames.get() == 3).await;
+    wait_until(|| frames.get() == 3).await;
     sleep(100).await;
     assert_eq!(frames.get(), 3);
     assert_eq!(Rc::strong_count(&frames), 1, "the closure is freed");
@@ -132,10 +134,10 @@ async fn a_frame_may_drop_its_own_loop() {
 
 #[wasm_bindgen_test]
 async fn a_hidden_tab_pauses() {
-    let (animation, frames, _) = noting(true);
+    let (animation, frames, _) = recording_loop(true);
     animation.wake();
-    until(|| frames.borrow().len() > 2).await;
-    let hidden = Altered::new(
+    wait_until(|| frames.borrow().len() > 2).await;
+    let hidden = JsPatch::new(
         r#"Object.defineProperty(document, "hidden", { configurable: true, value: true });
         document.dispatchEvent(new Event("visibilitychange"))"#,
         r#"delete document.hidden; document.dispatchEvent(new Event("visibilitychange"))"#,
@@ -146,25 +148,25 @@ async fn a_hidden_tab_pauses() {
     sleep(150).await;
     assert_eq!(frames.borrow().len(), count);
     drop(hidden);
-    until(|| frames.borrow().len() > count).await;
+    wait_until(|| frames.borrow().len() > count).await;
     assert_eq!(frames.borrow()[count], 0.0, "the cluster goes on where it was");
 }
 
 #[wasm_bindgen_test]
-fn leaving_is_heard() {
-    let heard = Rc::new(Cell::new(0));
-    let count = Rc::clone(&heard);
+fn callback_runs_when_page_is_hidden() {
+    let calls = Rc::new(Cell::new(0));
+    let count = Rc::clone(&calls);
     let leaving = PageHideListener::new(move || count.set(count.get() + 1)).unwrap();
-    script(r#"dispatchEvent(new Event("pagehide"))"#);
-    assert_eq!(heard.get(), 1);
-    let hidden = Altered::new(
+    eval_js(r#"dispatchEvent(new Event("pagehide"))"#);
+    assert_eq!(calls.get(), 1);
+    let hidden = JsPatch::new(
         r#"Object.defineProperty(document, "hidden", { configurable: true, value: true });
         document.dispatchEvent(new Event("visibilitychange"))"#,
         "delete document.hidden",
     );
-    assert_eq!(heard.get(), 2);
+    assert_eq!(calls.get(), 2);
     drop((hidden, leaving));
-    script(r#"dispatchEvent(new Event("pagehide"))"#);
-    assert_eq!(heard.get(), 2);
-    assert_eq!(Rc::strong_count(&heard), 1);
+    eval_js(r#"dispatchEvent(new Event("pagehide"))"#);
+    assert_eq!(calls.get(), 2);
+    assert_eq!(Rc::strong_count(&calls), 1);
 }

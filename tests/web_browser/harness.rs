@@ -1,4 +1,4 @@
-//! What the tests in a browser need: a clean storage, time, and a page that is not what it was.
+//! Helpers for the browser tests: empty storage, timers, sessions and temporary patches of the page.
 
 use raftglass::browser::{Opened, PageSession, ProgressCallback, Request, RunChoice, WebStorage, open};
 use raftglass::raft::{Role, ServerId};
@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen_futures::JsFuture;
 
-/// The storage, empty.
-pub fn clean() -> WebStorage {
+/// Clears localStorage and returns it.
+pub fn clear_storage() -> WebStorage {
     web_sys::window().unwrap().local_storage().unwrap().unwrap().clear().unwrap();
     WebStorage::local().unwrap()
 }
@@ -23,24 +23,24 @@ pub async fn sleep(milliseconds: i32) {
     JsFuture::from(slept).await.unwrap();
 }
 
-/// Runs JavaScript: for what a page cannot do to itself otherwise.
-pub fn script(text: &str) -> wasm_bindgen::JsValue {
+/// Evaluates JavaScript, for effects that the page's own code cannot produce.
+pub fn eval_js(text: &str) -> wasm_bindgen::JsValue {
     js_sys::eval(text).unwrap()
 }
 
-/// JavaScript that is undone when this is dropped, pass or fail.
-pub struct Altered(&'static str);
+/// A JavaScript patch of the page that is undone when dropped, even if the test fails.
+pub struct JsPatch(&'static str);
 
-impl Altered {
-    pub fn new(alter: &str, undo: &'static str) -> Altered {
-        script(alter);
-        Altered(undo)
+impl JsPatch {
+    pub fn new(apply: &str, undo: &'static str) -> JsPatch {
+        eval_js(apply);
+        JsPatch(undo)
     }
 }
 
-impl Drop for Altered {
+impl Drop for JsPatch {
     fn drop(&mut self) {
-        script(self.0);
+        eval_js(self.0);
     }
 }
 
@@ -52,21 +52,21 @@ pub fn request(name: &str) -> Request {
     Request { which: RunChoice::Named(run(name)), setup: Setup::new(7, 3) }
 }
 
-/// What listens to the progress of an opening, and does not care.
-pub fn unheard() -> ProgressCallback {
+/// Returns a progress callback that ignores the progress.
+pub fn ignore_progress() -> ProgressCallback {
     Rc::new(|_, _| true)
 }
 
 pub async fn try_open(name: &str) -> Opened {
-    open(request(name), unheard()).await
+    open(request(name), ignore_progress()).await
 }
 
-/// Opens a run that can be opened.
-pub async fn ready(name: &str) -> PageSession {
-    ready_from(try_open(name).await)
+/// Opens a run, and panics if it cannot be opened.
+pub async fn open_session(name: &str) -> PageSession {
+    expect_ready(try_open(name).await)
 }
 
-pub fn ready_from(opened: Opened) -> PageSession {
+pub fn expect_ready(opened: Opened) -> PageSession {
     match opened {
         Opened::Ready(session) => *session,
         Opened::Elsewhere(_) => panic!("it is open elsewhere"),
@@ -76,13 +76,14 @@ pub fn ready_from(opened: Opened) -> PageSession {
     }
 }
 
-/// Closes a session as the end of its page does, and lets the browser hear of it.
+/// Drops a session as closing the page would, and yields so that the browser releases its lock.
 pub async fn close(session: PageSession) {
     drop(session);
     sleep(0).await;
 }
 
-/// Lets virtual time pass in frames of 16 ms at the speed of wall time, whatever a lost disk breaks.
+/// Advances the virtual time in frames of 16 ms, and ignores invariant violations, such as those after a lost
+/// disk.
 pub fn play<S: Storage>(session: &mut raftglass::run::Session<S>, milliseconds: u64) {
     for _ in 0..milliseconds / 16 {
         session.ignore_past_violations();
@@ -92,14 +93,14 @@ pub fn play<S: Storage>(session: &mut raftglass::run::Session<S>, milliseconds: 
 }
 
 pub fn leader(world: &World) -> Option<ServerId> {
-    let leads = |id: &ServerId| {
+    let is_leader = |id: &ServerId| {
         let raft = world.server(*id).and_then(|server| server.raft());
         raft.is_some_and(|raft| {
             let last = raft.log().term_at(raft.commit_index());
             matches!(raft.role(), Role::Leader(_)) && last == Some(raft.term())
         })
     };
-    world.members().iter().find(leads)
+    world.members().iter().find(is_leader)
 }
 
 pub fn elect<S: Storage>(session: &mut raftglass::run::Session<S>) -> ServerId {
@@ -118,21 +119,21 @@ pub fn commit<S: Storage>(session: &mut raftglass::run::Session<S>, command: &st
     play(session, 160);
 }
 
-/// How many entries the leader has committed.
+/// Returns the commit index of the leader.
 pub fn committed<S: Storage>(session: &mut raftglass::run::Session<S>) -> u64 {
     let leader = elect(session);
     session.world().server(leader).unwrap().raft().unwrap().commit_index().0
 }
 
-/// What the page's localStorage, asked directly, has below a prefix.
-pub fn below(prefix: &str) -> BTreeMap<String, String> {
+/// Reads the entries of localStorage whose key starts with `prefix`, and strips the prefix.
+pub fn stored_under(prefix: &str) -> BTreeMap<String, String> {
     let storage = web_sys::window().unwrap().local_storage().unwrap().unwrap();
-    let keys = (0..storage.length().unwrap()).map(|place| storage.key(place).unwrap().unwrap());
+    let keys = (0..storage.length().unwrap()).map(|index| storage.key(index).unwrap().unwrap());
     let found = keys.filter(|key| key.starts_with(prefix));
     found.map(|key| (key[prefix.len()..].to_owned(), storage.get_item(&key).unwrap().unwrap())).collect()
 }
 
-/// The browser has each disk byte for byte.
+/// Asserts that localStorage holds each disk byte for byte.
 pub fn assert_mirrored(name: &str, world: &World) {
     let mut expected = BTreeMap::new();
     for server in world.servers() {
@@ -140,7 +141,7 @@ pub fn assert_mirrored(name: &str, world: &World) {
             expected.insert(format!("{}/{key}", server.id()), value.to_string());
         }
     }
-    let mut found = below(&format!("raftglass/1/{name}/"));
+    let mut found = stored_under(&format!("raftglass/1/{name}/"));
     found.retain(|key, _| key.starts_with('S'));
     assert_eq!(found, expected);
 }

@@ -1,6 +1,6 @@
-//! Which tab writes a run.
+//! Tests of the lock that lets only one tab write a run.
 
-use super::harness::{Altered, clean, run, script, sleep};
+use super::harness::{JsPatch, clear_storage, eval_js, run, sleep};
 use raftglass::browser::{Locked, WebStorage, lock};
 use raftglass::run::Lease;
 use raftglass::store::Storage;
@@ -29,15 +29,15 @@ async fn assert_exclusive(storage: &WebStorage) {
 
 #[wasm_bindgen_test]
 async fn the_browsers_locks_are_used() {
-    let storage = clean();
+    let storage = clear_storage();
     assert_exclusive(&storage).await;
     assert!(storage.keys().is_empty(), "no lease where there are locks");
 }
 
 #[wasm_bindgen_test]
 async fn a_frame_of_the_same_origin_counts_as_another_tab() {
-    let storage = clean();
-    let held = script(
+    let storage = clear_storage();
+    let held = eval_js(
         r#"new Promise((held) => {
             window.__frame = document.createElement("iframe");
             document.body.append(window.__frame);
@@ -47,31 +47,31 @@ async fn a_frame_of_the_same_origin_counts_as_another_tab() {
     );
     JsFuture::from(js_sys::Promise::from(held)).await.unwrap();
     assert!(try_lock(&storage, "free").await.is_none());
-    script("window.__release(); window.__frame.remove()");
+    eval_js("window.__release(); window.__frame.remove()");
     sleep(20).await;
     assert!(try_lock(&storage, "free").await.is_some());
     sleep(0).await;
 }
 
-fn without_locks() -> Altered {
-    Altered::new(
+fn without_locks() -> JsPatch {
+    JsPatch::new(
         r#"Object.defineProperty(navigator, "locks", { configurable: true, value: undefined })"#,
         "delete navigator.locks",
     )
 }
 
 #[wasm_bindgen_test]
-async fn without_locks_a_lease_does() {
-    let storage = clean();
-    let _altered = without_locks();
+async fn falls_back_to_lease_without_web_locks() {
+    let storage = clear_storage();
+    let _patch = without_locks();
     assert_exclusive(&storage).await;
     assert!(storage.keys().is_empty(), "leases are given back");
 }
 
 #[wasm_bindgen_test]
-async fn where_locks_are_denied_a_lease_does() {
-    let storage = clean();
-    let _altered = Altered::new(
+async fn falls_back_to_lease_if_web_locks_are_denied() {
+    let storage = clear_storage();
+    let _patch = JsPatch::new(
         r#"Object.defineProperty(navigator, "locks", { configurable: true, value: {
             request: () => Promise.reject(new DOMException("denied", "SecurityError")),
         } })"#,
@@ -81,21 +81,21 @@ async fn where_locks_are_denied_a_lease_does() {
 }
 
 #[wasm_bindgen_test]
-async fn a_lease_lives_as_long_as_its_tab_and_can_be_lost() {
-    let mut storage = clean();
-    let _altered = without_locks();
+async fn lease_is_renewed_and_can_be_lost() {
+    let mut storage = clear_storage();
+    let _patch = without_locks();
     let held = try_lock(&storage, "free").await.expect("nobody has it");
-    let said = storage.get("raftglass/lease/free").unwrap();
+    let lease = storage.get("raftglass/lease/free").unwrap();
     sleep(Lease::RENEW_INTERVAL_MS + 400).await;
-    assert_ne!(storage.get("raftglass/lease/free"), Some(said), "it is renewed");
+    assert_ne!(storage.get("raftglass/lease/free"), Some(lease), "it is renewed");
     assert!(held.is_held());
 
-    // This tab was frozen, and another one has taken the run.
+    // Simulate another tab taking over the lease while this one was frozen.
     storage.set("raftglass/lease/free", &"00000000000000aa 9999999999999".into()).unwrap();
     assert!(!held.is_held());
     sleep(Lease::RENEW_INTERVAL_MS + 400).await;
     assert!(!held.is_held(), "it does not take it back");
     drop(held);
     assert!(storage.get("raftglass/lease/free").is_some(), "nor away");
-    clean();
+    clear_storage();
 }

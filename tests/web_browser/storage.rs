@@ -1,14 +1,14 @@
-//! localStorage as a storage of cells.
+//! Tests of `WebStorage`, the key-value storage on localStorage.
 
-use super::harness::{Altered, clean, script, try_open};
+use super::harness::{JsPatch, clear_storage, eval_js, try_open};
 use raftglass::browser::{Opened, WebStorage};
 use raftglass::run::{MemoryOnlyReason, Persistence};
 use raftglass::store::{Storage, StorageError};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]
-fn cells_come_back_as_they_went_in() {
-    let mut storage = clean();
+fn cells_round_trip() {
+    let mut storage = clear_storage();
     assert!(storage.keys().is_empty(), "probing leaves nothing behind");
     for (key, value) in [("a", "1"), ("b/ü", "§5.4.2 \u{1f4a1}\n\t\0"), ("empty", "")] {
         storage.set(key, &value.into()).unwrap();
@@ -20,12 +20,12 @@ fn cells_come_back_as_they_went_in() {
     storage.remove("a").unwrap();
     storage.remove("a").unwrap();
     assert_eq!(storage.get("a"), None);
-    clean();
+    clear_storage();
 }
 
 #[wasm_bindgen_test]
-fn a_full_storage_says_so_and_keeps_what_it_has() {
-    let mut storage = clean();
+fn full_storage_returns_error_and_keeps_contents() {
+    let mut storage = clear_storage();
     storage.set("kept", &"before".into()).unwrap();
     let piece = "x".repeat(64 * 1024);
     let error =
@@ -33,19 +33,20 @@ fn a_full_storage_says_so_and_keeps_what_it_has() {
     assert_eq!(error, Some(StorageError::Full));
     assert_eq!(storage.set("kept", &piece.as_str().into()), Err(StorageError::Full));
     assert_eq!(storage.get("kept").as_deref(), Some("before"));
-    // What it holds can still be read and removed by a page that comes later.
-    let again = WebStorage::local().unwrap();
-    assert_eq!(again.get("kept").as_deref(), Some("before"));
+    // A page that opens later can still read and remove the contents.
+    let reopened = WebStorage::local().unwrap();
+    assert_eq!(reopened.get("kept").as_deref(), Some("before"));
     storage.remove("filler/0").unwrap();
     storage.set("kept", &"after".into()).unwrap();
-    clean();
+    clear_storage();
 }
 
 #[wasm_bindgen_test]
-async fn a_blocked_storage_is_memory_and_told() {
-    clean();
-    let altered = Altered::new(
-        // As in a sandboxed frame. Where the property is the window's own, it has to be put back.
+async fn blocked_storage_falls_back_to_memory() {
+    clear_storage();
+    let patch = JsPatch::new(
+        // Block access as in a sandboxed frame. If the property is the window's own, it must be restored
+        // afterwards.
         r#"window.__own = Object.getOwnPropertyDescriptor(window, "localStorage");
         Object.defineProperty(window, "localStorage", {
             configurable: true,
@@ -59,20 +60,20 @@ async fn a_blocked_storage_is_memory_and_told() {
     assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Blocked)));
     super::harness::commit(&mut *session, "set x 1");
     assert!(raftglass::browser::runs().is_empty());
-    drop(altered);
+    drop(patch);
     assert!(WebStorage::local().is_ok(), "the tests to come have their storage back");
 }
 
 #[wasm_bindgen_test]
-async fn a_storage_that_takes_nothing_is_memory_and_told() {
-    clean();
-    // As private modes have had it: there, empty, and full.
-    let _altered = Altered::new(
+async fn storage_without_quota_falls_back_to_memory() {
+    clear_storage();
+    // Simulate the private mode of some browsers, in which storage exists but has a quota of zero.
+    let _patch = JsPatch::new(
         r#"window.__setItem = Storage.prototype.setItem;
         Storage.prototype.setItem = function () { throw new DOMException("no room", "QuotaExceededError") }"#,
         "Storage.prototype.setItem = window.__setItem",
     );
     let Opened::Ready(session) = try_open("free").await else { panic!("it must open") };
     assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
-    assert_eq!(script("localStorage.length").as_f64(), Some(0.0));
+    assert_eq!(eval_js("localStorage.length").as_f64(), Some(0.0));
 }

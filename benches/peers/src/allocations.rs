@@ -1,10 +1,10 @@
-//! How much is allocated, while that is counted.
+//! A global allocator that counts allocations.
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
 
-/// The system's allocator, which counts when asked to.
-pub struct Counting;
+/// Wrapper around the system allocator that counts allocations while `measure` runs.
+pub struct CountingAllocator;
 
 static COUNTING: AtomicBool = AtomicBool::new(false);
 static CALLS: AtomicU64 = AtomicU64::new(0);
@@ -17,32 +17,33 @@ fn count(bytes: usize) {
     }
 }
 
-// SAFETY: each call goes to the system's allocator as it came.
-unsafe impl GlobalAlloc for Counting {
+// SAFETY: every call is forwarded unchanged to the system allocator.
+unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size());
-        // SAFETY: the caller's promise.
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         unsafe { System.alloc(layout) }
     }
 
-    unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
-        // SAFETY: the caller's promise.
-        unsafe { System.dealloc(block, layout) }
+    unsafe fn dealloc(&self, ptr: *mut u8, layout: Layout) {
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
+        unsafe { System.dealloc(ptr, layout) }
     }
 
-    unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
+    unsafe fn realloc(&self, ptr: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         count(size);
-        // SAFETY: the caller's promise.
-        unsafe { System.realloc(block, layout, size) }
+        // SAFETY: the caller upholds the contract of `GlobalAlloc::realloc`.
+        unsafe { System.realloc(ptr, layout, size) }
     }
 }
 
-/// Allocations and reallocations, and their bytes, during a call.
-pub fn during(call: impl FnOnce()) -> (u64, u64) {
+/// Runs `f` and returns the number of allocations and reallocations that it made, and their total size in
+/// bytes.
+pub fn measure(f: impl FnOnce()) -> (u64, u64) {
     CALLS.store(0, Relaxed);
     BYTES.store(0, Relaxed);
     COUNTING.store(true, Relaxed);
-    call();
+    f();
     COUNTING.store(false, Relaxed);
     (CALLS.load(Relaxed), BYTES.load(Relaxed))
 }

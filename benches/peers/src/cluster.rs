@@ -1,34 +1,36 @@
-//! The closed loop: a batch is proposed when the one before is applied by the leader and nothing is on its way.
+//! A single-threaded cluster driven in a closed loop.
+//!
+//! Each batch is proposed once the leader has applied the previous one and no message is in flight.
 
-use crate::member::{Host, Mail, Member};
+use crate::member::{Host, Member, Network};
 use crate::service::{Commands, Service};
 
-/// Servers of one library, and what is on its way between them.
+/// Servers of one Raft library, with the messages in flight between them.
 pub struct Cluster<M: Member> {
     members: Vec<M>,
     services: Vec<Service>,
-    mail: Mail<M::Message>,
+    network: Network<M::Message>,
     inbox: Vec<M::Message>,
     commands: Commands,
-    /// How many messages were sent before counting began.
+    /// Number of messages sent during setup, which are excluded from the count.
     sent_before: u64,
 }
 
 impl<M: Member> Cluster<M> {
-    /// With server 0 as leader, and everything settled.
+    /// Creates a cluster in which server 0 is the leader and no message is in flight.
     pub fn new(servers: usize, command_bytes: usize) -> Cluster<M> {
         let mut cluster = Cluster {
             members: (0..servers).map(|number| M::new(number, servers)).collect(),
             services: (0..servers).map(|_| Service::new(command_bytes)).collect(),
-            mail: Mail::new(servers),
+            network: Network::new(servers),
             inbox: Vec::new(),
             commands: Commands::new(command_bytes),
             sent_before: 0,
         };
-        cluster.lead(|leader, _, host| leader.campaign(host));
-        assert!(cluster.members[0].leads(), "server 0 leads");
+        cluster.run_on_leader(|leader, _, host| leader.campaign(host));
+        assert!(cluster.members[0].is_leader(), "server 0 leads");
         cluster.heartbeat();
-        cluster.sent_before = cluster.mail.sent();
+        cluster.sent_before = cluster.network.sent();
         cluster
     }
 
@@ -36,73 +38,74 @@ impl<M: Member> Cluster<M> {
     pub fn commit(&mut self, count: u64, batch: usize) {
         for _ in 0..count {
             let before = self.services[0].applied();
-            self.lead(|leader, commands, host| leader.propose(commands, batch, host));
+            self.run_on_leader(|leader, commands, host| leader.propose(commands, batch, host));
             assert_eq!(self.services[0].applied(), before + batch as u64, "the batch is committed");
             self.check_durability();
         }
     }
 
-    /// Lets all followers know what is committed.
+    /// Sends a heartbeat, so that all followers learn the commit index.
     pub fn heartbeat(&mut self) {
-        self.lead(|leader, _, host| leader.heartbeat(host));
+        self.run_on_leader(|leader, _, host| leader.heartbeat(host));
     }
 
-    /// Every server has applied every command, in order: each service has compared them as they came.
+    /// Asserts that every server has applied `commands` commands. `Service::apply` has already checked their
+    /// contents and order.
     pub fn check_all_applied(&self, commands: u64) {
         for service in &self.services {
             assert_eq!(service.applied(), commands, "all servers applied all entries");
         }
     }
 
-    /// How many messages were sent.
+    /// Returns the number of messages sent since setup.
     pub fn messages(&self) -> u64 {
-        self.mail.sent() - self.sent_before
+        self.network.sent() - self.sent_before
     }
 
-    /// How often a disk was synced.
+    /// Returns the total number of disk syncs on all servers.
     pub fn syncs(&self) -> u64 {
         self.members.iter().map(|member| member.disk().syncs()).sum()
     }
 
-    /// What the leader has applied is durable on a majority.
+    /// Asserts that the last entry applied by the leader is durable on a majority.
     fn check_durability(&self) {
         let committed = self.services[0].last_index();
         let durable = self.members.iter().filter(|member| member.disk().durable() >= committed).count();
         assert!(2 * durable > self.members.len(), "{committed} is durable on {durable} only");
     }
 
-    /// Server 0 does something, and what follows from it is carried out.
-    fn lead(&mut self, call: impl FnOnce(&mut M, &mut Commands, &mut Host<'_, M::Message>)) {
-        let host = &mut Host { service: &mut self.services[0], mail: &mut self.mail };
-        call(&mut self.members[0], &mut self.commands, host);
-        self.members[0].finish(host);
-        while self.mail.waits() {
-            (0..self.members.len()).for_each(|server| self.turn(server));
+    /// Calls `f` on server 0, then delivers messages until none is in flight.
+    fn run_on_leader(&mut self, f: impl FnOnce(&mut M, &mut Commands, &mut Host<'_, M::Message>)) {
+        let host = &mut Host { service: &mut self.services[0], network: &mut self.network };
+        f(&mut self.members[0], &mut self.commands, host);
+        self.members[0].flush(host);
+        while self.network.has_messages() {
+            (0..self.members.len()).for_each(|server| self.deliver_to(server));
         }
     }
 
-    /// A server has all messages that wait for it, then does what is to be done; nothing if none waits.
-    fn turn(&mut self, server: usize) {
-        if !self.mail.waits_for(server) {
+    /// Delivers all queued messages to `server` and flushes its output. Does nothing if its queue is empty.
+    fn deliver_to(&mut self, server: usize) {
+        if !self.network.has_messages_for(server) {
             return;
         }
-        self.mail.swap(server, &mut self.inbox);
+        self.network.swap(server, &mut self.inbox);
         let (member, service) = (&mut self.members[server], &mut self.services[server]);
-        let host = &mut Host { service, mail: &mut self.mail };
+        let host = &mut Host { service, network: &mut self.network };
         for message in self.inbox.drain(..) {
             member.receive(message, host);
         }
-        member.finish(host);
+        member.flush(host);
     }
 }
 
 impl<M: Member + Clone> Cluster<M> {
-    /// The same cluster, where nothing is on its way.
-    pub fn copy(&self) -> Cluster<M> {
+    /// Clones the servers and their services, with an empty network.
+    pub fn fork(&self) -> Cluster<M> {
         Cluster {
             members: self.members.clone(),
             services: self.services.clone(),
-            mail: Mail::new(self.members.len()),
+            network: Network::new(self.members.len()),
             inbox: Vec::new(),
             commands: self.commands.clone(),
             sent_before: 0,

@@ -1,25 +1,26 @@
-//! Raftglass beside other Raft libraries, in one closed loop: what a commit costs. `./dev bench core` runs it; what it
-//! prints is Markdown.
+//! Benchmark that compares the cost of a commit in Raftglass and in other Raft libraries.
+//!
+//! Run it with `./dev bench core`. The output is Markdown.
 
 mod allocations;
 mod cluster;
 mod disk;
-mod length;
+mod log_length;
+mod measure;
 mod member;
-mod method;
-mod pass;
+mod methodology;
 mod service;
 mod table;
 
-use pass::{Case, Library};
+use measure::{Case, Library};
 use std::env;
 use std::error::Error;
 
 #[global_allocator]
-static ALLOCATOR: allocations::Counting = allocations::Counting;
+static ALLOCATOR: allocations::CountingAllocator = allocations::CountingAllocator;
 
 const ROUNDS: usize = 9;
-/// How many commands a round commits: a multiple of all batches.
+/// Number of commands committed per round. Must be a multiple of every batch size.
 const COMMITS: u64 = 1 << 16;
 const BATCHES: [usize; 3] = [1, 64, 1024];
 const SERVERS: [usize; 2] = [3, 5];
@@ -30,31 +31,34 @@ fn main() -> Result<(), Box<dyn Error>> {
         Some(rounds) => rounds.parse::<usize>()?.max(1),
         None => ROUNDS,
     };
-    if let Some(only) = env::args().nth(2) {
-        return once(rounds as u64, &only);
+    if let Some(library_name) = env::args().nth(2) {
+        return profile(rounds as u64, &library_name);
     }
-    method::print(rounds);
+    methodology::print(rounds);
     let cases = cases();
-    let measured: Vec<_> = cases.map(|case| pass::measure(case, rounds)).collect();
-    table::speed(&measured);
-    table::shortfalls(&measured);
-    table::costs(&measured);
-    length::print(rounds);
+    let measured: Vec<_> = cases.map(|case| measure::measure(case, rounds)).collect();
+    table::print_speed(&measured);
+    table::print_shortfalls(&measured);
+    table::print_costs(&measured);
+    log_length::print(rounds);
     Ok(())
 }
 
 fn cases() -> impl Iterator<Item = Case> {
-    let both = SERVERS.into_iter().flat_map(|servers| COMMAND_BYTES.map(|bytes| (servers, bytes)));
-    both.flat_map(|(servers, command_bytes)| BATCHES.map(|batch| Case { servers, batch, command_bytes }))
+    let combinations = SERVERS.into_iter().flat_map(|servers| COMMAND_BYTES.map(|bytes| (servers, bytes)));
+    combinations
+        .flat_map(|(servers, command_bytes)| BATCHES.map(|batch| Case { servers, batch, command_bytes }))
 }
 
-/// `peers COMMITS LIBRARY [SERVERS BYTES]`: nothing but so many commits one by one, for a profiler.
-fn once(commits: u64, only: &str) -> Result<(), Box<dyn Error>> {
-    let number =
-        |place: usize, otherwise: usize| env::args().nth(place).map_or(Ok(otherwise), |it| it.parse());
+/// Runs `peers COMMITS LIBRARY [SERVERS BYTES]`: commits commands one at a time with a single library, for
+/// profiling.
+fn profile(commits: u64, library_name: &str) -> Result<(), Box<dyn Error>> {
+    let number = |position: usize, default: usize| {
+        env::args().nth(position).map_or(Ok(default), |argument| argument.parse())
+    };
     let case = Case { servers: number(3, 3)?, batch: 1, command_bytes: number(4, 16)? };
-    let library = Library::ALL.into_iter().find(|library| library.name() == only);
-    let nanos = library.ok_or_else(|| format!("unknown library {only}"))?.time(case, commits);
-    println!("{only}: {nanos:.0} ns per commit");
+    let library = Library::ALL.into_iter().find(|library| library.name() == library_name);
+    let nanos = library.ok_or_else(|| format!("unknown library {library_name}"))?.time(case, commits);
+    println!("{library_name}: {nanos:.0} ns per commit");
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! What the loop asks of a library.
+//! The `Member` trait, which adapts a Raft library to the benchmark, and the in-memory network.
 
 pub mod raft_io;
 pub mod raft_rs;
@@ -8,77 +8,77 @@ use crate::disk::Disk;
 use crate::service::{Commands, Service};
 use std::mem;
 
-/// The most entries, and the most bytes of commands, in one message: the same for all.
+/// Maximum number of entries in one message, for all libraries.
 pub const MAX_ENTRIES: usize = 1024;
-/// See [`MAX_ENTRIES`].
+/// Maximum number of command bytes in one message, for all libraries.
 pub const MAX_BYTES: usize = 1 << 20;
 
-/// What surrounds a server in its turn.
+/// The service and the network that a server can access during its turn.
 pub struct Host<'a, M> {
     pub service: &'a mut Service,
-    pub mail: &'a mut Mail<M>,
+    pub network: &'a mut Network<M>,
 }
 
-/// The messages that have been sent and not been received, by receiver.
-pub struct Mail<M> {
-    boxes: Vec<Vec<M>>,
+/// Messages in flight, in one queue per receiver.
+pub struct Network<M> {
+    queues: Vec<Vec<M>>,
     sent: u64,
 }
 
-impl<M> Mail<M> {
-    pub fn new(servers: usize) -> Mail<M> {
-        Mail { boxes: (0..servers).map(|_| Vec::new()).collect(), sent: 0 }
+impl<M> Network<M> {
+    pub fn new(servers: usize) -> Network<M> {
+        Network { queues: (0..servers).map(|_| Vec::new()).collect(), sent: 0 }
     }
 
     pub fn send(&mut self, to: usize, message: M) {
         self.sent += 1;
-        self.boxes[to].push(message);
+        self.queues[to].push(message);
     }
 
-    /// How many messages have been sent.
+    /// Returns the number of messages sent so far.
     pub fn sent(&self) -> u64 {
         self.sent
     }
 
-    /// Whether anything is on its way.
-    pub fn waits(&self) -> bool {
-        self.boxes.iter().any(|messages| !messages.is_empty())
+    /// Returns whether any message is in flight.
+    pub fn has_messages(&self) -> bool {
+        self.queues.iter().any(|messages| !messages.is_empty())
     }
 
-    /// Whether anything is on its way to a server.
-    pub fn waits_for(&self, server: usize) -> bool {
-        !self.boxes[server].is_empty()
+    /// Returns whether any message is in flight to `server`.
+    pub fn has_messages_for(&self, server: usize) -> bool {
+        !self.queues[server].is_empty()
     }
 
-    /// Swaps a server's box for another, empty one.
+    /// Takes the queued messages of `server` by swapping its queue with `empty`.
     pub fn swap(&mut self, server: usize, empty: &mut Vec<M>) {
-        mem::swap(&mut self.boxes[server], empty);
+        mem::swap(&mut self.queues[server], empty);
     }
 }
 
-/// A server of a library. Servers are numbered from 0; server 0 is made leader.
+/// A server implemented with one Raft library. Servers are numbered from 0, and server 0 becomes the leader.
 pub trait Member {
     type Message;
 
-    /// A server with an empty disk.
+    /// Creates a server with an empty disk.
     fn new(number: usize, servers: usize) -> Self;
 
-    /// Starts an election, or does what leads to one.
+    /// Triggers an election.
     fn campaign(&mut self, host: &mut Host<'_, Self::Message>);
 
-    /// Whether it leads.
-    fn leads(&self) -> bool;
+    /// Returns whether this server is the leader.
+    fn is_leader(&self) -> bool;
 
-    /// Proposes the next `count` commands, the quickest way that the library has.
+    /// Proposes the next `count` commands, using the library's fastest method.
     fn propose(&mut self, commands: &mut Commands, count: usize, host: &mut Host<'_, Self::Message>);
 
-    /// Has a message.
+    /// Handles an incoming message.
     fn receive(&mut self, message: Self::Message, host: &mut Host<'_, Self::Message>);
 
-    /// Does what is left to do after a turn's proposals or messages: writes, syncs, sends, applies.
-    fn finish(&mut self, host: &mut Host<'_, Self::Message>);
+    /// Completes a turn of proposals or messages: writes, syncs, sends and applies.
+    fn flush(&mut self, host: &mut Host<'_, Self::Message>);
 
-    /// Sends what tells followers that the leader is alive.
+    /// Sends a heartbeat to all followers.
     fn heartbeat(&mut self, host: &mut Host<'_, Self::Message>);
 
     fn disk(&self) -> &Disk;

@@ -1,22 +1,22 @@
-//! The service on top of each server: it compares every command that it is handed with the one that was proposed.
+//! The command generator, and the service that verifies each applied command.
 
-/// The commands of a run: each has its number in front, and nothing else of its own.
+/// Generator of fixed-size commands that differ only in a leading serial number.
 #[derive(Clone)]
 pub struct Commands {
-    /// The next one, and room for the one after it, which is written a turn before it is read: a processor that reads in
-    /// one piece what it has just written in several has to wait, and that wait is no library's.
+    /// Buffers for the next two commands. Each is written one call before it is read: a wide load right after
+    /// several narrow stores stalls the CPU, and that stall should not be attributed to a library.
     bytes: [Vec<u8>; 2],
     next: u64,
 }
 
 impl Commands {
     pub fn new(size: usize) -> Commands {
-        let mut bytes = [0, 1].map(|_| Vec::from_iter((0..size).map(|place| place as u8)));
+        let mut bytes = [0, 1].map(|_| Vec::from_iter((0..size).map(|position| position as u8)));
         put_number(0, &mut bytes[0]);
         Commands { bytes, next: 0 }
     }
 
-    /// The next command.
+    /// Returns the next command.
     pub fn next(&mut self) -> &[u8] {
         self.next += 1;
         put_number(self.next, &mut self.bytes[1]);
@@ -30,7 +30,7 @@ fn put_number(number: u64, command: &mut [u8]) {
     command[..number.len()].copy_from_slice(&number);
 }
 
-/// A service that knows what has to come.
+/// A service that checks that it receives exactly the generated commands, in order.
 #[derive(Clone)]
 pub struct Service {
     expected: Commands,
@@ -42,19 +42,19 @@ impl Service {
         Service { expected: Commands::new(size), last_index: 0 }
     }
 
-    /// A committed command.
+    /// Checks a committed command against the expected one, and panics if they differ.
     pub fn apply(&mut self, index: u64, command: &[u8]) {
         assert!(index > self.last_index, "{index} is applied after {}", self.last_index);
         assert_eq!(command, self.expected.next(), "the command at {index}");
         self.last_index = index;
     }
 
-    /// How many commands it has been handed.
+    /// Returns the number of commands applied.
     pub fn applied(&self) -> u64 {
         self.expected.next
     }
 
-    /// The index of the last one.
+    /// Returns the log index of the last applied command.
     pub fn last_index(&self) -> u64 {
         self.last_index
     }

@@ -1,7 +1,7 @@
-//! The programs of servers as processes: lines go to their standard input and come from their standard output.
+//! Runs each server as a child process, and exchanges lines over its standard input and output.
 
-use super::printed::Printed;
-use super::watch::{Killed, Watched, watch};
+use super::stderr_tail::StderrTail;
+use super::watchdog::{KillReason, WatchedProcess, spawn_watched};
 use raftglass_lab::{Lines, NoAnswer};
 use raftglass_raft::ServerId;
 use std::ffi::OsString;
@@ -10,30 +10,31 @@ use std::process::{ChildStdin, ChildStdout};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// No answer is longer, in bytes: a whole log, saved again and again, has less than a megabyte.
-const LONGEST_ANSWER: u64 = 64 << 20;
-/// So long the programs may take for one test, whatever they do.
-const PATIENCE: Duration = Duration::from_secs(300);
+/// Maximum size of a response, in bytes. Even a response that saves the whole log repeatedly is under a
+/// megabyte.
+const MAX_RESPONSE_BYTES: u64 = 64 << 20;
+/// Maximum real time for one test.
+const TEST_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// Starts the same program for each server.
+/// The processes of all servers in one test, which run the same program.
 pub(super) struct Processes {
     command: Vec<OsString>,
     running: Vec<Option<Process>>,
-    since: Instant,
+    started_at: Instant,
 }
 
 struct Process {
-    watched: Arc<Watched>,
+    child: Arc<WatchedProcess>,
     input: Option<ChildStdin>,
     output: BufReader<ChildStdout>,
-    printed: Printed,
+    stderr: StderrTail,
 }
 
 impl Processes {
-    /// The program's name, and its arguments.
+    /// Creates an empty set of processes. `command` is the program, followed by its arguments.
     #[expect(clippy::disallowed_methods, reason = "programs run in real time, and may not take forever")]
     pub(super) fn new(command: &[OsString]) -> Processes {
-        Processes { command: command.to_vec(), running: Vec::new(), since: Instant::now() }
+        Processes { command: command.to_vec(), running: Vec::new(), started_at: Instant::now() }
     }
 
     fn process(&mut self, server: ServerId) -> Option<&mut Process> {
@@ -49,75 +50,78 @@ impl Lines for Processes {
         if self.running.len() <= server.position() {
             self.running.resize_with(server.position() + 1, || None);
         }
-        if let Some(place) = self.running.get_mut(server.position()) {
-            *place = Some(process);
+        if let Some(slot) = self.running.get_mut(server.position()) {
+            *slot = Some(process);
         }
         Ok(())
     }
 
     fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
-        if self.since.elapsed() > PATIENCE {
-            return Err(NoAnswer::Patience(PATIENCE.as_secs()));
+        if self.started_at.elapsed() > TEST_TIMEOUT {
+            return Err(NoAnswer::Patience(TEST_TIMEOUT.as_secs()));
         }
-        self.process(server).map_or(Err(NoAnswer::Ended(String::new())), |process| process.ask(line))
+        self.process(server).map_or(Err(NoAnswer::Ended(String::new())), |process| process.request(line))
     }
 
     fn stop(&mut self, server: ServerId) {
-        if let Some(place) = self.running.get_mut(server.position()) {
-            *place = None;
+        if let Some(slot) = self.running.get_mut(server.position()) {
+            *slot = None;
         }
     }
 
     fn printed(&mut self, server: ServerId) -> String {
-        self.process(server).map(|process| process.printed.last()).unwrap_or_default()
+        self.process(server).map(|process| process.stderr.text()).unwrap_or_default()
     }
 }
 
 impl Process {
     fn start(command: &[OsString]) -> io::Result<Process> {
-        let (watched, input, output, errors) = watch(command)?;
+        let (child, input, output, stderr) = spawn_watched(command)?;
         let output = BufReader::with_capacity(1 << 16, output);
-        Ok(Process { watched, input: Some(input), output, printed: Printed::of(errors) })
+        Ok(Process { child, input: Some(input), output, stderr: StderrTail::capture(stderr) })
     }
 
-    /// Whether nothing is there besides what was asked for.
-    fn has_said_all(&self) -> Result<(), NoAnswer> {
+    /// Checks that the process has written no unrequested output.
+    fn check_no_extra_output(&self) -> Result<(), NoAnswer> {
         match self.output.buffer() {
             [] => Ok(()),
-            more => Err(NoAnswer::Unasked(String::from_utf8_lossy(more).into_owned())),
+            extra => Err(NoAnswer::Unasked(String::from_utf8_lossy(extra).into_owned())),
         }
     }
 
-    fn ask(&mut self, line: &str) -> Result<String, NoAnswer> {
-        self.has_said_all()?;
-        let mut answer = Vec::new();
-        let waits = self.watched.waits();
-        // A program that does not listen any more has ended, or closes its input before it does.
+    fn request(&mut self, line: &str) -> Result<String, NoAnswer> {
+        self.check_no_extra_output()?;
+        let mut response = Vec::new();
+        let timer = self.child.start_request();
+        // A failed write means that the process has exited or is about to.
         let written = self.input.as_mut().map(|input| input.write_all(format!("{line}\n").as_bytes()));
-        let read = (&mut self.output).take(LONGEST_ANSWER).read_until(b'\n', &mut answer);
-        drop(waits);
-        let has_ended =
-            written.is_none_or(|written| written.is_err()) || read.is_err() || !answer.ends_with(b"\n");
-        let answer = String::from_utf8_lossy(&answer);
-        match self.watched.killed() {
-            Some(Killed::Slow(seconds)) if answer.is_empty() => Err(NoAnswer::Slow(seconds)),
-            Some(Killed::Slow(seconds)) => Err(NoAnswer::HalfALine(answer.into_owned(), seconds)),
-            Some(Killed::Memory(megabytes)) => Err(NoAnswer::Memory(megabytes)),
-            // What is no answer is told first: it was printed before the answer.
-            None if !has_ended => match self.has_said_all() {
-                Err(more) if answer.starts_with('{') => Err(more),
-                _ => Ok(answer.trim_end().to_owned()),
+        let read = (&mut self.output).take(MAX_RESPONSE_BYTES).read_until(b'\n', &mut response);
+        drop(timer);
+        let has_exited =
+            written.is_none_or(|written| written.is_err()) || read.is_err() || !response.ends_with(b"\n");
+        let response = String::from_utf8_lossy(&response);
+        match self.child.kill_reason() {
+            Some(KillReason::Slow(seconds)) if response.is_empty() => Err(NoAnswer::Slow(seconds)),
+            Some(KillReason::Slow(seconds)) => Err(NoAnswer::HalfALine(response.into_owned(), seconds)),
+            Some(KillReason::Memory(megabytes)) => Err(NoAnswer::Memory(megabytes)),
+            // Return a line that is not JSON as it is: it came before the real response, and is the error to
+            // report.
+            None if !has_exited => match self.check_no_extra_output() {
+                Err(extra) if response.starts_with('{') => Err(extra),
+                _ => Ok(response.trim_end().to_owned()),
             },
-            None if answer.len() as u64 == LONGEST_ANSWER => Err(NoAnswer::Length(LONGEST_ANSWER >> 20)),
-            None => Err(NoAnswer::Ended(self.watched.end())),
+            None if response.len() as u64 == MAX_RESPONSE_BYTES => {
+                Err(NoAnswer::Length(MAX_RESPONSE_BYTES >> 20))
+            }
+            None => Err(NoAnswer::Ended(self.child.exit_status())),
         }
     }
 }
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // Most programs end by themselves when nobody speaks to them any more, but none is waited for.
+        // Most programs exit when their input closes, but do not wait for that.
         self.input = None;
-        self.watched.kill();
+        self.child.kill();
     }
 }

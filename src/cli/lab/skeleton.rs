@@ -1,25 +1,25 @@
-//! Programs to start from: the loop and the empty handlers, not the solution.
+//! Skeleton programs for `raftglass lab --new`, with the main loop and empty handlers.
 
-use crate::cli::host::{Host, Unread};
+use crate::cli::host::{Host, ReadError};
 use crate::cli::outcome::Outcome;
 use raftglass_text::{cli, lab as words};
 
-/// A program to start from.
+/// A skeleton program in one language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::cli) struct Skeleton {
     file: &'static str,
-    /// What runs it.
-    by: &'static str,
+    /// Command that runs the program.
+    interpreter: &'static str,
     text: &'static str,
 }
 
 const PYTHON: Skeleton =
-    Skeleton { file: "my_raft.py", by: "python3", text: include_str!("skeleton/my_raft.py") };
+    Skeleton { file: "my_raft.py", interpreter: "python3", text: include_str!("skeleton/my_raft.py") };
 const JAVASCRIPT: Skeleton =
-    Skeleton { file: "my_raft.js", by: "node", text: include_str!("skeleton/my_raft.js") };
+    Skeleton { file: "my_raft.js", interpreter: "node", text: include_str!("skeleton/my_raft.js") };
 
 impl Skeleton {
-    pub(super) fn of(language: &str) -> Option<Skeleton> {
+    pub(super) fn for_language(language: &str) -> Option<Skeleton> {
         match language.to_ascii_lowercase().as_str() {
             "python" => Some(PYTHON),
             "javascript" => Some(JAVASCRIPT),
@@ -27,17 +27,17 @@ impl Skeleton {
         }
     }
 
-    /// Writes it, unless there is a file of its name.
+    /// Writes the skeleton to the current directory, unless its file already exists.
     pub(super) fn write(self, host: &mut dyn Host) -> Outcome {
-        if host.read(self.file) != Err(Unread::Missing) {
+        if host.read(self.file) != Err(ReadError::Missing) {
             host.complain(&words::exists(self.file));
             return Outcome::Mistaken;
         }
-        if let Err(why) = host.write(self.file, self.text.as_bytes()) {
-            host.complain(&cli::not_written(self.file, &why));
+        if let Err(error) = host.write(self.file, self.text.as_bytes()) {
+            host.complain(&cli::not_written(self.file, &error));
             return Outcome::Mistaken;
         }
-        host.say(&words::begun(self.file, self.by));
+        host.say(&words::begun(self.file, self.interpreter));
         Outcome::Passed
     }
 }

@@ -1,6 +1,6 @@
-//! A file of names and codes, as a spreadsheet saves it, and the same with the marks.
+//! Reads a CSV file of names and result codes, and writes it back with grades added.
 
-use super::marked::Mark;
+use super::grading::Grade;
 use crate::cli::outcome::Outcome;
 use csv::{ReaderBuilder, StringRecord, WriterBuilder};
 use raftglass_input as typed;
@@ -8,7 +8,8 @@ use raftglass_run::result_code::{Uncheckable, is_code, is_continuation};
 use raftglass_text::{cli as words, result_error};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The marks go into the same form: what has written the file opens it.
+/// A CSV file. It is written with its original separator and encoding, so that the same spreadsheet program
+/// can open it.
 pub(super) struct Table {
     rows: Vec<Vec<String>>,
     separator: u8,
@@ -20,25 +21,25 @@ enum Encoding {
     Utf8,
     /// Excel's “Unicode text”.
     Utf16,
-    /// One from before Unicode, which the file does not name: each byte is kept as a letter.
+    /// An unknown pre-Unicode encoding. Each byte is kept unchanged, as one character.
     Legacy,
 }
 
-/// What came of the codes of a table.
+/// Summary of a graded table.
 pub(super) struct Tally {
     pub(super) students: usize,
-    /// Those whose codes could be checked.
-    pub(super) marked: usize,
+    /// Number of students whose code could be verified.
+    pub(super) graded: usize,
     pub(super) worst: Outcome,
 }
 
-/// What separates cells; where two fit equally well, the first.
+/// Candidate separators, in order of preference.
 const SEPARATORS: [u8; 3] = *b"\t;,";
-/// What a spreadsheet takes for the beginning of a formula, also as wide letters.
-const FORMULA: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+/// Characters that start a formula in a spreadsheet, including their full-width forms.
+const FORMULA_PREFIXES: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 
 impl Table {
-    /// `None` if it is no text.
+    /// Parses a CSV file, and detects its encoding and separator. Returns `None` if it is not text.
     pub(super) fn read(bytes: &[u8]) -> Option<Table> {
         let encoding = match std::str::from_utf8(bytes) {
             _ if bytes.contains(&0) => Encoding::Utf16,
@@ -49,11 +50,11 @@ impl Table {
             Encoding::Legacy => bytes.iter().copied().map(char::from).collect(),
             _ => typed::decode(bytes).ok()?.into_owned(),
         };
-        // Excel's own hint, a line such as `sep=;`.
+        // Excel may name the separator in a first line such as `sep=;`.
         let hint = text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n'));
         let (separator, text) = match hint {
             Some((hint, rest)) if hint.trim_end_matches('\r').len() == 1 => (hint.as_bytes()[0], rest),
-            _ => (separator(&text), text.as_str()),
+            _ => (detect_separator(&text), text.as_str()),
         };
         let rows = records(text, separator).map(|record| cells(&record)).collect();
         Some(Table { rows, separator, encoding })
@@ -63,27 +64,30 @@ impl Table {
         self.encoding == Encoding::Legacy
     }
 
-    /// Adds three columns: the points, of how many, and a remark. `None` if there is no code.
-    pub(super) fn mark(&mut self, check: impl Fn(&str) -> Result<Mark, Uncheckable>) -> Option<Tally> {
-        let with_codes: BTreeSet<usize> = self.rows.iter().flat_map(|row| places(row, is_code)).collect();
+    /// Appends three columns: points, total and remark. Returns `None` if the table contains no code.
+    pub(super) fn add_grades(&mut self, check: impl Fn(&str) -> Result<Grade, Uncheckable>) -> Option<Tally> {
+        let code_columns: BTreeSet<usize> =
+            self.rows.iter().flat_map(|row| columns_where(row, is_code)).collect();
         let first = self.rows.iter().position(|row| row.iter().any(|cell| is_code(cell)))?;
-        // Above the first code there may be titles, the heading, and students without a code.
-        let named = |cell: &str| !cell.trim().is_empty() && !cell.contains('=');
-        let heading =
-            self.rows[..first].iter().position(|row| !with_codes.is_disjoint(&places(row, named).collect()));
+        // The rows above the first code may be titles, the header, or students without a code.
+        let is_label = |cell: &str| !cell.trim().is_empty() && !cell.contains('=');
+        let header = self.rows[..first]
+            .iter()
+            .position(|row| !code_columns.is_disjoint(&columns_where(row, is_label).collect()));
         let width = self.rows.iter().map(Vec::len).max().unwrap_or_default();
-        let mut tally = Tally { students: 0, marked: 0, worst: Outcome::Passed };
+        let mut tally = Tally { students: 0, graded: 0, worst: Outcome::Passed };
         for (number, row) in self.rows.iter_mut().enumerate() {
-            let added = match heading {
-                Some(heading) if number < heading => continue,
-                Some(heading) if number == heading => names(),
+            let added = match header {
+                Some(header) if number < header => continue,
+                Some(header) if number == header => grade_headers(),
                 _ if row.iter().all(|cell| cell.trim().is_empty()) => continue,
                 _ => {
-                    let tried = with_codes.iter().filter_map(|place| row.get(*place));
-                    let (added, outcome) =
-                        marks(tried.map(|cell| cell.trim()).filter(|cell| !cell.is_empty()).map(&check));
+                    let candidates = code_columns.iter().filter_map(|column| row.get(*column));
+                    let (added, outcome) = best_grade(
+                        candidates.map(|cell| cell.trim()).filter(|cell| !cell.is_empty()).map(&check),
+                    );
                     tally.students += 1;
-                    tally.marked += usize::from(!added[0].is_empty());
+                    tally.graded += usize::from(!added[0].is_empty());
                     tally.worst = tally.worst.max(outcome);
                     added
                 }
@@ -91,26 +95,26 @@ impl Table {
             row.resize(width, String::new());
             row.extend(added);
         }
-        if heading.is_none() {
-            self.rows.insert(0, vec![String::new(); width].into_iter().chain(names()).collect());
+        if header.is_none() {
+            self.rows.insert(0, vec![String::new(); width].into_iter().chain(grade_headers()).collect());
         }
         Some(tally)
     }
 
-    /// As it is printed.
+    /// Returns the table as CSV text.
     pub(super) fn text(&self) -> String {
         let mut writer =
             WriterBuilder::new().delimiter(self.separator).flexible(true).from_writer(Vec::new());
         for row in &self.rows {
-            // Nothing keeps a row from being written into memory.
-            writer.write_record(row.iter().map(|cell| as_text(cell))).unwrap_or_default();
+            // Writing to memory cannot fail.
+            writer.write_record(row.iter().map(|cell| escape_cell(cell))).unwrap_or_default();
         }
         let text = String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default();
-        // Without the mark, Excel takes it for the older encoding.
+        // Without a byte order mark, Excel assumes a legacy encoding.
         if self.is_legacy() || text.is_ascii() { text } else { format!("\u{feff}{text}") }
     }
 
-    /// As it is in a file.
+    /// Returns the table as CSV in its original encoding.
     pub(super) fn bytes(&self) -> Vec<u8> {
         let text = self.text();
         match self.encoding {
@@ -124,27 +128,33 @@ impl Table {
     }
 }
 
-/// What separates the cells: most rows have the same number of them then.
-fn separator(text: &str) -> u8 {
-    let even = |separator: &u8| {
+/// Returns the separator that gives the most rows the same number of cells.
+fn detect_separator(text: &str) -> u8 {
+    let consistent_rows = |separator: &u8| {
         let mut rows = BTreeMap::new();
         for record in records(text, *separator).filter(|record| record.len() > 1) {
             *rows.entry(record.len()).or_insert(0) += 1;
         }
         rows.into_values().max().unwrap_or(0)
     };
-    // Of several, `max_by_key` takes the last.
-    SEPARATORS.into_iter().rev().filter(|separator| even(separator) > 0).max_by_key(even).unwrap_or(b',')
+    // Reversed, because `max_by_key` returns the last of equal elements.
+    SEPARATORS
+        .into_iter()
+        .rev()
+        .filter(|separator| consistent_rows(separator) > 0)
+        .max_by_key(consistent_rows)
+        .unwrap_or(b',')
 }
 
 fn records(text: &str, separator: u8) -> impl Iterator<Item = StringRecord> {
-    let mut form = ReaderBuilder::new();
-    form.has_headers(false).flexible(true).delimiter(separator);
-    // Rows of any length and any text are records.
-    form.from_reader(text.as_bytes()).into_records().flatten()
+    let mut builder = ReaderBuilder::new();
+    builder.has_headers(false).flexible(true).delimiter(separator);
+    // Parsing cannot fail: rows may have any length, and the input is valid UTF-8.
+    builder.from_reader(text.as_bytes()).into_records().flatten()
 }
 
-/// The cells of a row. Exam questions have commas between them, which not everybody puts into quotes.
+/// Returns the cells of a row. Rejoins codes for practice questions, which contain commas and are not always
+/// quoted.
 fn cells(record: &StringRecord) -> Vec<String> {
     let mut cells: Vec<String> = Vec::new();
     for cell in record {
@@ -156,18 +166,18 @@ fn cells(record: &StringRecord) -> Vec<String> {
     cells
 }
 
-/// Where the cells are of which something is true.
-fn places(row: &[String], is: impl Fn(&str) -> bool) -> impl Iterator<Item = usize> {
-    row.iter().enumerate().filter(move |(_, cell)| is(cell)).map(|(place, _)| place)
+/// Returns the indices of the cells that satisfy `predicate`.
+fn columns_where(row: &[String], predicate: impl Fn(&str) -> bool) -> impl Iterator<Item = usize> {
+    row.iter().enumerate().filter(move |(_, cell)| predicate(cell)).map(|(column, _)| column)
 }
 
-/// What the new columns are called.
-fn names() -> [String; 3] {
+/// Returns the headers of the added columns.
+fn grade_headers() -> [String; 3] {
     [words::POINTS, words::OF, words::REMARK].map(|name| name.to_string())
 }
 
-/// The best of what a student has handed in.
-fn marks(checked: impl Iterator<Item = Result<Mark, Uncheckable>>) -> ([String; 3], Outcome) {
+/// Returns the added cells and the outcome for the best of a student's codes.
+fn best_grade(checked: impl Iterator<Item = Result<Grade, Uncheckable>>) -> ([String; 3], Outcome) {
     let best = checked.reduce(|best, next| match (&best, &next) {
         (Ok(one), Ok(other)) if other.points > one.points => next,
         (Err(_), Ok(_)) => next,
@@ -176,17 +186,18 @@ fn marks(checked: impl Iterator<Item = Result<Mark, Uncheckable>>) -> ([String; 
     let remark = |remark| [String::new(), String::new(), remark];
     match best {
         None => (remark(words::WITHOUT_CODE.to_string()), Outcome::Failed),
-        Some(Err(why)) => (remark(result_error(&why)), Outcome::Mistaken),
-        Some(Ok(mark)) => {
-            let outcome = mark.outcome();
-            ([mark.points.to_string(), mark.of.to_string(), mark.remark], outcome)
+        Some(Err(error)) => (remark(result_error(&error)), Outcome::Mistaken),
+        Some(Ok(grade)) => {
+            let outcome = grade.outcome();
+            ([grade.points.to_string(), grade.total.to_string(), grade.remark], outcome)
         }
     }
 }
 
-/// A cell that no spreadsheet takes for a formula, and no terminal for a command.
-fn as_text(cell: &str) -> String {
-    let is_formula = cell.starts_with(['\t', '\r', '\n']) || cell.trim_start().starts_with(FORMULA);
+/// Escapes a cell, so that spreadsheets do not evaluate it as a formula and terminals receive no control
+/// sequences.
+fn escape_cell(cell: &str) -> String {
+    let is_formula = cell.starts_with(['\t', '\r', '\n']) || cell.trim_start().starts_with(FORMULA_PREFIXES);
     let letters = cell.chars().filter(|letter| !letter.is_ascii_control() || matches!(letter, '\t' | '\n'));
     is_formula.then_some('\'').into_iter().chain(letters).collect()
 }

@@ -1,4 +1,4 @@
-//! raft-io 1.0: each step writes and syncs before it returns what to send.
+//! Adapter for raft-io 1.0, in which each step writes and syncs before it returns the messages to send.
 
 use super::{Host, MAX_ENTRIES, Member};
 use crate::disk::Disk;
@@ -14,7 +14,7 @@ pub struct RaftIo {
     node: RaftNode<DiskLog>,
 }
 
-/// Its log in memory, and the disk beside it.
+/// The library's in-memory log, with every write mirrored to the benchmark's disk.
 struct DiskLog {
     memory: MemoryLog,
     disk: Disk,
@@ -24,10 +24,10 @@ impl Member for RaftIo {
     type Message = Message;
 
     fn new(number: usize, servers: usize) -> RaftIo {
-        // Only the first gets impatient.
-        let patience = if number == 0 { 2 * HEARTBEAT_TICKS } else { u32::MAX / 2 };
+        // Only server 0 ever times out.
+        let timeout_ticks = if number == 0 { 2 * HEARTBEAT_TICKS } else { u32::MAX / 2 };
         let config = RaftConfig::new(number as u64 + 1, 1..=servers as u64)
-            .with_election_timeout(patience, patience)
+            .with_election_timeout(timeout_ticks, timeout_ticks)
             .with_heartbeat_interval(HEARTBEAT_TICKS)
             .with_max_batch(MAX_ENTRIES);
         let log = DiskLog { memory: MemoryLog::new(), disk: Disk::new() };
@@ -35,13 +35,13 @@ impl Member for RaftIo {
     }
 
     fn campaign(&mut self, host: &mut Host<'_, Message>) {
-        let before = host.mail.sent();
-        while host.mail.sent() == before {
+        let before = host.network.sent();
+        while host.network.sent() == before {
             self.step(Event::Tick, host);
         }
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         self.node.is_leader()
     }
 
@@ -55,7 +55,7 @@ impl Member for RaftIo {
         self.step(Event::Message(message), host);
     }
 
-    fn finish(&mut self, _: &mut Host<'_, Message>) {}
+    fn flush(&mut self, _: &mut Host<'_, Message>) {}
 
     fn heartbeat(&mut self, host: &mut Host<'_, Message>) {
         for _ in 0..HEARTBEAT_TICKS {
@@ -72,8 +72,8 @@ impl RaftIo {
     fn step(&mut self, event: Event, host: &mut Host<'_, Message>) {
         for action in self.node.step(event).expect("a step") {
             match action {
-                Action::Send { to, message } => host.mail.send(to as usize - 1, message),
-                // A new leader's own entry is empty.
+                Action::Send { to, message } => host.network.send(to as usize - 1, message),
+                // Skip the empty no-op entry of a new leader.
                 Action::Apply { index, command, .. } if !command.is_empty() => {
                     host.service.apply(index, &command)
                 }
@@ -106,7 +106,7 @@ impl RaftLog for DiskLog {
 
     fn append(&mut self, entries: &[LogEntry]) -> Result<()> {
         for entry in entries {
-            self.disk.entry(entry.index, entry.term, &entry.command);
+            self.disk.write_entry(entry.index, entry.term, &entry.command);
         }
         self.memory.append(entries)
     }
@@ -120,7 +120,7 @@ impl RaftLog for DiskLog {
     }
 
     fn set_hard_state(&mut self, state: HardState) -> Result<()> {
-        self.disk.state(state.term, state.voted_for.unwrap_or_default());
+        self.disk.write_state(state.term, state.voted_for.unwrap_or_default());
         self.memory.set_hard_state(state)
     }
 

@@ -1,4 +1,4 @@
-//! raft 0.7, tikv's raft-rs: one `Ready` a turn, in the order of its documentation.
+//! Adapter for raft 0.7 (TiKV's raft-rs), which handles one `Ready` per turn in the documented order.
 
 use super::{Host, MAX_BYTES, Member};
 use crate::disk::Disk;
@@ -21,7 +21,7 @@ impl Member for RaftRs {
             election_tick: 10,
             heartbeat_tick: 1,
             max_size_per_msg: MAX_BYTES as u64,
-            // Messages in one, and no message of its own for a commit index.
+            // Batch appends, and send no separate message for a new commit index.
             batch_append: true,
             skip_bcast_commit: true,
             ..Config::default()
@@ -36,7 +36,7 @@ impl Member for RaftRs {
         self.node.campaign().expect("an election");
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         self.node.raft.state == StateRole::Leader
     }
 
@@ -44,7 +44,7 @@ impl Member for RaftRs {
         if count == 1 {
             return self.node.propose(vec![], commands.next().to_vec()).expect("a leader");
         }
-        // All in one proposal, which is quicker than one by one.
+        // A single proposal with all entries is faster than one proposal per entry.
         let entries: Vec<Entry> =
             (0..count).map(|_| Entry { data: commands.next().to_vec().into(), ..Entry::default() }).collect();
         let mut message = Message { from: self.node.raft.id, entries: entries.into(), ..Message::default() };
@@ -56,19 +56,19 @@ impl Member for RaftRs {
         self.node.step(message).expect("a message of a member");
     }
 
-    fn finish(&mut self, host: &mut Host<'_, Message>) {
+    fn flush(&mut self, host: &mut Host<'_, Message>) {
         while self.node.has_ready() {
             let mut ready = self.node.ready();
             send(ready.take_messages(), host);
             apply(ready.take_committed_entries(), host);
             for entry in ready.entries() {
-                self.disk.entry(entry.index, entry.term, &entry.data);
+                self.disk.write_entry(entry.index, entry.term, &entry.data);
             }
             if !ready.entries().is_empty() {
                 self.node.store().wl().append(ready.entries()).expect("entries in order");
             }
             if let Some(state) = ready.hs() {
-                self.disk.state(state.term, state.vote);
+                self.disk.write_state(state.term, state.vote);
                 self.node.store().wl().set_hardstate(state.clone());
             }
             if ready.must_sync() {
@@ -96,12 +96,12 @@ impl Member for RaftRs {
 
 fn send(messages: Vec<Message>, host: &mut Host<'_, Message>) {
     for message in messages {
-        host.mail.send(message.to as usize - 1, message);
+        host.network.send(message.to as usize - 1, message);
     }
 }
 
 fn apply(entries: Vec<Entry>, host: &mut Host<'_, Message>) {
-    // A new leader's own entry is empty.
+    // Skip the empty no-op entry of a new leader.
     for entry in entries.iter().filter(|entry| !entry.data.is_empty()) {
         host.service.apply(entry.index, &entry.data);
     }

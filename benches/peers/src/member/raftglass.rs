@@ -1,4 +1,4 @@
-//! Raftglass: the writes of a turn become durable together, then each message leaves that its gate lets pass.
+//! Adapter for Raftglass, which syncs all writes of a turn at once and then releases the gated messages.
 
 use super::{Host, MAX_BYTES, MAX_ENTRIES, Member};
 use crate::disk::Disk;
@@ -36,7 +36,7 @@ impl Member for Raftglass {
         self.raft.timeout(Timer::Election, &mut self.output);
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         matches!(self.raft.role(), Role::Leader(_))
     }
 
@@ -50,12 +50,12 @@ impl Member for Raftglass {
         self.raft.receive(message, &mut self.output);
     }
 
-    fn finish(&mut self, host: &mut Host<'_, Message>) {
+    fn flush(&mut self, host: &mut Host<'_, Message>) {
         if !self.output.writes.is_empty() {
             self.write();
             self.raft.written(&self.durable, &mut self.output);
         }
-        self.output.release(&self.durable, |message| host.mail.send(message.to.position(), message));
+        self.output.release(&self.durable, |message| host.network.send(message.to.position(), message));
         for apply in &self.output.applies {
             if let Payload::Command(command) = &apply.entry.payload {
                 host.service.apply(apply.index.0, command);
@@ -79,7 +79,7 @@ impl Raftglass {
         let mut state = (self.durable.term(), self.durable.vote());
         for write in &self.output.writes {
             if (write.term, write.vote) != state {
-                self.disk.state(write.term.0, write.vote.map_or(0, |vote| u64::from(vote.number())));
+                self.disk.write_state(write.term.0, write.vote.map_or(0, |vote| u64::from(vote.number())));
                 state = (write.term, write.vote);
             }
             for (index, entry) in write.log.iter_from(write.changed_from) {
@@ -87,7 +87,7 @@ impl Raftglass {
                     Payload::Command(command) => command,
                     Payload::Noop => &[],
                 };
-                self.disk.entry(index.0, entry.term.0, command);
+                self.disk.write_entry(index.0, entry.term.0, command);
             }
         }
         self.output.complete_writes(&mut self.durable);

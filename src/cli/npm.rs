@@ -1,6 +1,6 @@
-//! The program as the npm package has it: `www/api/cli.js` is its host.
+//! Bindings for the CLI of the npm package, whose host is `www/api/cli.js`.
 
-use super::host::{Host, LONGEST_SCRIPT, Unread};
+use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use super::site;
 use js_sys::{Array, Uint8Array};
@@ -10,10 +10,10 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// An object with the methods of a [`Host`].
+    /// A JavaScript object that implements the methods of [`Host`].
     pub type NodeHost;
 
-    /// The bytes of a file, if they are not more than so many, or a word that says why there are none.
+    /// Returns the bytes of a file of up to `longest` bytes, or an error code such as `ENOENT`.
     #[wasm_bindgen(method, structural)]
     fn read(this: &NodeHost, name: &str, longest: usize) -> JsValue;
 
@@ -23,46 +23,46 @@ extern "C" {
     #[wasm_bindgen(method, structural)]
     fn complain(this: &NodeHost, line: &str);
 
-    /// Shows a text in the place of the one before, in a terminal only.
+    /// Replaces the progress line, if the output is a terminal.
     #[wasm_bindgen(method, structural)]
     fn progress(this: &NodeHost, text: &str);
 
-    /// The names and the bytes of the page's files in turn; `null` if the package has none.
+    /// Returns the names and contents of the page's files, alternating, or `null` if the package has no page.
     #[wasm_bindgen(method, structural)]
     fn site(this: &NodeHost) -> Option<Array>;
 
-    /// Writes a file; a word that says why it was not.
+    /// Writes a file, and returns an error code on failure.
     #[wasm_bindgen(method, structural)]
     fn write(this: &NodeHost, name: &str, bytes: &[u8]) -> Option<String>;
 
-    /// Begins to serve the page; `false` if the package has none.
+    /// Starts serving the page. Returns `false` if the package has no page.
     #[wasm_bindgen(method, structural)]
     fn serve(this: &NodeHost, port: Option<u16>) -> bool;
 
-    /// Begins to serve it beside a trace, which it opens at an address that ends so.
+    /// Starts serving the page and a trace, and opens the page's URL with `fragment` appended.
     #[wasm_bindgen(method, structural)]
     fn show(this: &NodeHost, file: &str, trace: &[u8], grows: bool, fragment: &str) -> bool;
 }
 
 impl Host for &NodeHost {
-    fn read(&mut self, name: &str) -> Result<Vec<u8>, Unread> {
-        self.read_up_to(name, LONGEST_SCRIPT)
+    fn read(&mut self, name: &str) -> Result<Vec<u8>, ReadError> {
+        self.read_up_to(name, MAX_SCRIPT_BYTES)
     }
 
-    fn read_up_to(&mut self, name: &str, longest: usize) -> Result<Vec<u8>, Unread> {
-        let read = NodeHost::read(self, name, longest);
+    fn read_up_to(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        let read = NodeHost::read(self, name, max_bytes);
         match read.as_string().as_deref() {
             None => Ok(Uint8Array::new(&read).to_vec()),
-            Some("ENOENT") => Err(Unread::Missing),
-            Some("EISDIR") => Err(Unread::Folder),
-            Some("EACCES" | "EPERM") => Err(Unread::Forbidden),
-            Some("EFBIG") => Err(Unread::TooLong),
-            Some(code) => Err(Unread::Refused(code.to_owned())),
+            Some("ENOENT") => Err(ReadError::Missing),
+            Some("EISDIR") => Err(ReadError::Folder),
+            Some("EACCES" | "EPERM") => Err(ReadError::Forbidden),
+            Some("EFBIG") => Err(ReadError::TooLong),
+            Some(code) => Err(ReadError::Refused(code.to_owned())),
         }
     }
 
     fn random(&mut self) -> Option<u64> {
-        /// All whole numbers that a number of JavaScript can be.
+        /// 2^53, the number of non-negative integers that a JavaScript number holds exactly.
         const RANGE: f64 = 9_007_199_254_740_992.0;
         Some((js_sys::Math::random() * RANGE) as u64)
     }
@@ -100,7 +100,7 @@ impl Host for &NodeHost {
     }
 }
 
-/// Does what the words after the program's name say, in the language of a locale such as `zh-CN`; the exit status.
+/// Runs the CLI in the language of `locale`, such as `zh-CN`, and returns the exit status.
 #[wasm_bindgen(js_name = runCommand)]
 #[must_use]
 pub fn run_command(arguments: Vec<String>, locale: &str, host: &NodeHost) -> u8 {
@@ -108,67 +108,68 @@ pub fn run_command(arguments: Vec<String>, locale: &str, host: &NodeHost) -> u8 
     super::run(&arguments, &mut &*host).status()
 }
 
-/// The length of the longest file that a command reads: standard input is read before it is known which.
+/// Returns the largest file size that any subcommand accepts. The host needs it to read standard input before
+/// the subcommand is known.
 #[wasm_bindgen(js_name = longestFile)]
 #[must_use]
 pub fn longest_file() -> usize {
-    LONGEST_SCRIPT.max(MAX_TRACE_BYTES)
+    MAX_SCRIPT_BYTES.max(MAX_TRACE_BYTES)
 }
 
-/// [`site::ports`].
+/// Returns the ports to try; see [`site::ports`].
 #[wasm_bindgen(js_name = portsFor)]
 #[must_use]
 pub fn ports_for(asked: Option<u16>) -> Vec<u16> {
     site::ports(asked)
 }
 
-/// [`site::file_of`].
+/// Returns the file for an HTTP request target; see [`site::file_of`].
 #[wasm_bindgen(js_name = fileOf)]
 #[must_use]
 pub fn file_of(target: &str) -> String {
     site::file_of(target)
 }
 
-/// [`site::headers`]: each name, and its value after it.
+/// Returns [`site::headers`] as a flat list of alternating names and values.
 #[wasm_bindgen(js_name = headersOf)]
 #[must_use]
 pub fn headers_of(file: &str) -> Vec<String> {
-    in_turn(&site::headers(file))
+    flatten_headers(&site::headers(file))
 }
 
-/// [`site::trace_headers`], likewise.
+/// Returns [`site::trace_headers`] as a flat list of alternating names and values.
 #[wasm_bindgen(js_name = traceHeaders)]
 #[must_use]
 pub fn trace_headers() -> Vec<String> {
-    in_turn(&site::trace_headers())
+    flatten_headers(&site::trace_headers())
 }
 
-fn in_turn(headers: &[(&str, &str)]) -> Vec<String> {
+fn flatten_headers(headers: &[(&str, &str)]) -> Vec<String> {
     headers.iter().flat_map(|(name, value)| [(*name).to_owned(), (*value).to_owned()]).collect()
 }
 
-/// What is said when the page can be opened.
+/// Returns the message that announces the page's URL.
 #[wasm_bindgen]
 #[must_use]
 pub fn served(address: &str) -> String {
     text::cli::served(address)
 }
 
-/// What is said when it shows a trace.
+/// Returns the message that announces the URL at which a trace is shown.
 #[wasm_bindgen]
 #[must_use]
 pub fn opened(file: &str, address: &str) -> String {
     text::cli::opened(file, address)
 }
 
-/// What is said when some of the output is lost.
+/// Returns the error message for output that could not be written.
 #[wasm_bindgen(js_name = outputLost)]
 #[must_use]
 pub fn output_lost(why: &str) -> String {
     text::cli::output_lost(why)
 }
 
-/// What is said when it cannot be.
+/// Returns the error message for a port on which the page cannot be served.
 #[wasm_bindgen(js_name = notServed)]
 #[must_use]
 pub fn not_served(port: u16, taken: bool, why: &str) -> String {

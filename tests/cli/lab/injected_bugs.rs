@@ -1,4 +1,5 @@
-//! Mistakes that people make, put one at a time into a correct Raft: the test that finds each, and the step that the judge names.
+//! Injects common bugs into a correct Raft, one at a time, and checks which test fails and which step is
+//! reported.
 
 use super::{RAFT, lab};
 use serde::Deserialize;
@@ -7,19 +8,19 @@ use std::{fs, path::Path};
 #[derive(Deserialize)]
 struct Mistake {
     mistake: String,
-    /// What stands in the correct program, and what instead of it.
+    /// Source text of the correct program, which is replaced by `new`.
     old: String,
     new: String,
-    /// The test that fails, with this seed.
+    /// The test that must fail with `seed`.
     test: String,
     seed: u64,
-    /// What the judge says, or how it begins to; nothing where no message is wrong.
+    /// Text expected in the description of the first wrong step, or `None` if no message is wrong.
     first: Option<String>,
 }
 
 #[test]
 #[ignore = "needs Python"]
-fn each_mistake_is_found_and_named() {
+fn each_bug_is_found_and_described() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/programs/mistakes.json");
     let text = fs::read_to_string(file).expect("the file of the mistakes");
     let mistakes: Vec<Mistake> = serde_json::from_str(&text).expect("a list of mistakes");

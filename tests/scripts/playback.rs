@@ -1,4 +1,4 @@
-//! Scripts that are watched, or run in slices: what comes of them does not depend on who looks.
+//! Tests that playing a script frame by frame or in slices gives the same run as executing it at once.
 
 use super::golden::{parse, scripts};
 use raftglass::run::{MemoryOnlyReason, Session};
@@ -19,7 +19,7 @@ fn session(script: &Script) -> Session<KeyValues> {
     Session::in_memory(script.setup(), MemoryOnlyReason::Asked).expect("a set-up that fits")
 }
 
-/// Watches a script in frames of so much virtual time, and reads everything at once.
+/// Plays a script to its end in frames of `frame` virtual time, without pausing at notes.
 fn watch(performance: &mut ScriptPlayer, world: &mut World, frame: Micros) {
     let mut until = frame;
     while !performance.is_over() {
@@ -32,7 +32,7 @@ fn watch(performance: &mut ScriptPlayer, world: &mut World, frame: Micros) {
 }
 
 #[test]
-fn whoever_watches_in_whatever_frames_sees_the_same_run() {
+fn run_is_independent_of_frame_length() {
     for (number, path) in scripts().iter().enumerate() {
         let (_, script) = parse(path);
         let expected = script::run(&script).expect("it comes to its end").digest();
@@ -53,7 +53,7 @@ fn whoever_watches_in_whatever_frames_sees_the_same_run() {
 }
 
 #[test]
-fn a_line_is_seen_before_it_is_done() {
+fn playback_stops_at_each_line_before_executing_it() {
     let script = script("raftglass servers=3\n\ncrash S1\nwait 1ms\nrestart S1\n");
     let mut world = script.world().unwrap();
     let mut performance = ScriptPlayer::new(&script);
@@ -73,7 +73,7 @@ fn a_line_is_seen_before_it_is_done() {
 }
 
 #[test]
-fn what_is_to_be_read_is_read_before_it_goes_on() {
+fn playback_pauses_at_notes_and_questions() {
     let script = script("> One\n> paragraph.\n\n> Another.\n? Who?\n+ S1\n- S2\nwait 1ms\n");
     let mut world = script.world().unwrap();
     let mut performance = ScriptPlayer::new(&script);
@@ -89,7 +89,7 @@ fn what_is_to_be_read_is_read_before_it_goes_on() {
 }
 
 #[test]
-fn the_line_that_does_not_hold_is_named_and_those_before_it_count() {
+fn failure_reports_its_line_and_counts_earlier_expectations() {
     let script =
         script("expect no leader\nexpect S1 follower\ncrash S1\nexpect S1 term 3\nexpect S2 follower\n");
     let mut world = script.world().unwrap();
@@ -104,7 +104,7 @@ fn the_line_that_does_not_hold_is_named_and_those_before_it_count() {
 }
 
 #[test]
-fn a_broken_invariant_stops_a_script_at_the_event_until_it_is_let_go_on() {
+fn violation_pauses_playback_until_resumed() {
     let script = shipped("figure_8_without_its_rule.raft");
     let mut session = session(&script);
     let mut performance = ScriptPlayer::new(&script);
@@ -117,19 +117,19 @@ fn a_broken_invariant_stops_a_script_at_the_event_until_it_is_let_go_on() {
             let newest = session.world().violations().last().expect("one");
             assert_eq!((newest.event, newest.at), (session.world().events(), session.now()), "{newest:?}");
             kinds.push(newest.invariant);
-            assert!(!performance.run(50, &mut session), "it has not been let go on");
+            assert!(!performance.run(50, &mut session), "playback stays paused");
             session.ignore_past_violations();
             performance.resume();
         }
     }
-    assert_eq!(*performance.state(), PlayerState::Done, "it is let go on each time");
+    assert_eq!(*performance.state(), PlayerState::Done, "playback resumes after each violation");
     assert_eq!(kinds.first(), Some(&Invariant::CommitOwnTerm));
     assert!(kinds.contains(&Invariant::LeaderCompleteness), "{kinds:?}");
     assert_eq!(session.world().digest(), script::run(&script).unwrap().digest());
 }
 
 #[test]
-fn with_the_rule_nothing_stops_it() {
+fn figure_8_with_its_rule_plays_without_pausing() {
     let script = shipped("figure_8.raft");
     let mut session = session(&script);
     let mut performance = ScriptPlayer::new(&script);

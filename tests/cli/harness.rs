@@ -1,4 +1,4 @@
-//! Runs the program in a folder of its own.
+//! Runs the `raftglass` binary in a temporary directory.
 
 use std::fs;
 use std::io::Write;
@@ -6,26 +6,27 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// A folder that goes with the test.
-pub struct Folder(pub PathBuf);
+/// A temporary directory that is removed when dropped.
+pub struct TestDir(pub PathBuf);
 
-impl Folder {
-    pub fn new() -> Folder {
+impl TestDir {
+    pub fn new() -> TestDir {
         static NUMBER: AtomicUsize = AtomicUsize::new(0);
         let number = NUMBER.fetch_add(1, Ordering::Relaxed);
         let path =
             PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("cli-{}-{number}", std::process::id()));
         fs::create_dir_all(&path).expect("a new folder");
-        Folder(path)
+        TestDir(path)
     }
 
-    pub fn with(self, name: &str, bytes: impl AsRef<[u8]>) -> Folder {
+    pub fn with_file(self, name: &str, bytes: impl AsRef<[u8]>) -> TestDir {
         fs::write(self.0.join(name), bytes).expect("a new file");
         self
     }
 
-    /// What the program prints with these arguments and this input, and its exit status.
-    pub fn run(&self, arguments: &[&str], input: &str) -> Printed {
+    /// Runs `raftglass` in this directory with the given arguments and standard input, and returns its output
+    /// and exit status.
+    pub fn run(&self, arguments: &[&str], input: &str) -> CliOutput {
         let mut program = Command::new(env!("CARGO_BIN_EXE_raftglass"))
             .args(arguments)
             .current_dir(&self.0)
@@ -35,22 +36,26 @@ impl Folder {
             .stderr(Stdio::piped())
             .spawn()
             .expect("the program starts");
-        // One that reads no input may be over already.
+        // The write fails if the program has already exited without reading its input.
         let _ = program.stdin.take().expect("it is piped").write_all(input.as_bytes());
-        let done = program.wait_with_output().expect("it ends");
+        let finished = program.wait_with_output().expect("it ends");
         let text = |bytes| String::from_utf8(bytes).expect("it prints text");
-        Printed { output: text(done.stdout), errors: text(done.stderr), status: done.status.code() }
+        CliOutput {
+            output: text(finished.stdout),
+            errors: text(finished.stderr),
+            status: finished.status.code(),
+        }
     }
 }
 
-impl Drop for Folder {
+impl Drop for TestDir {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);
     }
 }
 
 #[derive(PartialEq, Eq, Debug)]
-pub struct Printed {
+pub struct CliOutput {
     pub output: String,
     pub errors: String,
     pub status: Option<i32>,

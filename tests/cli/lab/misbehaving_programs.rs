@@ -1,13 +1,14 @@
-//! Programs that do not do what they should: each gets a sentence, and none is left behind.
+//! Tests that `raftglass lab` reports programs that hang, crash or break the protocol, and leaves no process
+//! running.
 
 use super::lab;
-use crate::cli::program::Folder;
+use crate::cli::harness::TestDir;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{fs, thread};
 
-/// A program that answers the first events, and does this with the third.
-fn at_third(line: &str) -> String {
+/// Returns a Python program that responds to events normally, but executes `line` on the third.
+fn program_with_third_event(line: &str) -> String {
     format!(
         "import json, os, sys, time\nfor number, line in enumerate(sys.stdin, 1):\n    if number == 3:\n        {line}\n    \
          print(json.dumps({{\"timer\": 100}}), flush=True)\n"
@@ -16,8 +17,8 @@ fn at_third(line: &str) -> String {
 
 #[test]
 #[ignore = "needs Python"]
-fn each_gets_a_sentence_with_the_line_that_it_was_given() {
-    for (line, said) in [
+fn reports_each_misbehavior_with_its_input() {
+    for (line, expected) in [
         ("print('got 3 votes')", "the answer from S1 is not a JSON object."),
         ("sys.exit(3)", "the program of S1 ended (exit status: 3)"),
         ("raise ValueError('no such entry')", "    ValueError: no such entry"),
@@ -49,14 +50,14 @@ fn each_gets_a_sentence_with_the_line_that_it_was_given() {
         ("print('{\"timeout\":100}'); continue", "the answer from S1 has an unknown field “timeout”"),
         ("big = ['x' * 10**7 for _ in range(10**4)]", "S1 used more than 1024 MB of memory"),
     ] {
-        let printed = lab(&["InitialElection"], &at_third(line));
-        // A machine that is busy may take longer to fill the memory than to lose its patience.
-        let said = if line.starts_with("big") && !printed.output.contains(said) {
+        let printed = lab(&["InitialElection"], &program_with_third_event(line));
+        // On a busy machine, the response timeout may expire before the memory limit is reached.
+        let expected = if line.starts_with("big") && !printed.output.contains(expected) {
             "S1 gave no answer"
         } else {
-            said
+            expected
         };
-        assert!(printed.output.contains(said), "{line}: {printed:?}");
+        assert!(printed.output.contains(expected), "{line}: {printed:?}");
         assert!(
             printed.output.contains("input at 0.200 s: {\"event\":\"timer\",\"time\":200,"),
             "{line}: {printed:?}"
@@ -72,18 +73,18 @@ fn a_program_that_never_answers_stops_the_lab_at_once() {
     assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)));
     assert!(printed.errors.contains("the program of S1 ended (exit status: 1)\n"), "{printed:?}");
     assert!(printed.errors.contains("    cannot open my_raft.conf\n"), "{printed:?}");
-    let missing = Folder::new().run(&["lab", "--", "./no-such-program"], "");
+    let missing = TestDir::new().run(&["lab", "--", "./no-such-program"], "");
     assert!(missing.errors.starts_with("cannot start the program: "), "{missing:?}");
 }
 
-/// Ctrl-C ends a program that never ends by itself, with what it has started.
+/// Ctrl-C kills a program that never exits, together with its child processes.
 #[cfg(unix)]
 #[test]
 #[ignore = "needs Python"]
 #[expect(clippy::disallowed_methods, reason = "processes start and end in real time")]
 fn no_process_is_left_behind() {
-    let folder = Folder::new()
-        .with("loop.sh", "sh -c 'echo $$ > child; while :; do :; done' &\necho $$ > parent\nwait\n");
+    let folder = TestDir::new()
+        .with_file("loop.sh", "sh -c 'echo $$ > child; while :; do :; done' &\necho $$ > parent\nwait\n");
     let mut lab = Command::new(env!("CARGO_BIN_EXE_raftglass"))
         .args(["lab", "--", "sh", "loop.sh"])
         .current_dir(&folder.0)
@@ -92,28 +93,28 @@ fn no_process_is_left_behind() {
         .stderr(Stdio::null())
         .spawn()
         .expect("the program starts");
-    let number = |file: &str| {
+    let read_pid = |file: &str| {
         let text = fs::read_to_string(folder.0.join(file)).unwrap_or_default();
         text.trim().parse::<u32>().ok()
     };
-    let runs = |process: u32| {
-        // One that nobody has asked for its end is dead, too.
+    let is_running = |process: u32| {
+        // A zombie process counts as dead.
         let status = fs::read_to_string(format!("/proc/{process}/stat")).unwrap_or_default();
         let signal = Command::new("kill").args(["-0", &process.to_string()]).stderr(Stdio::null()).status();
         signal.expect("kill").success() && !status.contains(") Z ")
     };
-    let until = |what: &dyn Fn() -> bool| {
+    let wait_until = |condition: &dyn Fn() -> bool| {
         (0..6_000).any(|_| {
-            what() || {
+            condition() || {
                 thread::sleep(Duration::from_millis(10));
                 false
             }
         })
     };
-    assert!(until(&|| number("child").is_some() && number("parent").is_some()), "they start");
-    let processes = ["child", "parent"].map(|file| number(file).expect("its number"));
-    assert!(processes.iter().all(|process| runs(*process)));
+    assert!(wait_until(&|| read_pid("child").is_some() && read_pid("parent").is_some()), "they start");
+    let processes = ["child", "parent"].map(|file| read_pid(file).expect("its number"));
+    assert!(processes.iter().all(|process| is_running(*process)));
     Command::new("kill").args(["-INT", &lab.id().to_string()]).status().expect("kill");
     assert_eq!(lab.wait().expect("it ends").code(), Some(130));
-    assert!(until(&|| !processes.iter().any(|process| runs(*process))), "they end");
+    assert!(wait_until(&|| !processes.iter().any(|process| is_running(*process))), "they end");
 }

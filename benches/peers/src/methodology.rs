@@ -1,4 +1,4 @@
-//! What the reader of the tables has to know.
+//! Prints the description of the benchmark's methodology.
 
 pub fn print(rounds: usize) {
     println!(

@@ -1,4 +1,4 @@
-//! One cell of the table: the libraries by turns, again and again.
+//! Measures one benchmark case by running the libraries in turn for several rounds.
 
 use crate::COMMITS;
 use crate::allocations;
@@ -6,7 +6,7 @@ use crate::cluster::Cluster;
 use crate::member::{Member, raft_io::RaftIo, raft_rs::RaftRs, raftglass::Raftglass};
 use cpu_time::ThreadTime;
 
-/// What is measured.
+/// Parameters of one benchmark case.
 #[derive(Clone, Copy)]
 pub struct Case {
     pub servers: usize,
@@ -21,7 +21,7 @@ pub enum Library {
     RaftIo,
 }
 
-/// What a commit costs, apart from time.
+/// Average messages, syncs, allocations and allocated bytes per commit.
 #[derive(Clone, Copy)]
 pub struct Counts {
     pub messages: f64,
@@ -30,11 +30,11 @@ pub struct Counts {
     pub bytes: f64,
 }
 
-pub struct Measured {
+pub struct Measurement {
     pub case: Case,
-    /// For each library, in the order of [`Library::ALL`].
+    /// Counts for each library, in the order of [`Library::ALL`].
     pub counts: [Counts; 3],
-    /// Nanoseconds a commit, round by round.
+    /// Nanoseconds per commit, for each round and library.
     pub rounds: Vec<[f64; 3]>,
 }
 
@@ -49,7 +49,7 @@ impl Library {
         }
     }
 
-    /// Nanoseconds of processor time a commit, in a cluster made for it.
+    /// Returns the CPU time per commit in nanoseconds, measured in a new cluster.
     pub fn time(self, case: Case, commits: u64) -> f64 {
         match self {
             Library::Raftglass => time::<Raftglass>(case, commits),
@@ -67,28 +67,28 @@ impl Library {
     }
 }
 
-pub fn measure(case: Case, rounds: usize) -> Measured {
+pub fn measure(case: Case, rounds: usize) -> Measurement {
     eprintln!("{} servers, batches of {}, {} bytes …", case.servers, case.batch, case.command_bytes);
     let counts = Library::ALL.map(|library| library.count(case, COMMITS));
     let rounds = (0..rounds).map(|round| {
         let mut nanos = [0.0; 3];
-        // Each is first, second and last equally often.
+        // Rotate the order, so that each library runs first, second and last equally often.
         for turn in 0..Library::ALL.len() {
-            let place = (round + turn) % Library::ALL.len();
-            nanos[place] = Library::ALL[place].time(case, COMMITS);
+            let index = (round + turn) % Library::ALL.len();
+            nanos[index] = Library::ALL[index].time(case, COMMITS);
         }
         nanos
     });
-    Measured { case, counts, rounds: rounds.collect() }
+    Measurement { case, counts, rounds: rounds.collect() }
 }
 
-/// Nanoseconds of processor time a commit, in a cluster made for it.
+/// Returns the CPU time per commit in nanoseconds, measured in a new cluster.
 pub fn time<M: Member>(case: Case, commits: u64) -> f64 {
     let mut cluster: Cluster<M> = Cluster::new(case.servers, case.command_bytes);
-    let begin = ThreadTime::now();
+    let start = ThreadTime::now();
     cluster.commit(commits / case.batch as u64, case.batch);
     cluster.heartbeat();
-    let nanos = begin.elapsed().as_nanos() as f64;
+    let nanos = start.elapsed().as_nanos() as f64;
     cluster.check_all_applied(commits);
     nanos / commits as f64
 }
@@ -96,16 +96,16 @@ pub fn time<M: Member>(case: Case, commits: u64) -> f64 {
 fn count<M: Member>(case: Case, commits: u64) -> Counts {
     let mut cluster: Cluster<M> = Cluster::new(case.servers, case.command_bytes);
     let syncs = cluster.syncs();
-    let (allocations, bytes) = allocations::during(|| {
+    let (allocations, bytes) = allocations::measure(|| {
         cluster.commit(commits / case.batch as u64, case.batch);
         cluster.heartbeat();
     });
     cluster.check_all_applied(commits);
-    let each = |total: u64| total as f64 / commits as f64;
+    let per_commit = |total: u64| total as f64 / commits as f64;
     Counts {
-        messages: each(cluster.messages()),
-        syncs: each(cluster.syncs() - syncs),
-        allocations: each(allocations),
-        bytes: each(bytes),
+        messages: per_commit(cluster.messages()),
+        syncs: per_commit(cluster.syncs() - syncs),
+        allocations: per_commit(allocations),
+        bytes: per_commit(bytes),
     }
 }

@@ -1,25 +1,30 @@
-//! What a server has promised, held against it after every step, whatever it is sent.
+//! Invariants of a single server, checked after every step of a fuzz case.
 
 use raftglass::raft::*;
 use raftglass::wire;
 
-/// What a server has said and done so far.
-pub struct Watch {
+/// Checks each state of a server against its earlier term, vote, writes and applied entries.
+pub struct InvariantChecker {
     term: Term,
     vote: Option<ServerId>,
-    /// What it has handed to the service since it was started.
+    /// Entries applied since the last start.
     applied: Vec<Entry>,
-    /// What the last write that it has asked for makes durable.
-    asked: Durable,
+    /// The durable state once all requested writes have completed.
+    requested: Durable,
 }
 
-impl Watch {
-    /// A server that has just been started from this disk.
-    pub fn of(disk: &Durable) -> Watch {
-        Watch { term: disk.term(), vote: disk.vote(), applied: Vec::new(), asked: disk.clone() }
+impl InvariantChecker {
+    /// Creates a checker for a server that has just started from `disk`.
+    pub fn new(disk: &Durable) -> InvariantChecker {
+        InvariantChecker {
+            term: disk.term(),
+            vote: disk.vote(),
+            applied: Vec::new(),
+            requested: disk.clone(),
+        }
     }
 
-    /// Holds a step against it, and takes what it has applied.
+    /// Checks the server after a step, and drains the output except for writes and messages.
     pub fn check(&mut self, raft: &Raft, output: &mut Output) {
         self.check_writes(raft, &output.writes);
         self.check_term(raft);
@@ -49,23 +54,25 @@ impl Watch {
         (self.term, self.vote) = (raft.term(), raft.voted_for());
     }
 
-    /// Writes that are under way say what memory holds, and each where it begins to differ.
+    /// Checks that the pending writes leave no gap in the log, and that the last one matches the state in
+    /// memory.
     fn check_writes(&mut self, raft: &Raft, writes: &[Write]) {
         for write in writes {
-            assert!(write.term >= self.asked.term() || writes.len() > 1);
-            let same = write.changed_from.previous();
-            assert!(same <= write.log.last_index(), "no gap before {}", write.changed_from);
+            assert!(write.term >= self.requested.term() || writes.len() > 1);
+            let unchanged_upto = write.changed_from.previous();
+            assert!(unchanged_upto <= write.log.last_index(), "no gap before {}", write.changed_from);
         }
         if let Some(last) = writes.last() {
             assert_eq!((last.term, last.vote, &last.log), (raft.term(), raft.voted_for(), raft.log()));
-            self.asked.complete(last);
+            self.requested.complete(last);
         }
-        let asked = (self.asked.term(), self.asked.vote(), self.asked.log());
-        assert_eq!(asked, (raft.term(), raft.voted_for(), raft.log()), "what has changed is written");
+        let requested = (self.requested.term(), self.requested.vote(), self.requested.log());
+        assert_eq!(requested, (raft.term(), raft.voted_for(), raft.log()), "what has changed is written");
     }
 }
 
-/// Contiguous, with terms from 1 on that never go back, none beyond the server's own.
+/// Checks that the log's terms start at 1, never decrease and do not exceed the current term, and that the
+/// commit index is within the log.
 fn check_log(raft: &Raft) {
     let mut last = Term(1);
     for (index, entry) in raft.log().iter_from(Index(1)) {
@@ -92,7 +99,7 @@ fn check_role(raft: &Raft) {
     }
 }
 
-/// What leaves a server is of its disk's making, and can be read by its receiver.
+/// Checks that an outgoing message depends only on durable state, and survives encoding and decoding.
 pub fn check_sent(message: &Message, raft: &Raft, disk: &Durable) {
     assert!(message.from == raft.id() && message.to != raft.id() && raft.members().contains(message.to));
     assert!(message.term <= disk.term(), "{message:?} before its term is durable");

@@ -1,4 +1,4 @@
-//! Five processes that are killed, stopped and cut off from each other while clients go on asking.
+//! Kills, suspends and partitions five servers under load, and checks that the history is linearizable.
 
 use super::cluster::Cluster;
 use super::linearizability::{Operation, check};
@@ -11,11 +11,11 @@ use std::thread;
 
 const CLIENTS: u64 = 5;
 
-/// Answers that show that the cluster goes on.
-const SOME: usize = 40;
+/// Number of replies that count as evidence of progress.
+const PROGRESS_REPLIES: usize = 40;
 
 #[test]
-fn killed_leaders_and_cut_cables_cost_no_acknowledged_write() {
+fn crashes_and_partitions_lose_no_acknowledged_write() {
     let mut cluster = Cluster::start("trouble", 5);
     let load = Load::new(cluster.addresses());
     thread::scope(|scope| {
@@ -25,25 +25,25 @@ fn killed_leaders_and_cut_cables_cost_no_acknowledged_write() {
                 move || load.run(client)
             }))
         });
-        let _over = Over(&load);
-        load.progress(SOME);
+        let _stop = StopOnDrop(&load);
+        load.wait_for_replies(PROGRESS_REPLIES);
         for _ in 0..6 {
             kill_the_leader(&mut cluster, &load);
         }
         cut_a_link(&cluster, &load);
-        cut_the_leader_off(&cluster, &load);
-        stop_the_leader_for_a_while(&cluster, &load);
+        isolate_the_leader(&cluster, &load);
+        suspend_the_leader(&cluster, &load);
         kill_all(&mut cluster, &load);
     });
     cluster.converged();
     load.read_all();
     let history = load.history();
-    every_acknowledged_write_is_there(&history);
+    assert_acknowledged_writes_persist(&history);
     check(&history).unwrap_or_else(|evidence| panic!("{evidence}"));
     let trace = Trace::read(&fs::read(cluster.trace()).unwrap()).unwrap();
     for test in &trace.tests {
         let judgement = test.judge();
-        assert!(test.events.len() > SOME, "{} events", test.events.len());
+        assert!(test.events.len() > PROGRESS_REPLIES, "{} events", test.events.len());
         assert!(judgement.first.is_none(), "the paper forbids {:?}", judgement.fault());
         println!("{} events, {} of them unsure", test.events.len(), judgement.unsure);
     }
@@ -51,65 +51,67 @@ fn killed_leaders_and_cut_cables_cost_no_acknowledged_write() {
     println!("{answered} of {} commands were answered", history.len());
 }
 
-/// Ends the load when a test ends, however: its clients are waited for.
-struct Over<'a>(&'a Load);
+/// Stops the workload when dropped, so that the client threads can be joined even after a panic.
+struct StopOnDrop<'a>(&'a Load);
 
-impl Drop for Over<'_> {
+impl Drop for StopOnDrop<'_> {
     fn drop(&mut self) {
-        self.0.end();
+        self.0.stop();
     }
 }
 
 fn kill_the_leader(cluster: &mut Cluster, load: &Load) {
     let leader = cluster.leader();
     cluster.kill(leader);
-    load.progress(SOME);
+    load.wait_for_replies(PROGRESS_REPLIES);
     cluster.restart(leader);
 }
 
-/// First both ways, then one: a leader that does not hear from a follower, and one whom a follower does not hear.
+/// Cuts the link between the leader and a follower in both directions, then in each direction separately.
 fn cut_a_link(cluster: &Cluster, load: &Load) {
     let leader = cluster.leader();
     let follower = leader % 5 + 1;
-    let (there, back) = (cluster.cable(leader, follower), cluster.cable(follower, leader));
-    there.pause();
-    back.pause();
-    load.progress(SOME);
-    there.resume();
-    load.progress(SOME);
-    back.resume();
-    there.pause();
-    load.progress(SOME);
-    there.resume();
+    let (to_follower, to_leader) = (cluster.link(leader, follower), cluster.link(follower, leader));
+    to_follower.pause();
+    to_leader.pause();
+    load.wait_for_replies(PROGRESS_REPLIES);
+    to_follower.resume();
+    load.wait_for_replies(PROGRESS_REPLIES);
+    to_leader.resume();
+    to_follower.pause();
+    load.wait_for_replies(PROGRESS_REPLIES);
+    to_follower.resume();
 }
 
-/// Its clients still reach it, and nothing that they ask for must be acknowledged.
-fn cut_the_leader_off(cluster: &Cluster, load: &Load) {
+/// Partitions the leader from its peers. Clients still reach it, but it must acknowledge none of their
+/// commands.
+fn isolate_the_leader(cluster: &Cluster, load: &Load) {
     let leader = cluster.leader();
-    cluster.cables_of(leader).for_each(|cable| cable.pause());
-    load.progress(2 * SOME);
-    cluster.cables_of(leader).for_each(|cable| cable.resume());
-    load.progress(SOME);
+    cluster.links_of(leader).for_each(|link| link.pause());
+    load.wait_for_replies(2 * PROGRESS_REPLIES);
+    cluster.links_of(leader).for_each(|link| link.resume());
+    load.wait_for_replies(PROGRESS_REPLIES);
 }
 
-/// When it goes on it does not know yet that another leads, and must not answer as if it did.
-fn stop_the_leader_for_a_while(cluster: &Cluster, load: &Load) {
+/// Suspends the leader. When it resumes, it has not yet learned of its successor, and must not reply as the
+/// leader.
+fn suspend_the_leader(cluster: &Cluster, load: &Load) {
     let leader = cluster.leader();
     cluster.signal(leader, "STOP");
-    load.progress(SOME);
+    load.wait_for_replies(PROGRESS_REPLIES);
     cluster.signal(leader, "CONT");
-    load.progress(SOME);
+    load.wait_for_replies(PROGRESS_REPLIES);
 }
 
 fn kill_all(cluster: &mut Cluster, load: &Load) {
     cluster.servers().for_each(|server| cluster.kill(server));
     cluster.servers().for_each(|server| cluster.restart(server));
-    load.progress(SOME);
+    load.wait_for_replies(PROGRESS_REPLIES);
 }
 
-/// What the history says of the simplest case, told without a checker: a key that was only ever set, once, and
-/// acknowledged, has that value in the end.
-fn every_acknowledged_write_is_there(history: &[Operation]) {
+/// Asserts, independently of the linearizability checker, that each key with a single acknowledged `set` ends
+/// with that value.
+fn assert_acknowledged_writes_persist(history: &[Operation]) {
     let mut keys: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
     for operation in history {
         keys.entry(operation.command.key()).or_default().push(operation);

@@ -1,4 +1,4 @@
-//! Codes of results: what somebody has reached in a lesson or challenge, checked by running it.
+//! Tests of the result codes of lessons and challenges, which are verified by running the script.
 
 use super::golden::parse;
 use raftglass::run::result_code::{
@@ -39,7 +39,7 @@ fn the_answers_to_each_lesson_are_judged_by_its_run() {
 }
 
 #[test]
-fn the_run_that_solves_a_challenge_is_replayed_and_one_without_an_action_does_not_solve_it() {
+fn challenge_code_is_replayed_and_needs_every_action() {
     for card in CHALLENGES {
         let script = script("challenges", card.name);
         let challenge = Challenge::of(&script).expect("a challenge");
@@ -74,9 +74,9 @@ fn a_code_of_another_script_or_a_damaged_one_is_refused() {
     assert_eq!(check(&plain, "answers=1"), Err(Uncheckable::Script(None)));
 }
 
-/// Both have two questions with two answers each.
+/// The two lessons have the same shape: two questions with two answers each.
 #[test]
-fn the_code_of_a_lesson_is_no_mark_for_another_one() {
+fn rejects_code_of_another_lesson() {
     let [lesson, other] = [script("lessons", "minority-leader"), script("lessons", "no-op")];
     let code = code_of_lesson(Some("minority-leader"), &[1, 2]);
     assert_eq!(code, "answers=minority-leader-1.2-1812");
@@ -85,12 +85,12 @@ fn the_code_of_a_lesson_is_no_mark_for_another_one() {
     assert_eq!(check_named(Some("no-op"), &other, &code), belongs);
     let challenge = script("challenges", "elect-s3");
     assert_eq!(check_named(Some("elect-s3"), &challenge, &code), belongs);
-    // Who has only the text of a script cannot tell.
+    // Without the lesson's name, the mismatch cannot be detected.
     assert!(matches!(check(&other, &code), Ok(Reached::Answers(_, 2))));
 }
 
 #[test]
-fn a_slip_of_typing_is_no_mark() {
+fn rejects_code_with_typo() {
     let lesson = script("lessons", "figure-8");
     let check = |code: &str, expected: &Result<Reached, Uncheckable>| {
         assert_eq!(check_named(Some("figure-8"), &lesson, code), *expected, "{code}");
@@ -99,29 +99,29 @@ fn a_slip_of_typing_is_no_mark() {
     let code = code_of_lesson(Some("figure-8"), &[2, 2, 2]);
     check(&code, &Ok(Reached::Answers(3, 3)));
     let typed = code.char_indices().skip("answers=".len());
-    for (place, letter) in typed {
-        let (before, behind) = (&code[..place], &code[place + letter.len_utf8()..]);
-        check(&format!("{before}{behind}"), &damaged);
+    for (offset, letter) in typed {
+        let (before, after) = (&code[..offset], &code[offset + letter.len_utf8()..]);
+        check(&format!("{before}{after}"), &damaged);
         for other in ['1', '3', 'x', '-', '.'].into_iter().filter(|other| *other != letter) {
-            check(&format!("{before}{other}{behind}"), &damaged);
+            check(&format!("{before}{other}{after}"), &damaged);
         }
     }
-    // Codes of the first releases have no check digits, but no question has seven answers.
+    // Codes of the first releases have no check digits, but answer 7 is out of range.
     check("answers=2.2.7", &damaged);
 }
 
 #[test]
-fn a_code_stands_what_phones_and_mails_make_of_it() {
+fn accepts_code_altered_by_autocorrect() {
     let lesson = script("lessons", "figure-8");
     let code = code_of_lesson(Some("figure-8"), &[2, 2, 2]);
-    let large = code.replacen('a', "A", 1);
-    for sent in [&large, &code.to_uppercase(), &format!(" {code}.\n"), &code.replace('-', "\u{2011}")] {
+    let capitalized = code.replacen('a', "A", 1);
+    for sent in [&capitalized, &code.to_uppercase(), &format!(" {code}.\n"), &code.replace('-', "\u{2011}")] {
         assert_eq!(check_named(Some("figure-8"), &lesson, sent), Ok(Reached::Answers(3, 3)), "{sent}");
     }
 }
 
 #[test]
-fn a_lesson_of_somebodys_own_is_named_by_its_file() {
+fn custom_lesson_is_named_after_its_file() {
     let lesson = script("lessons", "figure-8");
     let code = code_of_lesson(Some("Woche 3: Übung"), &[2, 2, 2]);
     assert!(code.starts_with("answers=woche-3--übung-2.2.2-"), "{code}");
@@ -130,9 +130,10 @@ fn a_lesson_of_somebodys_own_is_named_by_its_file() {
     assert_eq!(check_named(Some("Woche 3: Übung"), &lesson, &unnamed), Ok(Reached::Answers(3, 3)));
 }
 
-/// Students have handed them in: full marks for each lesson and challenge as it was released.
+/// Students may have handed in these codes, which give full marks for each lesson and challenge as it was
+/// released.
 #[test]
-fn a_code_of_a_released_lesson_or_challenge_is_still_worth_as_much() {
+fn released_codes_keep_their_score() {
     let codes = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/results.txt");
     let codes = fs::read_to_string(codes).expect("the codes");
     assert_eq!(codes.lines().count(), 39);
@@ -140,11 +141,11 @@ fn a_code_of_a_released_lesson_or_challenge_is_still_worth_as_much() {
         let (name, code) = line.split_once(' ').expect("a name and a code");
         let (folder, name) = name.split_once('/').expect("a folder and a name");
         let reached = check(&script(folder, name), code);
-        let is_whole = match reached {
+        let is_full_score = match reached {
             Ok(Reached::Answers(right, all)) => right == all,
             Ok(Reached::Solved { .. }) => true,
             _ => false,
         };
-        assert!(is_whole, "{folder}/{name}: {reached:?}");
+        assert!(is_full_score, "{folder}/{name}: {reached:?}");
     }
 }

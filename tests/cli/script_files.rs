@@ -1,13 +1,13 @@
-//! Scripts as people save them, and what is none.
+//! Tests of `raftglass run` with scripts in various encodings, saved runs and invalid files.
 
-use super::program::{Folder, Printed};
+use super::harness::{CliOutput, TestDir};
 use raftglass::run::share::{SharedRun, to_file, to_fragment};
 use raftglass::script::{self, Script};
 
 const SCRIPT: &str = "// The leader dies: ein Führer fällt.\nraftglass servers=3\nelect S1\npropose S1 \"set x 5\"\ncrash S1\nwait until leader\nexpect S1 stopped\n";
 
-fn run(bytes: impl AsRef<[u8]>) -> Printed {
-    Folder::new().with("lesson.raft", bytes).run(&["run", "lesson.raft"], "")
+fn run(bytes: impl AsRef<[u8]>) -> CliOutput {
+    TestDir::new().with_file("lesson.raft", bytes).run(&["run", "lesson.raft"], "")
 }
 
 fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
@@ -15,12 +15,12 @@ fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
 }
 
 #[test]
-fn every_way_to_save_a_script_comes_to_the_same() {
+fn accepts_script_in_any_encoding_and_format() {
     let plain = run(SCRIPT);
     let output = "lesson.raft:7: ok: S1 stopped\nlesson.raft: ok: 1 of 1 expectations met\n";
-    assert_eq!(plain, Printed { output: output.to_owned(), errors: String::new(), status: Some(0) });
+    assert_eq!(plain, CliOutput { output: output.to_owned(), errors: String::new(), status: Some(0) });
     let latin: Vec<u8> = SCRIPT.chars().map(|letter| u8::try_from(letter).expect("Western")).collect();
-    for (way, bytes) in [
+    for (variant, bytes) in [
         ("with a byte order mark", format!("\u{feff}{SCRIPT}").into_bytes()),
         ("with the line ends of Windows", SCRIPT.replace('\n', "\r\n").into_bytes()),
         ("with the line ends of Word for the Mac", SCRIPT.replace('\n', "\r").into_bytes()),
@@ -34,26 +34,26 @@ fn every_way_to_save_a_script_comes_to_the_same() {
         ("in a Markdown fence", SCRIPT.replace("// The", "```raftglass\n// The").into_bytes()),
         ("in a whole one", format!("{}```\n", SCRIPT.replacen("// The", "``` raft\n// The", 1)).into_bytes()),
     ] {
-        // A fence is a line of its own.
+        // The opening fence shifts the line numbers by one.
         let printed = run(bytes);
         let output = printed.output.replace("raft:8:", "raft:7:");
-        assert_eq!(Printed { output, ..printed }, plain, "{way}");
+        assert_eq!(CliOutput { output, ..printed }, plain, "{variant}");
     }
 }
 
 #[test]
-fn a_challenge_says_whether_its_solution_reaches_the_goal() {
+fn reports_whether_challenge_goal_is_reached() {
     let challenge = "raftglass servers=3\nelect S1\nwait 30ms\ngoal \"S3 leads\" when S3 leader\n";
     let solved = run(format!("{challenge}elect S3\n"));
     let output = "lesson.raft:4: ok: S3 leader\nlesson.raft: ok: 1 of 1 expectations met\n";
-    assert_eq!(solved, Printed { output: output.to_owned(), errors: String::new(), status: Some(0) });
+    assert_eq!(solved, CliOutput { output: output.to_owned(), errors: String::new(), status: Some(0) });
     let unsolved = run(format!("{challenge}wait 30ms\n"));
     assert_eq!(unsolved.status, Some(1));
     assert!(unsolved.output.starts_with("lesson.raft:4: failed: Expected: S3 leader."), "{unsolved:?}");
 }
 
 #[test]
-fn a_saved_run_has_to_become_what_it_was() {
+fn saved_run_must_replay_to_its_digest() {
     let script = Script::parse(SCRIPT).expect("it has no mistakes");
     let world = script::run(&script).expect("it comes to its end");
     let mut shared = SharedRun::of(world.record().clone());
@@ -73,11 +73,11 @@ fn a_saved_run_has_to_become_what_it_was() {
 }
 
 #[test]
-fn what_is_no_script_is_refused_with_the_cause() {
-    let folder = Folder::new()
-        .with("picture.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR")
-        .with("layout.rtf", "{\\rtf1\\ansi elect S1\\\nexpect S1 leader}")
-        .with("empty.raft", "");
+fn rejects_non_scripts_with_a_reason() {
+    let folder = TestDir::new()
+        .with_file("picture.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR")
+        .with_file("layout.rtf", "{\\rtf1\\ansi elect S1\\\nexpect S1 leader}")
+        .with_file("empty.raft", "");
     std::fs::create_dir(folder.0.join("lessons")).expect("a new folder");
     for (file, cause) in [
         ("picture.png", "This file is not plain text"),
@@ -93,7 +93,7 @@ fn what_is_no_script_is_refused_with_the_cause() {
 }
 
 #[test]
-fn a_script_without_end_is_stopped() {
+fn aborts_script_at_event_limit() {
     let printed = run("raftglass servers=1\nelect S1\nwait 1000000s\nexpect S1 leader\n");
     assert!(
         printed.output.starts_with("lesson.raft:3: failed: The script did not finish within 5"),
@@ -104,18 +104,18 @@ fn a_script_without_end_is_stopped() {
 }
 
 #[test]
-fn a_file_without_end_is_refused() {
+fn rejects_oversized_file() {
     let printed = run("crash S1\n".repeat(1 << 20));
     assert_eq!(printed.errors, "lesson.raft: error: the file exceeds the size limit of 4 MB\n");
     #[cfg(unix)]
-    assert!(Folder::new().run(&["run", "/dev/zero"], "").errors.contains("size limit of 4 MB"));
+    assert!(TestDir::new().run(&["run", "/dev/zero"], "").errors.contains("size limit of 4 MB"));
 }
 
 #[cfg(target_os = "linux")]
 #[test]
-fn output_that_is_lost_is_no_result() {
+fn fails_if_output_cannot_be_written() {
     let script = "raftglass servers=3\nelect S1\nexpect S1 leader\n";
-    let folder = Folder::new().with("a.raft", script);
+    let folder = TestDir::new().with_file("a.raft", script);
     let full = std::fs::File::options().write(true).open("/dev/full").expect("a device that is full");
     let program = std::process::Command::new(env!("CARGO_BIN_EXE_raftglass"))
         .args(["run", "a.raft"])
